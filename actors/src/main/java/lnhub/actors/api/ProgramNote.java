@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells whoever starts next whether to wait for a program that decides on HTLCs: without that, those go on or back that
- * it has paid for. So it is written until that succeeds, and what was said last is what stays.
+ * it has paid for. So it is written until that succeeds or the node has stopped; what was said last is what stays.
  */
 final class ProgramNote {
     private static final Logger LOG = LoggerFactory.getLogger(ProgramNote.class);
@@ -29,7 +29,7 @@ final class ProgramNote {
     }
 
     private CompletionStage<Boolean> put(boolean decides, long number) {
-        if (!isTrue(decides, number)) {
+        if (!isTrue(decides, number) || services.system().whenTerminated().isCompleted()) {
             return CompletableFuture.completedFuture(false);
         }
         return services.tables().ask(() -> services.tables().program().set(decides))
