@@ -23,6 +23,7 @@ import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.sandbox.chain.Coin;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
@@ -47,6 +48,7 @@ public final class BitcoindWallet implements Wallet {
     private final ReservedCoins reservedCoins;
     private final BitcoindLocks locks;
     private final BitcoindPayments payments;
+    private final StuckCoins stuck;
     /** What is chosen for one transaction must be locked before the next one is made. */
     private final OneAtATime turn = new OneAtATime("bitcoind wallet");
     private volatile LongSupplier feeReserve = () -> 0;
@@ -59,6 +61,7 @@ public final class BitcoindWallet implements Wallet {
         this.reservedCoins = new ReservedCoins(state, state.take(), () -> WalletState.Own.NEW);
         this.locks = new BitcoindLocks(reservedCoins, rpc);
         this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong());
+        this.stuck = new StuckCoins(chain, bare -> signFeeInputs(bare, Optional.empty()));
     }
 
     /**
@@ -99,6 +102,7 @@ public final class BitcoindWallet implements Wallet {
     private final class Follower implements BlockListener {
         @Override
         public CompletionStage<?> connected(Block block) {
+            stuck.newBlock();
             turn.step(BitcoindWallet.this::tidy).whenComplete((done, failure) -> {
                 if (failure != null && !turn.isOver()) {
                     LOG.warn("bitcoind's wallet will be looked at again with the next block: {}", failure.getMessage());
@@ -316,7 +320,11 @@ public final class BitcoindWallet implements Wallet {
             Set<OutPoint> inChain = inChain(reservedCoins.feeCoins(purpose));
             List<FeeInput> all = new ArrayList<>(reservedCoins.fees(purpose));
             all.removeIf(coin -> !inChain.contains(coin.outPoint()));
-            List<FeeInput> missing = FeeCoinSelection.missing(all, locks.freeForFees(), amountSat, feeratePerKw);
+            List<FeeInput> free = locks.freeForFees();
+            if (!FeeCoins.isEnough(all, free, amountSat, feeratePerKw)) {
+                stuck.bringBack(rpc.toItself(await(chain.tip()).hash(), reservedCoins.all()));
+            }
+            List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
             locks.keep(purpose, missing);
             all.addAll(missing);
             return List.copyOf(all);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -16,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainException.Kind;
@@ -217,6 +219,22 @@ final class BitcoindWalletRpc implements AutoCloseable {
                 found.add(Bytes32.fromHex(entry.path("txid").asText()).reversed());
             }
         }
+        return found;
+    }
+
+    /** Those of them that spend none of these coins, and pay nobody but the wallet. */
+    List<ChainTransaction> toItself(Bytes32 tip, Set<OutPoint> without) throws InterruptedException {
+        Set<OutPoint> own = new HashSet<>();
+        unlocked(false).stream().filter(coin -> coin.confirmations() == 0).forEach(coin -> own.add(coin.outPoint()));
+        List<ChainTransaction> found = new ArrayList<>();
+        for (Bytes32 txid : own.isEmpty() ? Set.<Bytes32>of() : unconfirmed(tip)) {
+            if (own.contains(new OutPoint(txid, 0))) {
+                found.add(ChainTransaction.parse(Bytes.fromHex(
+                        call("gettransaction", txid.reversed().toHex()).path("hex").asText())));
+            }
+        }
+        found.removeIf(tx -> tx.inputs().stream().anyMatch(input -> without.contains(input.outPoint()))
+                || !IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint).allMatch(own::contains));
         return found;
     }
 

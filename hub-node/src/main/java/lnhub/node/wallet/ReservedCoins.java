@@ -89,6 +89,13 @@ final class ReservedCoins {
         return coins;
     }
 
+    /** The same, and what transactions of the wallet spend that are not buried yet. */
+    Set<OutPoint> all() {
+        Set<OutPoint> coins = promised();
+        funded.values().forEach(entry -> coins.addAll(inputs(entry)));
+        return coins;
+    }
+
     void save() {
         state.write(new WalletState.Content(own.get(), List.copyOf(funded.values()),
                 Collections.unmodifiableMap(fees), List.copyOf(paid.values()), leased.all()));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.ChosenCoins;
@@ -20,13 +21,12 @@ import lnhub.actors.chain.Wallet.Lease;
 import lnhub.node.wallet.WalletKeys.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import org.bitcoinj.core.Transaction;
-import org.bitcoinj.core.TransactionInput;
 import org.bitcoinj.crypto.DeterministicKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -233,9 +233,8 @@ final class SeedCoins {
 
     /** What our transactions that have not been seen yet spend, and what is kept for fees or leased. */
     private Set<OutPoint> locked() {
-        Set<OutPoint> locked = new HashSet<>(spentElsewhere);
-        reservedCoins.funded().forEach(entry -> locked.addAll(ReservedCoins.inputs(entry)));
-        locked.addAll(reservedCoins.promised());
+        Set<OutPoint> locked = reservedCoins.all();
+        locked.addAll(spentElsewhere);
         return locked;
     }
 
@@ -321,10 +320,15 @@ final class SeedCoins {
 
     // --- the fees of claims ---
 
-    synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw) {
+    /** @param lacking told of what {@link StuckCoins} may bring back, when the coins do not suffice; not to block */
+    synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw,
+            Consumer<List<ChainTransaction>> lacking) {
         List<FeeInput> kept = reservedCoins.fees(purpose).stream().filter(coin -> isInChain(coin.outPoint())).toList();
         List<FeeInput> free = free().stream()
                 .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList();
+        if (!FeeCoins.isEnough(kept, free, amountSat, feeratePerKw)) {
+            lacking.accept(ledger.toItself(reservedCoins.all()));
+        }
         return new Fees(kept, FeeCoinSelection.missing(kept, free, amountSat, feeratePerKw));
     }
 
@@ -385,16 +389,7 @@ final class SeedCoins {
     }
 
     synchronized Bytes sign(Bytes transaction, Optional<ChainTransaction> parent) {
-        Transaction tx = WitnessSigning.parse(transaction);
-        for (int i = 0; i < tx.getInputs().size(); i++) {
-            TransactionInput input = tx.getInput(i);
-            if (WitnessSigning.isBare(input)) {
-                OutPoint spent = WitnessSigning.outPoint(input);
-                OwnOutput coin = ledger.own(spent).or(() -> parent.flatMap(from -> ledger.ownIn(from, spent)))
-                        .orElseThrow(() -> WitnessSigning.notOurs(input));
-                WitnessSigning.sign(tx, i, coin.amountSat(), keys.privateKey(coin.path()));
-            }
-        }
-        return Bytes.wrap(tx.serialize());
+        return WitnessSigning.signBare(transaction, keys,
+                spent -> ledger.own(spent).or(() -> parent.flatMap(from -> ledger.ownIn(from, spent))));
     }
 }

@@ -47,6 +47,7 @@ public final class SeedWallet implements Wallet {
     private final Chain chain;
     private final BitcoinNetwork network;
     private final SeedCoins coins;
+    private final StuckCoins stuck;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     /** Ends when what was asked for last about coins for fees is done. */
     private CompletionStage<?> feesSettled = ready;
@@ -56,6 +57,7 @@ public final class SeedWallet implements Wallet {
         this.chain = chain;
         this.network = network;
         this.coins = coins;
+        this.stuck = new StuckCoins(chain, bare -> signFeeInputs(bare, Optional.empty()));
     }
 
     /**
@@ -91,6 +93,7 @@ public final class SeedWallet implements Wallet {
         public CompletionStage<?> connected(Block block) {
             coins.connect(block, ready.isDone());
             if (ready.isDone()) {
+                stuck.newBlock();
                 publishAgain();
                 findFree();
             }
@@ -302,7 +305,7 @@ public final class SeedWallet implements Wallet {
 
     /** What was kept before may be spent in the mempool, by the claim it was kept for; what is new must not be. */
     private CompletionStage<List<FeeInput>> keep(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw);
+        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw, stuck::bringBack);
         List<OutPoint> added = fees.missing().stream().map(FeeInput::outPoint).toList();
         return gone(added, () -> { }, this::dueNow).thenCompose(gone -> {
             coins.avoid(gone);

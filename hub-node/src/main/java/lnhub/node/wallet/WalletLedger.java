@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import lnhub.actors.chain.Block;
 import lnhub.node.bitcoind.BitcoinRules;
@@ -118,6 +119,14 @@ final class WalletLedger {
         spent.entrySet().removeIf(spend -> isConfirmed(spend.getValue())
                 || own(spend.getKey()).filter(coin -> coin.height > 0).isEmpty());
         return spent;
+    }
+
+    /** What is in no block, spends coins that are in one and none of these, and pays nobody but the wallet. */
+    List<ChainTransaction> toItself(Set<OutPoint> without) {
+        return spentUnconfirmed().values().stream().distinct().map(txid -> entries.get(txid).tx)
+                .filter(tx -> tx.inputs().stream().noneMatch(input -> without.contains(input.outPoint()))
+                        && tx.outputs().stream().allMatch(output -> keys.path(output.scriptPubkey()).isPresent()))
+                .toList();
     }
 
     void confirmed(ChainTransaction tx, int height) {

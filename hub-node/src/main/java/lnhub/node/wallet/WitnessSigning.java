@@ -3,6 +3,9 @@ package lnhub.node.wallet;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
@@ -51,6 +54,23 @@ final class WitnessSigning {
     static IllegalArgumentException notOurs(TransactionInput input) {
         return new IllegalArgumentException("the input that spends " + input.getOutpoint().hash() + ":"
                 + input.getOutpoint().index() + " has no witness, and that is no coin of the wallet");
+    }
+
+    /**
+     * Signs the inputs that have no witness yet.
+     *
+     * @throws IllegalArgumentException when one of them is not the wallet's own
+     */
+    static Bytes signBare(Bytes transaction, WalletKeys keys, Function<OutPoint, Optional<OwnOutput>> own) {
+        Transaction tx = parse(transaction);
+        for (int i = 0; i < tx.getInputs().size(); i++) {
+            TransactionInput input = tx.getInput(i);
+            if (isBare(input)) {
+                OwnOutput coin = own.apply(outPoint(input)).orElseThrow(() -> notOurs(input));
+                sign(tx, i, coin.amountSat(), keys.privateKey(coin.path()));
+            }
+        }
+        return Bytes.wrap(tx.serialize());
     }
 
     /** Signs a P2WPKH input with SIGHASH_ALL. BIP 143: the script code is the P2PKH script of the key's hash. */

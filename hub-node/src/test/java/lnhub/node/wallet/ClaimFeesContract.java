@@ -3,6 +3,8 @@ package lnhub.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import fr.acinq.bitcoin.ByteVector;
+import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -207,6 +209,33 @@ abstract class ClaimFeesContract extends WalletFixture {
         mine(1, TestMoney.ADDRESS);
         balance(100_000, 0, 0);
         check(get(wallet.fund(FUNDING, 50_000, 253)), 50_000, 253);
+    }
+
+    /**
+     * A block has taken the commitment without our child, and the next ones ask for 10 sat/vB. The HTLC of another
+     * channel is due, and needs that coin.
+     */
+    @Test
+    void bringsBackACoinThatPaysForNothingWhenAClaimLacksIt() throws Exception {
+        deposit(100_000);
+        Transaction own = reward();
+        Transaction commitment = TestMoney.spend(own, TestMoney.pay(330, FUNDING),
+                TestMoney.pay(own.txOut.getFirst().amount.toLong() - 5_000));
+        assertThat(publish(TestMoney.raw(commitment))).isInstanceOf(Published.Accepted.class);
+        mine(1, TestMoney.ADDRESS);
+        Transaction child = claim(reserve(PURPOSE, 50_000).getFirst(), commitment, 400)
+                .updateWitness(1, new ScriptWitness(List.of(new ByteVector(new byte[] {0x51}))));
+        assertThat(publish(signed(child))).isInstanceOf(Published.Accepted.class);
+        balance(0, 100_000 + 330 - 400, 0);
+        get(wallet.releaseFees(PURPOSE));
+        assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        // One input and one output at 2,500 sat per 1000 weight units.
+        long restSat = 100_000 - 1_098;
+        balance(0, restSat, 0);
+        assertThat(get(chain.unmined(TestMoney.txid(child)))).isEmpty();
+        mine(1, TestMoney.ADDRESS);
+        balance(restSat, 0, 0);
+        assertThat(amounts(reserve(OTHER_PURPOSE, 20_000))).containsExactly(restSat);
     }
 
     @Test

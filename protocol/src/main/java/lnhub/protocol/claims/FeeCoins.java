@@ -52,7 +52,8 @@ public final class FeeCoins {
         return (long) Math.ceil((double) wantedSat * feeratePerKw / wantedPerKw);
     }
 
-    private static boolean isEnough(List<FeeInput> kept, List<FeeInput> free, long amountSat, int feeratePerKw) {
+    /** Whether they bring so much, after the fee of spending them. */
+    public static boolean isEnough(List<FeeInput> kept, List<FeeInput> free, long amountSat, int feeratePerKw) {
         return leftSat(kept, feeratePerKw) + leftSat(choose(kept, free, amountSat, feeratePerKw), feeratePerKw)
                 >= amountSat;
     }

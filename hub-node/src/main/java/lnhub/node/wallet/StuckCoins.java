@@ -1,0 +1,90 @@
+package lnhub.node.wallet;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import lnhub.actors.StageFailure;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Unmined;
+import lnhub.actors.chain.Unspent;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.ReturnTransaction;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A block may take a commitment without our child that was to pay for it. That stays in the mempool and pays for
+ * nothing, and once fees have risen it keeps its coins until they fall. So when a claim lacks coins such a transaction
+ * is replaced by one that brings them back with the next block. The claim could not replace it itself where it pays for
+ * another commitment: no replacement may have a new unconfirmed input (BIP 125, rule 2). For all threads.
+ */
+final class StuckCoins {
+    private static final Logger LOG = LoggerFactory.getLogger(StuckCoins.class);
+
+    private final Chain chain;
+    private final Function<Bytes, CompletionStage<Bytes>> sign;
+    /** Since the last block: claims ask every few seconds, and estimates change with blocks. */
+    private final Set<Bytes32> judged = ConcurrentHashMap.newKeySet();
+
+    /** @param sign adds the wallet's witnesses */
+    StuckCoins(Chain chain, Function<Bytes, CompletionStage<Bytes>> sign) {
+        this.chain = chain;
+        this.sign = sign;
+    }
+
+    void newBlock() {
+        judged.clear();
+    }
+
+    /**
+     * Nobody waits for it: a claim asks again, and then this is tried again.
+     *
+     * @param idle in the mempool; they spend coins of the wallet that nobody has reserved, and pay the wallet alone
+     */
+    void bringBack(List<ChainTransaction> idle) {
+        idle.stream().filter(stuck -> judged.add(stuck.txid())).forEach(stuck -> replacement(stuck)
+                .thenCompose(better -> better.map(bare -> publish(stuck, bare))
+                        .orElse(CompletableFuture.completedStage(null)))
+                .exceptionally(failure -> {
+                    LOG.warn("a claim lacks coins that wait in transaction {}, which could not be replaced: {}",
+                            stuck.txid().reversed(), StageFailure.cause(failure).getMessage());
+                    judged.remove(stuck.txid());
+                    return null;
+                }));
+    }
+
+    /** None while it still pays for something: for an input that is in no block yet. */
+    private CompletionStage<Optional<Bytes>> replacement(ChainTransaction stuck) {
+        List<CompletableFuture<Optional<Unspent>>> inputs = stuck.inputs().stream()
+                .map(input -> chain.unspentOutput(input.outPoint()).toCompletableFuture()).toList();
+        return CompletableFuture.allOf(inputs.toArray(CompletableFuture<?>[]::new)).thenCompose(all -> {
+            List<Unspent> confirmed = inputs.stream().flatMap(input -> input.join().stream()).toList();
+            List<FeeInput> coins = confirmed.stream().filter(input -> FeeCoinSelection.isP2wpkh(input.scriptPubkey()))
+                    .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList();
+            return chain.unmined(stuck.txid()).thenCombine(chain.feeRates(), (waiting, rates) -> waiting
+                    .filter(any -> confirmed.size() == inputs.size()).map(Unmined::alone).flatMap(paid ->
+                            ReturnTransaction.of(coins, paid, stuck.outputs().getFirst().scriptPubkey(),
+                                    rates.within(1))));
+        });
+    }
+
+    private CompletionStage<Void> publish(ChainTransaction stuck, Bytes replacement) {
+        return sign.apply(replacement).thenCompose(chain::publish).thenAccept(answer -> {
+            if (answer instanceof Published.Rejected rejected) {
+                LOG.warn("a claim lacks coins that wait in transaction {}, and its replacement is refused: {}",
+                        stuck.txid().reversed(), rejected.reason());
+            } else {
+                LOG.info("a claim lacks coins that waited in transaction {}: that was replaced",
+                        stuck.txid().reversed());
+            }
+        });
+    }
+}
