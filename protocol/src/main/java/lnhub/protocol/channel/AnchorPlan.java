@@ -41,13 +41,12 @@ final class AnchorPlan {
     /** Below it no child of a commitment would relay. */
     private static final long LEAST_BUDGET_SAT = 1_000;
 
-    /** A commitment that is signed, and which HTLCs are at stake. */
-    private record Waiting(Optional<Claim> anchor, long weight, long feeSat, View view, Bytes transaction) {
+    /** A commitment that is signed. */
+    private record Waiting(Optional<Claim> anchor, long weight, long feeSat, Bytes transaction) {
 
         static Waiting of(Commitment inForce, ChannelParams params, View view, Bytes transaction) {
             return new Waiting(AnchorClaim.of(ChainClaims.channel(params), inForce, view.isLocal()),
-                    params.format().commitmentWeight(inForce.htlcTransactions().size()), inForce.feeSat(), view,
-                    transaction);
+                    params.format().commitmentWeight(inForce.htlcTransactions().size()), inForce.feeSat(), transaction);
         }
     }
 
@@ -144,19 +143,18 @@ final class AnchorPlan {
         long feeSat = params.capacitySat()
                 - parsed.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
         return AnchorClaim.of(ChainClaims.channel(params), parsed).map(anchor -> new Waiting(Optional.of(anchor),
-                params.format().commitmentWeight(parsed.outputs().size() - USUAL_OUTPUTS), feeSat, View.LOCAL,
-                transaction));
+                params.format().commitmentWeight(parsed.outputs().size() - USUAL_OUTPUTS), feeSat, transaction));
     }
 
     private static Optional<ClaimBatch> wanted(Waiting waiting, Commitments commitments, Hearsay chain,
             Context context) {
         long weight = waiting.weight();
-        int blocksLeft = blocksLeft(commitments, waiting.view(), context.blockHeight() + 1);
+        int blocksLeft = blocksLeft(commitments, context.blockHeight() + 1);
         // What can wait never pays more than the next block costs: it may wait because no mempool takes it. What haste
         // may cost is for the operator to say.
         int within = chain.haste().isPresent() ? FeePolicy.RELAXED_TARGET : 1;
         long patientSat = (weight + CHILD_WEIGHT) * context.feerateWithin().applyAsInt(within) / 1000;
-        long worthSat = budgetSat(commitments, waiting.view());
+        long worthSat = budgetSat(commitments);
         long budgetSat = Math.max(blocksLeft < RELAXED_BLOCKS ? worthSat : Math.min(worthSat, patientSat),
                 chain.haste().map(haste -> haste.budgetSat() - haste.budgetSat() / SPARE_SHARE).orElse(0L));
         long highest = Math.min(budgetSat * 1000 / weight, FeePolicy.HIGHEST_PER_KW);
@@ -182,31 +180,29 @@ final class AnchorPlan {
                 .map(seen -> context.blocksWaited(Math.max(seen.height(), chain.closing().orElse(0)))).orElse(0);
     }
 
-    /** Until the first HTLC on it can be taken by the peer, or must be taken by us before it is due upstream. */
-    private static int blocksLeft(Commitments commitments, View view, int nextHeight) {
+    /**
+     * Until the first HTLC can be taken by the peer, or must be taken by us before it is due upstream. Also one that
+     * the waiting commitment lacks: until that is in a block the peer can publish another, which it has not revoked.
+     */
+    private static int blocksLeft(Commitments commitments, int nextHeight) {
         long left = RELAXED_BLOCKS;
         for (Htlc.Offered htlc : commitments.offered().htlcs()) {
-            left = view.carries(htlc)
-                    ? Math.min(left, htlc.cltvExpiry() + FeePolicy.SECURITY_DELAY - nextHeight) : left;
+            left = Math.min(left, htlc.cltvExpiry() + FeePolicy.SECURITY_DELAY - nextHeight);
         }
         for (Htlc.Received htlc : commitments.received().htlcs()) {
-            left = isOurs(htlc, view) ? Math.min(left, htlc.cltvExpiry() - nextHeight) : left;
+            left = htlc.preimage().isPresent() ? Math.min(left, htlc.cltvExpiry() - nextHeight) : left;
         }
         return (int) Math.max(0, left);
     }
 
-    private static boolean isOurs(Htlc.Received htlc, View view) {
-        return view.carries(htlc) && htlc.preimage().isPresent();
-    }
-
-    private static long budgetSat(Commitments commitments, View view) {
+    private static long budgetSat(Commitments commitments) {
         long balanceMsat = commitments.localMsat() / BALANCE_SHARE;
         long msat = balanceMsat;
         for (Htlc.Offered htlc : commitments.offered().htlcs()) {
-            msat += view.carries(htlc) ? htlc.amountMsat() / 2 : 0;
+            msat += htlc.amountMsat() / 2;
         }
         for (Htlc.Received htlc : commitments.received().htlcs()) {
-            msat += isOurs(htlc, view) ? htlc.amountMsat() / 2 : 0;
+            msat += htlc.preimage().isPresent() ? htlc.amountMsat() / 2 : 0;
         }
         // Whoever opens and ends small channels would have all coins of the wallet pay for them.
         return msat == balanceMsat ? msat / 1000 : Math.max(LEAST_BUDGET_SAT, msat / 1000);

@@ -2,19 +2,11 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.channel.commitment.Signer;
-import lnhub.protocol.claims.AnchorClaim;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ClaimRequest;
-import lnhub.protocol.claims.ClaimTransaction;
-import lnhub.protocol.claims.FeeInput;
-import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
-import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,35 +79,9 @@ class RevokedRivalTest {
         chained.pair.exchange();
         chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
         chained.alice.mute = true;
-        pin(alice.kept().getFirst(), children);
+        ledger.pin(Set.of(chained.burden(chained.alice, alice.kept().getFirst(), PIN_SAT, children)));
         ledger.fullBelowPerKw = FEERATE * 3 / 4;
         chained.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         return alice.kept().getFirst().transaction();
-    }
-
-    /** With a child of the greatest weight, which pays much in all and little for its weight. */
-    private void pin(Rogue.Kept revoked, int children) {
-        TestNode node = chained.pair.alice.node;
-        Signer signer = node.signer(chained.pair.alice.ref);
-        OutPoint coin = ledger.pay(node.coinScript(), 2 * PIN_SAT, 1).getFirst();
-        chained.book.paid(coin, 2 * PIN_SAT, node.coinScript());
-        ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(
-                List.of(AnchorClaim.of(ChainClaims.channel(chained.pair.alice.commitments().params()),
-                        revoked.commitment(), true).orElseThrow()),
-                List.of(new FeeInput(coin, 2 * PIN_SAT, FeeInput.P2WPKH_WITNESS_SIZE)), node.coinScript(), 253,
-                Long.MAX_VALUE, PIN_SAT, ClaimRequest.Unconfirmed.NONE));
-        publish(revoked.transaction());
-        publish(TestChain.signCoins(child.signed(signer::signClaim), node.key, chained.book::paidSat));
-        if (children > 1) {
-            OutPoint rest = new OutPoint(child.txid(), 0);
-            long restSat = child.outputs().getFirst().amountSat();
-            chained.book.paid(rest, restSat, node.coinScript());
-            publish(chained.book.spending(new FeeInput(rest, restSat, FeeInput.P2WPKH_WITNESS_SIZE), node));
-        }
-        ledger.pin(Set.of(child.txid()));
-    }
-
-    private void publish(Bytes transaction) {
-        assertThat(ledger.publish(List.of(transaction))).isEmpty();
     }
 }
