@@ -234,7 +234,7 @@ final class Enforcement {
         if (context.walletScript().isEmpty() && open.filter(List::isEmpty).isEmpty()) {
             draft.effect(new Effect.FindWallet());
         }
-        open.ifPresentOrElse(plan::publish, () -> payForCommitment(plan));
+        open.ifPresentOrElse(plan::publish, () -> payForCommitment(plan, reserved.isEmpty()));
         plan.ask();
         return plan;
     }
@@ -257,19 +257,26 @@ final class Enforcement {
         publish(Optional.empty());
     }
 
-    private void payForCommitment(ClaimPlan plan) {
+    /** @param asks whether coins are asked for now, and not those used that have just come */
+    private void payForCommitment(ClaimPlan plan, boolean asks) {
         draft.link(draft.link().closing(context.blockHeight()));
         List<ClaimBatch> all = AnchorPlan.wanted(state, draft.link().chain(), context);
-        releaseStranded(all);
-        for (ClaimBatch wanted : all) {
-            state.claims().stream().filter(claim -> claim.spends(wanted.claims().getFirst().outPoint())).findFirst()
-                    .ifPresentOrElse(published -> plan.improve(published, wanted), () -> plan.begin(wanted));
+        if (asks) {
+            releaseStranded(all);
         }
+        for (ClaimBatch wanted : all) {
+            childFor(wanted).ifPresentOrElse(published -> plan.improve(published, wanted), () -> plan.begin(wanted));
+        }
+    }
+
+    private Optional<PublishedClaim> childFor(ClaimBatch anchor) {
+        return state.claims().stream().filter(claim -> claim.spends(anchor.claims().getFirst().outPoint())).findFirst();
     }
 
     /**
      * Coins may pay for a commitment that no mempool has any more, and that we cannot publish: after a restart the
      * peer's is not known. What takes its place may need them; a block's time is enough to hear of the other.
+     * The one in the mempool comes first, and ours keeps no coin while that pays too little: it may never get in.
      */
     private void releaseStranded(List<ClaimBatch> wanted) {
         Hearsay chain = draft.link().chain();
@@ -277,8 +284,11 @@ final class Enforcement {
             return;
         }
         Optional<Bytes32> seen = chain.spend().map(spend -> ChainTransaction.parse(spend.transaction()).txid());
+        ClaimBatch first = wanted.getFirst();
+        boolean isPaid = childFor(first).filter(child -> child.feeratePerKw() >= first.leastPerKw()).isPresent();
+        List<ClaimBatch> served = isPaid ? wanted : List.of(first);
         state.claims().stream().filter(claim -> seen.filter(claim.outputs().getFirst().txid()::equals).isEmpty()
-                        && wanted.stream().noneMatch(batch -> claim.spends(batch.claims().getFirst().outPoint())))
+                        && served.stream().noneMatch(batch -> claim.spends(batch.claims().getFirst().outPoint())))
                 .forEach(this::release);
     }
 
