@@ -58,12 +58,33 @@ final class BitcoindLocks {
             // They may be another process's by now.
             reservedCoins.requireHeld();
         }
-        rpc.unlock(orphans);
-        reserved.removeAll(locked);
+        known = false;
+        if (unlockOnly(orphans)) {
+            reserved.removeAll(locked);
+        }
         for (OutPoint coin : reserved) {
             lockUnlessSpent(coin);
         }
         known = true;
+    }
+
+    /**
+     * A coin stays locked when a transaction spends it that bitcoind's wallet has seen before: a claim that was out of
+     * the mempool for a while. What is spent bitcoind refuses to unlock by its name, and all that is named with it.
+     *
+     * @return false when all others had to be unlocked with them
+     */
+    private boolean unlockOnly(Set<OutPoint> coins) throws InterruptedException {
+        try {
+            rpc.unlock(coins);
+            return true;
+        } catch (RpcError error) {
+            if (error.code() != RpcError.INVALID_PARAMETER) {
+                throw error;
+            }
+            rpc.unlockAll();
+            return false;
+        }
     }
 
     /**

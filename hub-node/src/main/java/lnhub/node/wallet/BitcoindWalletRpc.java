@@ -163,13 +163,17 @@ final class BitcoindWalletRpc implements AutoCloseable {
         }
     }
 
-    /** What is not locked, or spent, is passed over. */
+    /** What is not locked is passed over. */
     void unlock(Collection<OutPoint> coins) throws InterruptedException {
         Set<OutPoint> locked = new HashSet<>(locked());
         locked.retainAll(coins);
         if (!locked.isEmpty()) {
             call("lockunspent", true, json(locked));
         }
+    }
+
+    void unlockAll() throws InterruptedException {
+        call("lockunspent", true);
     }
 
     private static ArrayNode json(Collection<OutPoint> coins) {

@@ -189,6 +189,41 @@ abstract class ClaimFeesContract extends WalletFixture {
         assertThat(reserve(PURPOSE, 50_000)).containsExactly(coin);
     }
 
+    /** A full mempool throws a claim out, or a peer does, and the same transaction gets into a block after all. */
+    @Test
+    void aClaimThatWasOutOfTheMempoolForAWhileLeavesOtherCoinsOfUse() throws Exception {
+        deposit(100_000, 150_000, 200_000);
+        List<FeeInput> others = reserve(Bytes32.ZEROES, 160_000);
+        Transaction peers = reward();
+        mine(1, TestMoney.ADDRESS);
+        Transaction own = reward();
+        Transaction claim = claim(reserve(PURPOSE, 50_000).getFirst(), own, 20_000);
+        long paidSat = claim.txOut.getFirst().amount.toLong();
+        assertThat(publish(signed(claim))).isInstanceOf(Published.Accepted.class);
+        balance(150_000, paidSat, 200_000);
+        throwOut(own, peers);
+        mine(1, TestMoney.ADDRESS);
+        balance(150_000, 0, 300_000);
+        assertThat(publish(signed(claim))).isInstanceOf(Published.Accepted.class);
+        mine(1, TestMoney.ADDRESS);
+        get(wallet.releaseFees(PURPOSE));
+        assertThat(amounts(reserve(OTHER_PURPOSE, 120_000))).containsExactly(150_000L);
+        balance(paidSat, 0, 350_000);
+        restart();
+        assertThat(reserve(Bytes32.ZEROES, 160_000)).isEqualTo(others);
+    }
+
+    /** What spends the first is replaced, and the replacement by one that leaves that alone. */
+    private void throwOut(Transaction contested, Transaction peers) throws Exception {
+        long peersSat = peers.txOut.getFirst().amount.toLong();
+        Transaction both = new Transaction(2, List.of(TestMoney.input(contested), TestMoney.input(peers)),
+                List.of(TestMoney.pay(contested.txOut.getFirst().amount.toLong() + peersSat - 60_000)), 0);
+        assertThat(publish(TestMoney.raw(TestMoney.sign(TestMoney.sign(both, 0, contested), 1, peers))))
+                .isInstanceOf(Published.Accepted.class);
+        assertThat(publish(TestMoney.raw(TestMoney.spend(peers, TestMoney.pay(peersSat - 90_000)))))
+                .isInstanceOf(Published.Accepted.class);
+    }
+
     /** Both sides have closed by force: the commitment whose anchor was spent with the coin never confirms. */
     @Test
     void aCoinWhoseClaimLostItsParentIsFreeAgain() throws Exception {
