@@ -103,8 +103,8 @@ public final class SeedWallet implements Wallet {
         @Override
         public void upToDate(boolean recent) {
             if (!ready.isDone()) {
-                ready.completeAsync(() -> null);
                 publishAgain();
+                ready.completeAsync(() -> null);
             }
         }
 
@@ -131,6 +131,7 @@ public final class SeedWallet implements Wallet {
 
     private void publishAgain() {
         for (WalletState.Funded entry : coins.toPublish()) {
+            coins.see(entry.tx());
             chain.publish(entry.tx().raw()).whenComplete((published, failure) ->
                     LOG.info("published {} again: {}", entry.tx().txid().reversed(),
                             failure == null ? published : failure.getMessage()));
@@ -264,6 +265,8 @@ public final class SeedWallet implements Wallet {
         if (first.isPresent()) {
             return CompletableFuture.completedFuture(first.get());
         }
+        // Who is not told what became of it looks for it among the wallet's transactions, before he pays again.
+        coins.see(ChainTransaction.parse(payment.signedTx()));
         return chain.publish(payment.signedTx()).handle((published, silence) -> {
             if (silence != null) {
                 LOG.warn("the payment {} will be published when the chain answers again: {}",
@@ -277,9 +280,9 @@ public final class SeedWallet implements Wallet {
     private FundedTransaction published(FundedTransaction payment, Published published) {
         if (published instanceof Published.Rejected rejected) {
             coins.forget(payment.txid());
+            coins.forgetUnlessConfirmed(payment.txid());
             throw new IllegalArgumentException("nothing was paid, the network refuses: " + rejected.reason());
         }
-        coins.see(ChainTransaction.parse(payment.signedTx()));
         return payment;
     }
 
