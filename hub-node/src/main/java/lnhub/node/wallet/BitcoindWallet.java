@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -122,10 +121,11 @@ public final class BitcoindWallet implements Wallet {
         Set<Bytes32> buried = new HashSet<>();
         List<WalletState.Funded> lost = new ArrayList<>();
         for (WalletState.Funded entry : reservedCoins.funded()) {
-            OptionalInt confirmations = rpc.confirmations(entry.tx().txid());
-            if (confirmations.isEmpty() && entry.publish()) {
+            int confirmations = rpc.confirmations(entry.tx().txid()).orElse(0);
+            // bitcoind's wallet still has what the mempool has thrown out, and tries that only once a day or so.
+            if (confirmations == 0 && entry.publish()) {
                 lost.add(entry);
-            } else if (Math.abs(confirmations.orElse(0)) >= ReservedCoins.BURIED) {
+            } else if (Math.abs(confirmations) >= ReservedCoins.BURIED) {
                 // Or, when negative, something else that spends its coins is that deep.
                 buried.add(entry.tx().txid());
             }

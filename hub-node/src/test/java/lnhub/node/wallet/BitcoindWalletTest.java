@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.chain.Chain;
@@ -18,6 +20,7 @@ import lnhub.actors.chain.WalletTakenOver;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.Recording;
+import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -176,6 +179,20 @@ class BitcoindWalletTest extends WalletLeasesContract {
         wallet = open(chain, kept);
         assertThat(get(wallet.unseen())).containsExactly(funded);
         assertThat(kept.text()).doesNotContain("\"account\":\"" + name + "\"");
+    }
+
+    /** bitcoind itself tries again after up to 36 hours: so long the change would pay for no claim. */
+    @Test
+    void aPaymentThatTheMempoolHasThrownOutIsPublishedWithTheNextBlock() throws Exception {
+        deposit(500_000);
+        FundedTransaction sent = get(wallet.send(Wallet.UNNAMED, FUNDING, 400_000, 253));
+        // What is older than two weeks goes when the next transaction comes.
+        rpc.call("setmocktime", Instant.now().plus(Duration.ofDays(15)).getEpochSecond());
+        pay(FUNDING, 10_000);
+        rpc.call("setmocktime", 0);
+        assertThat(get(chain.unmined(sent.txid()))).isEmpty();
+        mine(1, TestMoney.ADDRESS);
+        balance(0, 100_000 - sent.feeSat(), 0);
     }
 
     @Test
