@@ -13,6 +13,8 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
 
 /**
  * H2's driver, with one transaction at a time that may write. A commit writes H2's maps to the file one after the
@@ -21,6 +23,12 @@ import java.util.concurrent.TimeUnit;
  */
 public final class OneWriterH2 extends org.h2.Driver {
     private static final int PATIENCE_SECONDS = 9;
+    /**
+     * The file's header may be 22 commits old, and after a kill H2 finds the latest by going from each to the next. One
+     * of them that is overwritten ends that way early, and all behind it are lost without a word. H2 relies on its
+     * retention time for that, which is too short here, and has no setting for this.
+     */
+    private static final int COMMITS_KEPT = 24;
     /** One for each database that this process has open. */
     private static final Map<String, Semaphore> TURNS = new ConcurrentHashMap<>();
 
@@ -35,8 +43,13 @@ public final class OneWriterH2 extends org.h2.Driver {
     @Override
     public Connection connect(String url, Properties properties) throws SQLException {
         Connection connection = super.connect(url, properties);
-        return connection == null ? null : new Writer(connection, TURNS.computeIfAbsent(url,
-                any -> new Semaphore(1, true))).proxy();
+        if (connection == null) {
+            return null;
+        }
+        if (connection.unwrap(JdbcConnection.class).getSession() instanceof SessionLocal embedded) {
+            embedded.getDatabase().getStore().getMvStore().setVersionsToKeep(COMMITS_KEPT);
+        }
+        return new Writer(connection, TURNS.computeIfAbsent(url, any -> new Semaphore(1, true))).proxy();
     }
 
     private interface Call {
