@@ -103,14 +103,16 @@ public final class WalletStates {
          */
         public synchronized boolean write(Bytes content) throws SQLException {
             checked(content);
-            if (lost || !isStillHeld()) {
-                return false;
+            // Another version need not be another owner's: a write that was given up may have been committed since.
+            while (!lost && isStillHeld()) {
+                certain = false;
+                if (replace(wallet, version, new Row(version + 1, owner, content))) {
+                    certain = true;
+                    version++;
+                    return true;
+                }
             }
-            certain = false;
-            lost = !replace(wallet, version, new Row(version + 1, owner, content));
-            certain = true;
-            version++;
-            return !lost;
+            return false;
         }
 
         /** Whether nobody has taken the row since, as far as the database knows at this moment. */

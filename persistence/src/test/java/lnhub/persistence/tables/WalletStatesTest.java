@@ -9,12 +9,15 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -124,6 +127,47 @@ class WalletStatesTest {
             assertThat(take(states).taken()).isEqualTo(TWO);
             assertThat(owner.write(THREE)).isFalse();
         }
+    }
+
+    /** PostgreSQL waits for its disk or its standby longer than the owner does, and commits all the same. */
+    @Test
+    void aWriteThatIsCommittedLateIsNotTakenForAnotherOwners() throws SQLException {
+        try (HikariDataSource tables = tables(Dialect.POSTGRESQL); Connection disk = tables.getConnection();
+                Statement stalls = disk.createStatement()) {
+            AtomicBoolean impatient = new AtomicBoolean();
+            WalletStates states = new WalletStates(impatientOnce(tables, impatient));
+            WalletStates.Owned owner = states.take("seed", () -> ONE, content -> { });
+            stalls.execute("CREATE FUNCTION stall() RETURNS trigger LANGUAGE plpgsql AS "
+                    + "$$ BEGIN PERFORM pg_advisory_xact_lock(1); RETURN NULL; END $$");
+            stalls.execute("CREATE CONSTRAINT TRIGGER at_commit AFTER UPDATE ON wallet INITIALLY DEFERRED "
+                    + "FOR EACH ROW EXECUTE FUNCTION stall()");
+            stalls.execute("SELECT pg_advisory_lock(1)");
+            impatient.set(true);
+            assertThatThrownBy(() -> owner.write(TWO)).isInstanceOf(SQLException.class);
+            assertThat(owner.isHeld()).isTrue();
+            stalls.execute("SELECT pg_advisory_unlock(1)");
+            assertThat(owner.write(THREE)).as("nobody has taken the wallet").isTrue();
+            assertThat(take(states).taken()).isEqualTo(THREE);
+        }
+    }
+
+    /** @param impatient whether the answer to the next commit is hardly waited for */
+    private static DataSource impatientOnce(DataSource tables, AtomicBoolean impatient) {
+        return (DataSource) Proxy.newProxyInstance(DataSource.class.getClassLoader(),
+                new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
+                    Connection connection = tables.getConnection();
+                    return Proxy.newProxyInstance(DataSource.class.getClassLoader(), new Class<?>[] {Connection.class},
+                            (inner, of, given) -> {
+                                if (of.getName().equals("commit") && impatient.getAndSet(false)) {
+                                    connection.setNetworkTimeout(Runnable::run, 50);
+                                }
+                                try {
+                                    return of.invoke(connection, given);
+                                } catch (InvocationTargetException failed) {
+                                    throw failed.getCause();
+                                }
+                            });
+                });
     }
 
     /** @param fault the next commit fails: -1 without having happened, 1 after it has */
