@@ -110,6 +110,11 @@ public sealed interface PeerCommand {
     record OpenNext() implements PeerCommand {
     }
 
+    /** To itself: does this channel know that it is being opened? @param replyTo who has asked for it, if we have */
+    record LookAfter(ChannelRef ref, ActorRef<ConnectionCommand> connection,
+            Optional<ActorRef<Effect.Outcome>> replyTo) implements PeerCommand {
+    }
+
     /** To itself: whether the peer may open this channel. Who accepts it says where it pays us. */
     record Judged(Opening opening, Verdict verdict) implements PeerCommand {
     }

@@ -29,6 +29,7 @@ import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
@@ -58,6 +59,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private final OwnOpenings ownOpenings;
     private final Consumer<ActorRef<PeerCommand>> passivate;
     private final MissedChannels missed;
+    private final BegunChannels unrecorded;
     private Optional<PeerCommand.Connected> current = Optional.empty();
     /** The connection before: what it says while it is being closed may come late. */
     private Optional<ActorRef<ConnectionCommand>> replaced = Optional.empty();
@@ -89,6 +91,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.dialler = new Dialler(nodeId, services, context, timers);
         this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef);
         this.missed = new MissedChannels(services, timers);
+        this.unrecorded = new BegunChannels(entities, context.getSelf(), timers);
     }
 
     @Override
@@ -145,6 +148,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case PeerCommand.OpenUnfunded later -> ownOpenings.openUnfunded(later.open(), current.isPresent());
             case PeerCommand.OpenWithScript open -> open(open);
             case PeerCommand.OpenNext next -> ownOpenings.next();
+            case PeerCommand.LookAfter channel -> unrecorded.look(channel);
             case PeerCommand.Query query -> query.replyTo().tell(PeerCommand.Status.of(current,
                     Math.max(0, connections - 1), state.channels().size()));
             case PeerCommand.Locate locate ->
@@ -238,6 +242,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         boolean known = state.channels().containsKey(register.ref());
         boolean fresh = opening.values().remove(register.ref());
         ownOpenings.settled(register.ref());
+        unrecorded.settled(register.ref());
         if (current.isPresent()) {
             if (!known && !fresh) {
                 channel(register.ref(), new ChannelCommand.PeerConnected(current.get().connection(),
@@ -259,6 +264,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private Effect<PeerEvent, PeerState> ended(PeerState state, PeerCommand.Ended ended) {
         opening.values().remove(ended.ref());
         ownOpenings.settled(ended.ref());
+        unrecorded.settled(ended.ref());
         return state.channels().containsKey(ended.ref())
                 ? Effect().persist(new PeerEvent.ChannelEnded(ended.ref())) : Effect().none();
     }
@@ -274,7 +280,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         ChannelRef ref = prepared.wanted().ref();
         Bytes32 temporaryId = services.random().get();
         ownOpenings.begun(ref);
-        start(temporaryId, ref);
+        start(temporaryId, ref, Optional.of(open.replyTo()));
         Command.Open order = new Command.Open(ref, nodeId, temporaryId, open.fundingSat(), open.pushMsat(),
                 open.announce(), CommitmentFormat.ANCHORS, script, open.feeratePerKw());
         channel(ref, new ChannelCommand.Ask(prepared.order(order), open.replyTo()));
@@ -284,9 +290,10 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         return ChannelRef.with(nodeId.toArray(), services.random().get());
     }
 
-    private void start(Bytes32 temporaryId, ChannelRef ref) {
+    private void start(Bytes32 temporaryId, ChannelRef ref, Optional<ActorRef<Outcome>> replyTo) {
         PeerCommand.Connected connected = current.orElseThrow();
         opening.put(temporaryId, ref);
+        unrecorded.begun(new PeerCommand.LookAfter(ref, connected.connection(), replyTo));
         channel(ref, new ChannelCommand.PeerConnected(connected.connection(), connected.channelFeatures()));
         connected.connection().tell(new ConnectionCommand.Route(temporaryId, ref));
     }
@@ -323,7 +330,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
                     refuse(message, "temporary_channel_id is in use");
             case Verdict.Accepted accepted -> {
                 ChannelRef ref = newRef();
-                start(id, ref);
+                start(id, ref, Optional.empty());
                 channel(ref, new ChannelCommand.Tell(new Command.Accept(ref, nodeId, message,
                         accepted.closeScript().orElseThrow(), accepted.terms())));
             }

@@ -1,0 +1,61 @@
+package lnhub.actors.peer;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.ConnectionCommand;
+import lnhub.actors.messages.Entities;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Unfunded;
+import lnhub.protocol.units.ChannelRef;
+
+/**
+ * Looks after channels that were told to begin, until they have a record or have ended. That order is lost when the
+ * journal takes too long to read or to remember the channel, or when its shard moves just then. Nobody would notice:
+ * the channel has said nothing yet, so its connection has nothing to count.
+ */
+final class BegunChannels {
+    private static final Duration ASK_AGAIN = Duration.ofSeconds(5);
+    private static final String LOST = "the order to open a channel was lost inside this node";
+
+    private final Entities entities;
+    private final ActorRef<PeerCommand> self;
+    private final TimerScheduler<PeerCommand> timers;
+
+    BegunChannels(Entities entities, ActorRef<PeerCommand> self, TimerScheduler<PeerCommand> timers) {
+        this.entities = entities;
+        this.self = self;
+        this.timers = timers;
+    }
+
+    void begun(PeerCommand.LookAfter channel) {
+        timers.startTimerWithFixedDelay(channel.ref(), channel, ASK_AGAIN);
+    }
+
+    void settled(ChannelRef ref) {
+        timers.cancel(ref);
+    }
+
+    /** The question goes the way that the order went, behind it. */
+    void look(PeerCommand.LookAfter channel) {
+        if (!timers.isTimerActive(channel.ref())) {
+            // This has waited behind the channel's end.
+            return;
+        }
+        entities.channel(channel.ref()).<ChannelCommand.Snapshot>ask(ChannelCommand.Query::new, ASK_AGAIN)
+                .thenAccept(answer -> {
+                    if (answer.state() instanceof Unfunded && !answer.connected()) {
+                        lost(channel);
+                    }
+                });
+    }
+
+    /** In any thread. Without its connection the opening is over for the peer too, and cannot begin late. */
+    private void lost(PeerCommand.LookAfter channel) {
+        channel.connection().tell(new ConnectionCommand.Close(LOST));
+        channel.replyTo().ifPresent(operator -> operator.tell(new Effect.Outcome.Refused(LOST)));
+        self.tell(new PeerCommand.Ended(channel.ref()));
+    }
+}
