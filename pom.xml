@@ -36,13 +36,15 @@
     <bitcoin.kmp>0.30.0</bitcoin.kmp>
     <bitcoinj>0.17.1</bitcoinj>
     <kryo>5.6.2</kryo>
+    <!-- Not 2.5.252: after a kill that has lost commits which it had confirmed, as KilledBetweenWritesTest shows. -->
     <h2>2.4.240</h2>
     <micrometer>1.18.0</micrometer>
     <junit>5.14.1</junit>
     <jqwik>1.9.3</jqwik>
     <jmh>1.37</jmh>
     <jazzer>0.30.0</jazzer>
-    <test.jvm>-Xmx1500m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dakka.logger-startup-timeout=1m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
+    <!-- H2 runs as in a hub: some of its assertions are wrong (its issue 4048), and one that fails closes the database. -->
+    <test.jvm>-Xmx1500m -da:org.h2... -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dakka.logger-startup-timeout=1m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
     <!-- How many test classes run at once. -->
     <test.classes>2</test.classes>
     <test.parameters>

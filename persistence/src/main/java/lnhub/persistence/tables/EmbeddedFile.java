@@ -18,7 +18,10 @@ final class EmbeddedFile {
     private static final int LEAST_IN_USE_PERCENT = 70;
     /** What is written anew at a time, in bytes: commits wait for it. */
     private static final int STEP = 2 << 20;
-    /** Where more of the file is free, what lies at its end is moved into gaps, so many bytes at a time. */
+    /**
+     * Where more of the file is free, what lies at its end is moved into gaps, so many bytes at a time. Not for less
+     * than that: each time H2 flushes the disk up to five times, and all commits wait for it.
+     */
     private static final int LEAST_TAKEN_PERCENT = 75;
     private static final long MOVED = 4 << 20;
 
@@ -49,7 +52,9 @@ final class EmbeddedFile {
             Callable<Object> rewrite = () -> call(REWRITE, file, STEP, LEAST_IN_USE_PERCENT);
             call(ALONE, store, rewrite);
         }
-        if (file.getFillRate() < LEAST_TAKEN_PERCENT && file instanceof RandomAccessStore gaps) {
+        int takenPercent = file.getFillRate();
+        if (takenPercent < LEAST_TAKEN_PERCENT && file.size() * (100 - takenPercent) / 100 >= MOVED
+                && file instanceof RandomAccessStore gaps) {
             gaps.compactMoveChunks(LEAST_TAKEN_PERCENT, MOVED, store);
         }
     }
