@@ -107,7 +107,7 @@ public final class Survivors extends DowningProvider {
             return newReceiveBuilder()
                     .onMessageEquals(Look.NOW, this::look)
                     .onMessage(Answer.class, this::answered)
-                    .onMessage(ThisActorSystemQuarantinedEvent.class, others -> endAlone())
+                    .onMessage(ThisActorSystemQuarantinedEvent.class, this::shunned)
                     .onMessage(Throwable.class, this::unanswered)
                     .build();
         }
@@ -216,6 +216,11 @@ public final class Survivors extends DowningProvider {
                 answer.lost().forEach(cluster::down);
             }
             return this;
+        }
+
+        /** Only a member can say so: one that was struck off gives all others up while it ends. */
+        private Behavior<Object> shunned(ThisActorSystemQuarantinedEvent by) {
+            return members().contains(by.remoteAddress().address()) ? endAlone() : this;
         }
 
         private Behavior<Object> endAlone() {
