@@ -12,5 +12,7 @@
   </root>
   <!-- It warns of each connection that a stopped database has closed. -->
   <logger name="com.zaxxer.hikari.pool.PoolBase" level="ERROR"/>
+  <!-- It warns twice of each message that a process still sends which was struck off. -->
+  <logger name="akka.remote.artery.compress" level="ERROR"/>
   <logger name="lnhub" level="${hub.log.level:-WARN}"/>
 </configuration>
