@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -46,6 +48,7 @@ class ClusterIT {
     private static final long ENDS_WITHIN_SECONDS = 60;
     /** As the membership has it. */
     private static final Duration TAKEN_FOR_DEAD = Duration.ofSeconds(10);
+    private static final int LAST_LINES = 20;
 
     @TempDir
     private Path folder;
@@ -68,14 +71,30 @@ class ClusterIT {
             for (int i = 0; i < peers.size(); i++) {
                 proof.pay(peers.get(i), peers.get((i + 1) % peers.size()), random, IN_FLIGHT);
             }
-            proof.awaitProgress(20, TAKEN_OVER_WITHIN);
-            killAndStartAgain(proof, 0);
-            freezeAndWake(proof, 1);
-            killAndStartAgain(proof, 2);
+            try {
+                proof.awaitProgress(20, TAKEN_OVER_WITHIN);
+                killAndStartAgain(proof, 0);
+                freezeAndWake(proof, 1);
+                killAndStartAgain(proof, 2);
+            } catch (AssertionError failed) {
+                throw new AssertionError(failed.getMessage() + "; " + proof.channels() + lastWords(), failed);
+            }
             proof.stop();
             System.out.println(proof.settled());
             check(network, proof);
         }
+    }
+
+    /** The folder with the logs is gone when somebody reads of a failure. */
+    private String lastWords() throws IOException {
+        StringBuilder words = new StringBuilder();
+        for (int i = 0; i < PROCESSES; i++) {
+            List<String> log = Files.readAllLines(cluster.folder(i).resolve("hub.log"));
+            words.append("\nprocess ").append(i).append(cluster.process(i).isAlive() ? " runs" : " has ended");
+            log.subList(Math.max(0, log.size() - LAST_LINES), log.size())
+                    .forEach(line -> words.append("\n  ").append(line));
+        }
+        return words.toString();
     }
 
     private void open(TestNetwork network) {

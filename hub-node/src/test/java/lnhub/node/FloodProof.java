@@ -46,9 +46,13 @@ final class FloodProof {
         try {
             Await.until(payments + " payments to end, " + this, limit, () -> ended() >= from + payments);
         } catch (AssertionError stuck) {
-            throw new AssertionError("the peers' channels: "
-                    + before.keySet().stream().map(FloodProof::states).toList(), stuck);
+            throw new AssertionError(channels(), stuck);
         }
+    }
+
+    /** For whoever has to find out why something did not go on. */
+    String channels() {
+        return "the peers' channels: " + before.keySet().stream().map(FloodProof::states).toList();
     }
 
     private static List<String> states(HubNode node) {
