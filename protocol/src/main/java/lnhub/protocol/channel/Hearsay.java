@@ -52,7 +52,11 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
         return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since));
     }
 
-    /** A transaction of the mempool. @param height of the tip when it was seen: it may be gone since */
+    /**
+     * A transaction of the mempool: it may be gone since.
+     *
+     * @param height of the tip when it was seen, or the first of those whose place it has taken
+     */
     public record Seen(Bytes transaction, int height) {
     }
 }

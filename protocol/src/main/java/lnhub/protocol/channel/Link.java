@@ -278,10 +278,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.at(OptionalInt.of(height)));
     }
 
-    /** What is told again was seen at the first time. */
+    /** What takes the place of another has waited as long: a peer has as many commitments as it has revoked. */
     Link seeing(Hearsay.Seen spend) {
-        boolean known = chain.spend().filter(seen -> seen.transaction().equals(spend.transaction())).isPresent();
-        return known ? this : with(chain.with(Optional.of(spend)));
+        int since = chain.spend().orElse(spend).height();
+        return with(chain.with(Optional.of(new Hearsay.Seen(spend.transaction(), since))));
     }
 
     Link expiring(Origin origin, int height) {
