@@ -1,6 +1,7 @@
 package lnhub.actors.chain;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,14 +57,32 @@ public final class Publisher {
         return told(transaction, chain.publish(transaction));
     }
 
-    /** A claim: the wallet signs its own inputs first, and a commitment that it pays for goes with it. */
-    public CompletionStage<Void> publish(Publication publication) {
+    /**
+     * A claim: the wallet signs its own inputs first, and a commitment that it pays for goes with it.
+     *
+     * @return whether it was refused, and its coins are known to pay for nothing else in the mempool; never fails
+     */
+    public CompletionStage<Boolean> publish(Publication publication) {
         CompletionStage<Bytes> signed = publication.coins()
                 ? wallet.signFeeInputs(publication.transaction(), publication.parent())
                 : CompletableFuture.completedFuture(publication.transaction());
-        return told(publication.transaction(), signed.thenCompose(transaction -> publication.parent()
+        CompletionStage<Published> answer = signed.thenCompose(transaction -> publication.parent()
                 .map(parent -> chain.publishPackage(List.of(parent, transaction)))
-                .orElseGet(() -> chain.publish(transaction))));
+                .orElseGet(() -> chain.publish(transaction)));
+        return told(publication.transaction(), answer).thenCompose(logged -> answer)
+                .thenCompose(published -> published instanceof Published.Rejected && publication.coins()
+                        ? areUnspent(publication.walletInputs()) : CompletableFuture.completedStage(false))
+                .exceptionally(unknown -> false);
+    }
+
+    /** What was refused may have been meant to replace another claim, which still waits with these coins. */
+    private CompletionStage<Boolean> areUnspent(List<OutPoint> coins) {
+        CompletionStage<Boolean> all = CompletableFuture.completedStage(true);
+        for (OutPoint coin : coins) {
+            all = all.thenCompose(so -> so ? chain.spendableOutput(coin).thenApply(Optional::isPresent)
+                    : CompletableFuture.completedStage(false));
+        }
+        return all;
     }
 
     private static CompletionStage<Void> told(Bytes transaction, CompletionStage<Published> answer) {

@@ -39,6 +39,8 @@ final class OnChainEffects {
      */
     private final SequencedMap<Bytes32, Effect.ReserveCoins> waiting = new LinkedHashMap<>();
     private boolean reserving;
+    /** What the wallet is being asked for. Coins that are given back meanwhile are not kept, whatever it answers. */
+    private volatile Optional<Bytes32> asked = Optional.empty();
     /** For what there were no coins, said once of each: with few coins many claims wait for their turn. */
     private final Set<Bytes32> lacking = ConcurrentHashMap.newKeySet();
 
@@ -67,7 +69,11 @@ final class OnChainEffects {
     }
 
     void publish(Publication publication) {
-        services.chain().publisher().publish(publication);
+        services.chain().publisher().publish(publication).thenAccept(refused -> {
+            if (refused) {
+                self.accept(new Command.ClaimRefused(ChainTransaction.parse(publication.transaction()).txid()));
+            }
+        });
     }
 
     /** The channel asks again until there is an answer. While blocks may be missing, so may the transaction. */
@@ -105,6 +111,7 @@ final class OnChainEffects {
         synchronized (waiting) {
             next = waiting.pollFirstEntry();
             reserving = next != null;
+            asked = Optional.ofNullable(next).map(Map.Entry::getKey);
         }
         if (next != null) {
             reserve(next.getValue()).whenComplete((coins, failure) -> reserveNext());
@@ -114,7 +121,9 @@ final class OnChainEffects {
     private CompletionStage<List<FeeInput>> reserve(Effect.ReserveCoins reserve) {
         return findWallet().thenCompose(known -> services.chain().wallet().reserveForFees(
                 reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw())).whenComplete((coins, failure) -> {
-            if (failure == null) {
+            if (failure == null && asked.isEmpty()) {
+                giveBack(reserve.purpose());
+            } else if (failure == null) {
                 self.accept(new Command.CoinsReserved(reserve.purpose(), coins));
                 lacking.remove(reserve.purpose());
             } else if (lacking.add(reserve.purpose())) {
@@ -147,15 +156,20 @@ final class OnChainEffects {
 
     /** Known before any coins are. */
     Optional<Bytes> walletScript() {
-        CompletableFuture<Bytes> asked = walletScript;
-        return asked.isDone() && !asked.isCompletedExceptionally() ? Optional.of(asked.join()) : Optional.empty();
+        CompletableFuture<Bytes> script = walletScript;
+        return script.isDone() && !script.isCompletedExceptionally() ? Optional.of(script.join()) : Optional.empty();
     }
 
     void run(Effect.ReleaseCoins release) {
         synchronized (waiting) {
             waiting.remove(release.purpose());
+            asked = asked.filter(purpose -> !purpose.equals(release.purpose()));
         }
-        services.chain().wallet().releaseFees(release.purpose()).exceptionally(failure -> {
+        giveBack(release.purpose());
+    }
+
+    private void giveBack(Bytes32 purpose) {
+        services.chain().wallet().releaseFees(purpose).exceptionally(failure -> {
             LOG.warn("channel {}: coins that are not needed any more stay reserved: {}", ref, failure.getMessage());
             return null;
         });

@@ -135,6 +135,7 @@ public final class MessageRegistrations {
         table.register(630, Command.RevokedForgotten.class, 1);
         table.register(631, Command.CaughtUp.class, 1);
         table.register(632, Command.CoinsReserved.class, 1);
+        table.register(695, Command.ClaimRefused.class, 1);
         table.register(633, Command.NewBlock.class, 1);
         table.register(848, Command.FundingWithdrawn.class, 1);
         table.register(879, Command.FundingFound.class, 1);

@@ -3,8 +3,15 @@ package lnhub.actors.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.api.FakeWallet;
+import lnhub.protocol.channel.Publication;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.ReturnTransaction;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
@@ -32,6 +39,21 @@ class PublisherTest {
         assertThatThrownBy(this::fund).rootCause().isInstanceOf(UnacceptableTransaction.class)
                 .hasMessageContaining("mempool min fee not met").hasMessageContaining("after the next");
         assertThat(wallet.held).isEmpty();
+    }
+
+    /** What was to replace a claim may be refused while that still waits: then the coin is not to be given back. */
+    @Test
+    void aRefusedClaimLeavesItsCoinUnusedUnlessTheMempoolSpendsIt() {
+        ChainTransaction deposit = ScriptedChain.transaction("deposit");
+        chain.add(deposit);
+        Publication claim = new Publication(ReturnTransaction.of(
+                List.of(new FeeInput(deposit.outPoint(0), 1_000_000, FeeInput.P2WPKH_WITNESS_SIZE)),
+                new ClaimRequest.Unconfirmed(1_000, 0), SCRIPT, 253).orElseThrow(), Optional.empty(), true);
+        assertThat(publisher.publish(claim).toCompletableFuture().join()).as("it is taken").isFalse();
+        chain.refuse(new Published.Rejected(Published.Cause.FEE_TOO_LOW, "insufficient fee"));
+        assertThat(publisher.publish(claim).toCompletableFuture().join()).isTrue();
+        chain.untold(ScriptedChain.transaction("the claim before", deposit.outPoint(0)));
+        assertThat(publisher.publish(claim).toCompletableFuture().join()).isFalse();
     }
 
     @Test

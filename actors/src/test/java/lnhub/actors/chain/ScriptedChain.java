@@ -209,7 +209,8 @@ final class ScriptedChain implements Chain {
 
     @Override
     public CompletionStage<Published> publish(Bytes rawTransaction) {
-        throw new AssertionError("not asked");
+        return refusal(rawTransaction).thenApply(why -> why.<Published>map(refused -> refused)
+                .orElseGet(Published.Accepted::new));
     }
 
     @Override
@@ -241,7 +242,8 @@ final class ScriptedChain implements Chain {
 
     @Override
     public CompletionStage<Optional<Unspent>> spendableOutput(OutPoint outPoint) {
-        throw new AssertionError("not asked");
+        return unconfirmedSpends(Set.of(outPoint)).thenCompose(spends -> spends.isEmpty() ? unspentOutput(outPoint)
+                : CompletableFuture.completedFuture(Optional.empty()));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
+import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
@@ -28,8 +29,9 @@ class FirstAskedFirstTest {
     private final CompletableFuture<Bytes> script = new CompletableFuture<>();
     private final List<Object> asked = new ArrayList<>();
     private final List<CompletableFuture<List<FeeInput>>> answers = new ArrayList<>();
+    private final List<Command> told = new ArrayList<>();
     private final OnChainEffects effects = new OnChainEffects(new ChannelRef(Bytes32.ZEROES), new ChannelServices(null,
-            null, new ChannelServices.ChainAccess(null, null, null, wallet()), null, null), command -> { });
+            null, new ChannelServices.ChainAccess(null, null, null, wallet()), null, null), told::add);
 
     private Wallet wallet() {
         return (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
@@ -80,6 +82,18 @@ class FirstAskedFirstTest {
         effects.run(new Effect.ReleaseCoins(EXPIRED));
         answer();
         assertThat(asked.stream().filter(EXPIRED::equals)).as("its release alone").hasSize(1);
+    }
+
+    /** The channel would publish a claim with coins that the wallet gives to others. */
+    @Test
+    void coinsThatWereGivenBackWhileTheyWereAskedForAreNotTold() {
+        ask(DUE);
+        effects.run(new Effect.ReleaseCoins(DUE));
+        ask(EXPIRED);
+        answer();
+        assertThat(told).containsExactly(new Command.CoinsReserved(EXPIRED, List.of()));
+        assertThat(asked).as("its release, which came too early, the request, and its release again")
+                .containsExactly(DUE, DUE, DUE, EXPIRED);
     }
 
     /** Each HTLC that expires by itself wants a coin of its own, and may wait for hours. */

@@ -132,6 +132,11 @@ abstract class NodeLedger implements TestLedger, AutoCloseable {
     }
 
     @Override
+    public boolean isUnspent(OutPoint output) {
+        return call("gettxout", output.txid().reversed().toHex(), output.index(), true).isObject();
+    }
+
+    @Override
     public List<Bytes> mine() {
         JsonNode hashes = call("generatetoaddress", 1, address());
         height++;

@@ -244,7 +244,8 @@ final class ClaimPlan {
 
     /** When all is planned: who asks first may get the only coin, whether or not something waits for it already. */
     void ask() {
-        asks.sort(Map.Entry.comparingByKey(ClaimBatch.byNeed(context.blockHeight() + 1)));
+        asks.sort(Map.Entry.comparingByKey(
+                draft.link().chain().lastRefusedLast().thenComparing(ClaimBatch.byNeed(context.blockHeight() + 1))));
         asks.forEach(ask -> draft.effect(ask.getValue()));
     }
 

@@ -197,6 +197,10 @@ public sealed interface Command {
     record CoinsReserved(Bytes32 purpose, List<FeeInput> coins) implements Command {
     }
 
+    /** The mempool has refused this claim of ours, and has nothing else that spends its coins. */
+    record ClaimRefused(Bytes32 txid) implements Command {
+    }
+
     record NewBlock(int height) implements Command {
     }
 

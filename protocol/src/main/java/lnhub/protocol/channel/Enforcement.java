@@ -191,6 +191,19 @@ final class Enforcement {
         return draft.decision();
     }
 
+    /**
+     * A claim keeps its coins only while the mempool has it, and asks again when the channel looks next. A peer can
+     * keep one out for days, with a transaction that no block takes and that pays more than the wallet has: it would
+     * have all coins in the end, while other HTLCs are lost for want of one.
+     */
+    Decision refused(Bytes32 txid) {
+        state.claims().stream().filter(claim -> claim.txid().equals(txid)).forEach(claim -> {
+            draft.link(draft.link().refusedClaim(claim.outputs().getFirst()));
+            release(claim);
+        });
+        return draft.decision();
+    }
+
     /** Not before everything has been told that whoever asked knew of: one of those blocks may have the preimage. */
     Enforcement giveUp() {
         int told = draft.link().chainHeight().orElse(-1);
@@ -234,7 +247,7 @@ final class Enforcement {
         if (context.walletScript().isEmpty() && open.filter(List::isEmpty).isEmpty()) {
             draft.effect(new Effect.FindWallet());
         }
-        open.ifPresentOrElse(plan::publish, () -> payForCommitment(plan, reserved.isEmpty()));
+        open.ifPresentOrElse(plan::publish, () -> payForCommitment(plan));
         plan.ask();
         return plan;
     }
@@ -257,26 +270,19 @@ final class Enforcement {
         publish(Optional.empty());
     }
 
-    /** @param asks whether coins are asked for now, and not those used that have just come */
-    private void payForCommitment(ClaimPlan plan, boolean asks) {
+    private void payForCommitment(ClaimPlan plan) {
         draft.link(draft.link().closing(context.blockHeight()));
         List<ClaimBatch> all = AnchorPlan.wanted(state, draft.link().chain(), context);
-        if (asks) {
-            releaseStranded(all);
-        }
+        releaseStranded(all);
         for (ClaimBatch wanted : all) {
-            childFor(wanted).ifPresentOrElse(published -> plan.improve(published, wanted), () -> plan.begin(wanted));
+            state.claims().stream().filter(claim -> claim.spends(wanted.claims().getFirst().outPoint())).findFirst()
+                    .ifPresentOrElse(published -> plan.improve(published, wanted), () -> plan.begin(wanted));
         }
-    }
-
-    private Optional<PublishedClaim> childFor(ClaimBatch anchor) {
-        return state.claims().stream().filter(claim -> claim.spends(anchor.claims().getFirst().outPoint())).findFirst();
     }
 
     /**
      * Coins may pay for a commitment that no mempool has any more, and that we cannot publish: after a restart the
      * peer's is not known. What takes its place may need them; a block's time is enough to hear of the other.
-     * The one in the mempool comes first, and ours keeps no coin while that pays too little: it may never get in.
      */
     private void releaseStranded(List<ClaimBatch> wanted) {
         Hearsay chain = draft.link().chain();
@@ -284,11 +290,8 @@ final class Enforcement {
             return;
         }
         Optional<Bytes32> seen = chain.spend().map(spend -> ChainTransaction.parse(spend.transaction()).txid());
-        ClaimBatch first = wanted.getFirst();
-        boolean isPaid = childFor(first).filter(child -> child.feeratePerKw() >= first.leastPerKw()).isPresent();
-        List<ClaimBatch> served = isPaid ? wanted : List.of(first);
         state.claims().stream().filter(claim -> seen.filter(claim.outputs().getFirst().txid()::equals).isEmpty()
-                        && served.stream().noneMatch(batch -> claim.spends(batch.claims().getFirst().outPoint())))
+                        && wanted.stream().noneMatch(batch -> claim.spends(batch.claims().getFirst().outPoint())))
                 .forEach(this::release);
     }
 

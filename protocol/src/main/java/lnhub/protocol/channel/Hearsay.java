@@ -1,9 +1,14 @@
 package lnhub.protocol.channel;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -18,38 +23,52 @@ import lnhub.protocol.units.Bytes;
  * @param rivals what somebody else was seen to take there
  * @param haste what the operator wants a commitment to pay there
  * @param closing the height at which a commitment began to wait for a block, as far as this process knows
+ * @param refused the first outputs of claims that have had coins, and that the mempool has refused; the latest last
  */
 public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded, Map<Origin, Integer> expiring,
-        Rivals rivals, Optional<Command.Hasten> haste, OptionalInt closing) {
+        Rivals rivals, Optional<Command.Hasten> haste, OptionalInt closing, List<OutPoint> refused) {
     static final Hearsay UNKNOWN = new Hearsay(OptionalInt.empty(), Optional.empty(), false, Map.of(), Rivals.NONE,
-            Optional.empty(), OptionalInt.empty());
+            Optional.empty(), OptionalInt.empty(), List.of());
 
     Hearsay at(OptionalInt height) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
     }
 
     Hearsay with(Optional<Seen> spend) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
     }
 
     Hearsay unfunded(boolean unfunded) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
     }
 
     Hearsay with(Map<Origin, Integer> expiring) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
     }
 
     Hearsay with(Rivals rivals) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
     }
 
     Hearsay with(Command.Hasten wanted) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, Optional.of(wanted), closing);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, Optional.of(wanted), closing, refused);
     }
 
     Hearsay closing(int since) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since));
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since), refused);
+    }
+
+    Hearsay refusing(OutPoint first) {
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing,
+                Stream.concat(refused.stream().filter(other -> !other.equals(first)), Stream.of(first)).toList());
+    }
+
+    /**
+     * What was refused asks for coins last, and of that what was refused longest ago first: however many claims a peer
+     * keeps out of the mempool, each of the others has its turn.
+     */
+    Comparator<List<Claim>> lastRefusedLast() {
+        return Comparator.comparingInt(claims -> refused.indexOf(claims.getFirst().outPoint()));
     }
 
     /**

@@ -294,6 +294,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.with(chain.rivals().with(outputs, txid)));
     }
 
+    Link refusedClaim(OutPoint first) {
+        return with(chain.refusing(first));
+    }
+
     Link hastened(Command.Hasten haste) {
         return with(chain.with(haste));
     }

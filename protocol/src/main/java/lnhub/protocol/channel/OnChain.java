@@ -149,6 +149,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             case Command.BlocksUndone undone -> enforcement.undone(undone.fromHeight());
             case Command.RevokedHtlcsFound found -> enforcement.found(found);
             case Command.CoinsReserved reserved -> enforcement.reserved(reserved);
+            case Command.ClaimRefused refused -> enforcement.refused(refused.txid());
             case Command.Hasten haste when facts.spend().isEmpty() ->
                     new Enforcement(this, new DecisionDraft(link.hastened(haste)), context).advance();
             case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused);

@@ -38,7 +38,7 @@ class CoinForTheCommitmentInTheMempoolTest {
             pair.deliver(pair.alice);
         }
         pair.disconnect();
-        closeAndRise(1, DEAR_PER_KW);
+        closeAndRise(DEAR_PER_KW);
     }
 
     @Test
@@ -46,17 +46,16 @@ class CoinForTheCommitmentInTheMempoolTest {
         pair.bob.node.wallet = new TestWallet(1, 6_000, true);
         chained.bob.earn(1);
         chained.payAndPart(1, 4_000_000_000L, EXPIRY);
-        closeAndRise(2, 2 * DEAR_PER_KW);
+        closeAndRise(2 * DEAR_PER_KW);
     }
 
-    /** @param kept for how many commitments coins are kept at first */
-    private void closeAndRise(int kept, int laterPerKw) {
+    private void closeAndRise(int laterPerKw) {
         pinThePeers();
         pair.bob.node.feeratePerKw = PEERS_PER_KW;
         ledger.fullBelowPerKw = DEAR_PER_KW;
         chained.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         chained.mine(EXPIRY - ChannelPolicy.DEFAULT.fulfillSafetyBlocks() - ledger.height());
-        assertThat(chained.bob.keepsCoinsFor()).hasSize(kept);
+        assertThat(chained.book.refused()).as("ours is tried, and does not get in").isNotEmpty();
         pair.bob.node.feeratePerKw = laterPerKw;
         ledger.fullBelowPerKw = laterPerKw;
         chained.mine(EXPIRY - 1 - ledger.height());

@@ -123,7 +123,8 @@ final class SimChain {
     private List<Command> publish(TestNode node, Publication publication) {
         Bytes signed = publication.coins() ? TestChain.signCoins(publication.transaction(), node.key, book::paidSat)
                 : publication.transaction();
-        return publish(node, publication.parent().map(parent -> List.of(parent, signed)).orElse(List.of(signed)));
+        publish(node, publication.parent().map(parent -> List.of(parent, signed)).orElse(List.of(signed)));
+        return ledger.refusal(publication).stream().toList();
     }
 
     List<Command> publish(TestNode node, List<Bytes> transactions) {

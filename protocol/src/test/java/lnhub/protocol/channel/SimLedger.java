@@ -119,6 +119,12 @@ final class SimLedger implements TestLedger {
                 .anyMatch(entry -> entry.txid().equals(txid));
     }
 
+    @Override
+    public boolean isUnspent(OutPoint output) {
+        return Stream.concat(blocks.stream().map(MinedBlock::transactions), Stream.of(mempool.entries()))
+                .flatMap(List::stream).noneMatch(entry -> entry.parsed().inputSpending(output).isPresent());
+    }
+
     /** The chain with what is in the mempool and would stay there beside these. */
     private TestChain view(Bytes... transactions) {
         Set<Bytes32> without = new HashSet<>();

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -18,6 +19,16 @@ public interface TestLedger {
 
     /** @param transactions one, or a parent and its child @return why the last one is not in the mempool */
     Optional<String> publish(List<Bytes> transactions);
+
+    /** Whether neither a block nor the mempool spends this coin. */
+    boolean isUnspent(OutPoint output);
+
+    /** A claim that was handed over, and whose coins are still there, was refused: its channel is told so. */
+    default Optional<Command> refusal(Publication claim) {
+        return claim.coins() && claim.walletInputs().stream().allMatch(this::isUnspent)
+                ? Optional.of(new Command.ClaimRefused(ChainTransaction.parse(claim.transaction()).txid()))
+                : Optional.empty();
+    }
 
     /** Mines a block with what is in the mempool. @return its transactions without the coinbase, in order */
     List<Bytes> mine();
