@@ -3,6 +3,7 @@ package lnhub.node.wallet;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Block;
@@ -95,7 +97,7 @@ public final class SeedWallet implements Wallet {
             if (ready.isDone()) {
                 stuck.newBlock();
                 publishAgain();
-                findFree();
+                lookAtMempool();
             }
             return CompletableFuture.completedFuture(null);
         }
@@ -104,6 +106,7 @@ public final class SeedWallet implements Wallet {
         public void upToDate(boolean recent) {
             if (!ready.isDone()) {
                 publishAgain();
+                lookAtMempool();
                 ready.completeAsync(() -> null);
             }
         }
@@ -138,9 +141,15 @@ public final class SeedWallet implements Wallet {
         }
     }
 
-    /** A claim that lost to another is gone from the mempool without a word: what was to pay for it is whole again. */
-    private void findFree() {
-        coins.spentUnconfirmed().forEach((coin, spender) -> chain.spendableOutput(coin).thenAccept(there ->
+    /**
+     * A claim that lost to another is gone from the mempool without a word: what was to pay for it is whole again. Nor
+     * is it told what comes into a crowded one, where coins get stuck.
+     */
+    private void lookAtMempool() {
+        Map<OutPoint, Bytes32> spent = coins.spentUnconfirmed();
+        chain.unconfirmedSpends(Stream.concat(spent.keySet().stream(), coins.unspent().stream()
+                .map(OwnOutput::outPoint)).collect(Collectors.toSet())).thenAccept(all -> all.forEach(coins::see));
+        spent.forEach((coin, spender) -> chain.spendableOutput(coin).thenAccept(there ->
                 there.ifPresent(free -> coins.forgetUnlessConfirmed(spender))));
     }
 

@@ -8,6 +8,7 @@ import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Tip;
@@ -253,14 +254,9 @@ abstract class ClaimFeesContract extends WalletFixture {
     @Test
     void bringsBackACoinThatPaysForNothingWhenAClaimLacksIt() throws Exception {
         deposit(100_000);
-        Transaction own = reward();
-        Transaction commitment = TestMoney.spend(own, TestMoney.pay(330, FUNDING),
-                TestMoney.pay(own.txOut.getFirst().amount.toLong() - 5_000));
-        assertThat(publish(TestMoney.raw(commitment))).isInstanceOf(Published.Accepted.class);
+        Transaction commitment = parent(330);
         mine(1, TestMoney.ADDRESS);
-        Transaction child = claim(reserve(PURPOSE, 50_000).getFirst(), commitment, 400)
-                .updateWitness(1, new ScriptWitness(List.of(new ByteVector(new byte[] {0x51}))));
-        assertThat(publish(signed(child))).isInstanceOf(Published.Accepted.class);
+        Transaction child = child(commitment, reserve(PURPOSE, 50_000).getFirst());
         balance(0, 100_000 + 330 - 400, 0);
         get(wallet.releaseFees(PURPOSE));
         assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
@@ -271,6 +267,50 @@ abstract class ClaimFeesContract extends WalletFixture {
         mine(1, TestMoney.ADDRESS);
         balance(restSat, 0, 0);
         assertThat(amounts(reserve(OTHER_PURPOSE, 20_000))).containsExactly(restSat);
+    }
+
+    /** In the mempool; its first output is for anybody to take. */
+    private Transaction parent(long outputSat) throws Exception {
+        Transaction own = reward();
+        Transaction parent = TestMoney.spend(own, TestMoney.pay(outputSat, FUNDING),
+                TestMoney.pay(own.txOut.getFirst().amount.toLong() - outputSat - 5_000));
+        assertThat(publish(TestMoney.raw(parent))).isInstanceOf(Published.Accepted.class);
+        return parent;
+    }
+
+    /** In the mempool, with a fee of 400 sat. */
+    private Transaction child(Transaction parent, FeeInput coin) throws Exception {
+        Transaction child = new Transaction(2, List.of(TestMoney.input(parent), TestMoney.input(coin.outPoint())),
+                List.of(TestMoney.pay(parent.txOut.getFirst().amount.toLong() + coin.amountSat() - 400,
+                        get(wallet.closingScript()))), 0)
+                .updateWitness(0, new ScriptWitness(List.of(new ByteVector(new byte[] {0x51}))));
+        assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(child), Optional.empty()))))
+                .isInstanceOf(Published.Accepted.class);
+        return child;
+    }
+
+    /** As a channel does that gets no coins. */
+    private void askUntilReplaced(Transaction stuck) throws Exception {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (get(chain.unmined(TestMoney.txid(stuck))).isPresent()) {
+            assertThat(System.nanoTime()).as("the coin is brought back in time").isLessThan(end);
+            assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        }
+    }
+
+    /** Coins get stuck when fees are high, and then the mempool is too large to be told of. */
+    @Test
+    void bringsBackACoinFromAMempoolThatIsNotWatched() throws Exception {
+        deposit(100_000);
+        Transaction commitment = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        Transaction child = child(commitment, reserve(PURPOSE, 50_000).getFirst());
+        get(wallet.releaseFees(PURPOSE));
+        wallet.close();
+        wallet = open(CrowdedMempool.of(chain), kept);
+        askUntilReplaced(child);
+        mine(1, TestMoney.ADDRESS);
+        balance(100_000 - 1_098, 0, 0);
     }
 
     @Test
