@@ -15,6 +15,7 @@ import lnhub.actors.chain.Unspent;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.ReturnTransaction;
+import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
@@ -61,7 +62,10 @@ final class StuckCoins {
                 }));
     }
 
-    /** None while it still pays for something: for an input that is in no block yet. */
+    /**
+     * None while it still pays for something: for an input that is in no block yet. Nor where more than an anchor would
+     * be left behind: that is a program's transaction, and brings money in.
+     */
     private CompletionStage<Optional<Bytes>> replacement(ChainTransaction stuck) {
         List<CompletableFuture<Optional<Unspent>>> inputs = stuck.inputs().stream()
                 .map(input -> chain.unspentOutput(input.outPoint()).toCompletableFuture()).toList();
@@ -69,8 +73,10 @@ final class StuckCoins {
             List<Unspent> confirmed = inputs.stream().flatMap(input -> input.join().stream()).toList();
             List<FeeInput> coins = confirmed.stream().filter(input -> FeeCoinSelection.isP2wpkh(input.scriptPubkey()))
                     .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList();
+            boolean isIdle = confirmed.size() == inputs.size() && confirmed.stream().allMatch(input ->
+                    FeeCoinSelection.isP2wpkh(input.scriptPubkey()) || input.amountSat() <= Trimming.ANCHOR_SAT);
             return chain.unmined(stuck.txid()).thenCombine(chain.feeRates(), (waiting, rates) -> waiting
-                    .filter(any -> confirmed.size() == inputs.size()).map(Unmined::alone).flatMap(paid ->
+                    .filter(any -> isIdle).map(Unmined::alone).flatMap(paid ->
                             ReturnTransaction.of(coins, paid, stuck.outputs().getFirst().scriptPubkey(),
                                     rates.within(1))));
         });

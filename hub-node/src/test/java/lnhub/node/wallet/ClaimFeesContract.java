@@ -313,6 +313,25 @@ abstract class ClaimFeesContract extends WalletFixture {
         balance(100_000 - 1_098, 0, 0);
     }
 
+    /** A program has added a coin of the wallet to what it takes from a swap, and its lease is over. */
+    @Test
+    void leavesAloneWhatBringsMoneyIn() throws Exception {
+        deposit(100_000, 150_000);
+        Transaction swap = parent(700_000);
+        mine(1, TestMoney.ADDRESS);
+        Transaction commitment = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        List<FeeInput> coins = reserve(PURPOSE, 200_000);
+        child(swap, coins.getFirst());
+        Transaction child = child(commitment, coins.getLast());
+        balance(0, 950_330 - 2 * 400, 0);
+        get(wallet.releaseFees(PURPOSE));
+        askUntilReplaced(child);
+        balance(0, 950_000 - 400 - 1_098, 0);
+        mine(1, TestMoney.ADDRESS);
+        balance(950_000 - 400 - 1_098, 0, 0);
+    }
+
     @Test
     void leavesTheFeeReserve() throws Exception {
         deposit(300_000, 200_000);
