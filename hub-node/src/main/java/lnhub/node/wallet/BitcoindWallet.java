@@ -22,7 +22,6 @@ import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.sandbox.chain.Coin;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
@@ -48,6 +47,7 @@ public final class BitcoindWallet implements Wallet {
     private final BitcoindLocks locks;
     private final BitcoindPayments payments;
     private final StuckCoins stuck;
+    private final BitcoindFeeCoins fees;
     /** What is chosen for one transaction must be locked before the next one is made. */
     private final OneAtATime turn = new OneAtATime("bitcoind wallet");
     private volatile LongSupplier feeReserve = () -> 0;
@@ -61,6 +61,7 @@ public final class BitcoindWallet implements Wallet {
         this.locks = new BitcoindLocks(reservedCoins, rpc);
         this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong());
         this.stuck = new StuckCoins(chain, bare -> signFeeInputs(bare, Optional.empty()));
+        this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, stuck);
     }
 
     /**
@@ -135,7 +136,7 @@ public final class BitcoindWallet implements Wallet {
         }
         Tip tip = await(chain.tip());
         abandonLostClaims(tip);
-        Set<OutPoint> inChain = inChain(reservedCoins.feeCoins());
+        Set<OutPoint> inChain = fees.inChain(reservedCoins.feeCoins());
         locks.forgetFees(inChain::contains, tip.height());
         locks.set();
         lost.forEach(this::publishAgain);
@@ -153,16 +154,6 @@ public final class BitcoindWallet implements Wallet {
                 rpc.abandon(txid);
             }
         }
-    }
-
-    private Set<OutPoint> inChain(Set<OutPoint> coins) throws InterruptedException {
-        Set<OutPoint> found = new HashSet<>();
-        for (OutPoint coin : coins) {
-            if (await(chain.unspentOutput(coin)).isPresent()) {
-                found.add(coin);
-            }
-        }
-        return found;
     }
 
     private void publishAgain(WalletState.Funded entry) {
@@ -234,7 +225,7 @@ public final class BitcoindWallet implements Wallet {
     }
 
     /** The chain answers on threads of its own, never on ours. */
-    private static <T> T await(CompletionStage<T> stage) throws InterruptedException {
+    static <T> T await(CompletionStage<T> stage) throws InterruptedException {
         try {
             return stage.toCompletableFuture().get();
         } catch (ExecutionException failed) {
@@ -314,21 +305,7 @@ public final class BitcoindWallet implements Wallet {
 
     @Override
     public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return turn.run(() -> {
-            FeeCoinSelection.checkRequest(amountSat, feeratePerKw);
-            locks.set();
-            Set<OutPoint> inChain = inChain(reservedCoins.feeCoins(purpose));
-            List<FeeInput> all = new ArrayList<>(reservedCoins.fees(purpose));
-            all.removeIf(coin -> !inChain.contains(coin.outPoint()));
-            List<FeeInput> free = locks.freeForFees();
-            if (!FeeCoins.isEnough(all, free, amountSat, feeratePerKw)) {
-                stuck.bringBack(rpc.toItself(await(chain.tip()).hash(), reservedCoins.all()));
-            }
-            List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
-            locks.keep(purpose, missing);
-            all.addAll(missing);
-            return List.copyOf(all);
-        });
+        return turn.run(() -> fees.reserve(purpose, amountSat, feeratePerKw));
     }
 
     @Override

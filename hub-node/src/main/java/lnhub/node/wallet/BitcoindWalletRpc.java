@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +41,7 @@ final class BitcoindWalletRpc implements AutoCloseable {
     private final String name;
     private final BitcoindRpc node;
     private final BitcoindRpc wallet;
+    private final Map<Bytes32, ChainTransaction> waiting = new HashMap<>();
 
     /** A transaction that bitcoind made and signed. */
     record Made(Bytes rawTransaction, long feeSat) {
@@ -226,20 +227,25 @@ final class BitcoindWalletRpc implements AutoCloseable {
         return found;
     }
 
-    /** Those of them that spend none of these coins, and pay nobody but the wallet. */
-    List<ChainTransaction> toItself(Bytes32 tip, Set<OutPoint> without) throws InterruptedException {
-        Set<OutPoint> own = new HashSet<>();
-        unlocked(false).stream().filter(coin -> coin.confirmations() == 0).forEach(coin -> own.add(coin.outPoint()));
-        List<ChainTransaction> found = new ArrayList<>();
-        for (Bytes32 txid : own.isEmpty() ? Set.<Bytes32>of() : unconfirmed(tip)) {
-            if (own.contains(new OutPoint(txid, 0))) {
-                found.add(ChainTransaction.parse(Bytes.fromHex(
+    /** The same, whole. Each is fetched once: hundreds of channels that lack coins ask every few seconds. */
+    List<ChainTransaction> waiting(Bytes32 tip) throws InterruptedException {
+        Set<Bytes32> txids = unconfirmed(tip);
+        waiting.keySet().retainAll(txids);
+        for (Bytes32 txid : txids) {
+            if (!waiting.containsKey(txid)) {
+                waiting.put(txid, ChainTransaction.parse(Bytes.fromHex(
                         call("gettransaction", txid.reversed().toHex()).path("hex").asText())));
             }
         }
-        found.removeIf(tx -> tx.inputs().stream().anyMatch(input -> without.contains(input.outPoint()))
-                || !IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint).allMatch(own::contains));
-        return found;
+        return List.copyOf(waiting.values());
+    }
+
+    /** Those of them that spend none of these coins, and pay nobody but the wallet. */
+    List<ChainTransaction> toItself(List<ChainTransaction> all, Set<OutPoint> without) throws InterruptedException {
+        Set<OutPoint> own = new HashSet<>();
+        unlocked(false).stream().filter(coin -> coin.confirmations() == 0).forEach(coin -> own.add(coin.outPoint()));
+        return all.stream().filter(tx -> tx.inputs().stream().noneMatch(input -> without.contains(input.outPoint()))
+                && IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint).allMatch(own::contains)).toList();
     }
 
     /** The coins of a transaction are whole again, unless the mempool or a block has it. */

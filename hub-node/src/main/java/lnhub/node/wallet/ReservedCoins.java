@@ -233,6 +233,9 @@ final class ReservedCoins {
     }
 
     void keep(Bytes32 purpose, List<FeeInput> more) {
+        if (more.isEmpty()) {
+            return;
+        }
         List<FeeInput> before = fees.get(purpose);
         if (before == null && fees.size() >= MAX_PURPOSES) {
             throw new IllegalStateException("coins are kept for the fees of " + MAX_PURPOSES + " purposes already");

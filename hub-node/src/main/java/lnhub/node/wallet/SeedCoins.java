@@ -323,13 +323,17 @@ final class SeedCoins {
     /** @param lacking told of what {@link StuckCoins} may bring back, when the coins do not suffice; not to block */
     synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw,
             Consumer<List<ChainTransaction>> lacking) {
-        List<FeeInput> kept = reservedCoins.fees(purpose).stream().filter(coin -> isInChain(coin.outPoint())).toList();
         List<FeeInput> free = free().stream()
                 .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList();
-        if (!FeeCoins.isEnough(kept, free, amountSat, feeratePerKw)) {
+        if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
+            reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.all()));
             lacking.accept(ledger.toItself(reservedCoins.all()));
         }
-        return new Fees(kept, FeeCoinSelection.missing(kept, free, amountSat, feeratePerKw));
+        return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw));
+    }
+
+    private List<FeeInput> kept(Bytes32 purpose) {
+        return reservedCoins.fees(purpose).stream().filter(coin -> isInChain(coin.outPoint())).toList();
     }
 
     /** @return false, and nothing is kept, when one of them is not free any more */
@@ -339,9 +343,7 @@ final class SeedCoins {
         if (!coins.stream().allMatch(coin -> free.contains(coin.outPoint()))) {
             return false;
         }
-        if (!coins.isEmpty()) {
-            reservedCoins.keep(purpose, coins);
-        }
+        reservedCoins.keep(purpose, coins);
         return true;
     }
 

@@ -12,6 +12,8 @@ import java.util.function.Function;
 import lnhub.actors.chain.Block;
 import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 
@@ -127,6 +129,13 @@ final class WalletLedger {
                 .filter(tx -> tx.inputs().stream().noneMatch(input -> without.contains(input.outPoint()))
                         && tx.outputs().stream().allMatch(output -> keys.path(output.scriptPubkey()).isPresent()))
                 .toList();
+    }
+
+    /** Coins in blocks, but for these, that the claim with this purpose spends while it is in none. */
+    List<FeeInput> payingFor(Bytes32 purpose, Set<OutPoint> without) {
+        return spentUnconfirmed().entrySet().stream().filter(spend -> !without.contains(spend.getKey())
+                && FeeCoins.isFor(purpose, entries.get(spend.getValue()).tx))
+                .map(spend -> FeeCoinSelection.of(spend.getKey(), outputs.get(spend.getKey()).amountSat())).toList();
     }
 
     void confirmed(ChainTransaction tx, int height) {

@@ -19,6 +19,7 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -330,6 +331,24 @@ abstract class ClaimFeesContract extends WalletFixture {
         balance(0, 950_000 - 400 - 1_098, 0);
         mine(1, TestMoney.ADDRESS);
         balance(950_000 - 400 - 1_098, 0, 0);
+    }
+
+    /**
+     * A channel takes its child for thrown out when the mempool asks for more than that pays, and gives its coins back.
+     * But the peer's child may keep the commitment there, and ours with it. Then an HTLC comes due.
+     */
+    @Test
+    void keepsACoinAgainForTheClaimThatStillSpendsIt() throws Exception {
+        deposit(100_000);
+        Transaction commitment = parent(330);
+        Bytes32 purpose = FeeCoins.purpose(ChainTransaction.parse(TestMoney.raw(commitment)).outPoint(0));
+        FeeInput coin = reserve(purpose, 1_000).getFirst();
+        child(commitment, coin);
+        balance(0, 100_000 + 330 - 400, 0);
+        get(wallet.releaseFees(purpose));
+        assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        assertThat(reserve(purpose, 20_000)).containsExactly(coin);
+        assertThat(reserve(purpose, 200_000)).containsExactly(coin);
     }
 
     @Test

@@ -7,9 +7,9 @@ import java.util.function.IntUnaryOperator;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
-import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
@@ -116,8 +116,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
 
     /** What coins for the transaction that takes this output first are reserved for. */
     static Bytes32 purpose(OutPoint first) {
-        byte[] index = {(byte) (first.index() >>> 8), (byte) first.index()};
-        return Hashes.sha256(first.txid().unsafeArray(), index);
+        return FeeCoins.purpose(first);
     }
 
     /** What it asks of the wallet. @param replacedFeeSat of the transaction that it is to take the place of */

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
 
 /**
  * Which coins of a wallet pay the fees of claims: those kept already, then the smallest one that makes up what is
@@ -20,6 +23,20 @@ public final class FeeCoins {
             .thenComparing(coin -> coin.outPoint().txid()).thenComparing(coin -> coin.outPoint().index());
 
     private FeeCoins() {
+    }
+
+    /** What coins for the transaction that takes this output first are reserved for. */
+    public static Bytes32 purpose(OutPoint first) {
+        byte[] index = {(byte) (first.index() >>> 8), (byte) first.index()};
+        return Hashes.sha256(first.txid().unsafeArray(), index);
+    }
+
+    /**
+     * Whether it is the claim that coins are asked for. It may have given them back, and wait in the mempool all the
+     * same: nothing but its own replacement can spend them then, so they are kept for it again.
+     */
+    public static boolean isFor(Bytes32 purpose, ChainTransaction waiting) {
+        return purpose(waiting.inputs().getFirst().outPoint()).equals(purpose);
     }
 
     /**

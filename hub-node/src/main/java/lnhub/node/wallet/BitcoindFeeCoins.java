@@ -1,0 +1,80 @@
+package lnhub.node.wallet;
+
+import static lnhub.node.wallet.BitcoindWallet.await;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import lnhub.actors.chain.Chain;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
+
+/** Finds coins of bitcoind's wallet for the fees of claims. For one thread at a time. */
+final class BitcoindFeeCoins {
+    private final Chain chain;
+    private final BitcoindWalletRpc rpc;
+    private final ReservedCoins reservedCoins;
+    private final BitcoindLocks locks;
+    private final StuckCoins stuck;
+
+    BitcoindFeeCoins(Chain chain, BitcoindWalletRpc rpc, ReservedCoins reservedCoins, BitcoindLocks locks,
+            StuckCoins stuck) {
+        this.chain = chain;
+        this.rpc = rpc;
+        this.reservedCoins = reservedCoins;
+        this.locks = locks;
+        this.stuck = stuck;
+    }
+
+    /** As {@link lnhub.actors.chain.Wallet#reserveForFees}. */
+    List<FeeInput> reserve(Bytes32 purpose, long amountSat, int feeratePerKw) throws InterruptedException {
+        FeeCoinSelection.checkRequest(amountSat, feeratePerKw);
+        locks.set();
+        Set<OutPoint> inChain = inChain(reservedCoins.feeCoins(purpose));
+        List<FeeInput> all = new ArrayList<>(reservedCoins.fees(purpose));
+        all.removeIf(coin -> !inChain.contains(coin.outPoint()));
+        List<FeeInput> free = locks.freeForFees();
+        if (!FeeCoins.isEnough(all, free, amountSat, feeratePerKw)) {
+            List<ChainTransaction> waiting = rpc.waiting(await(chain.tip()).hash());
+            List<FeeInput> again = payingFor(purpose, waiting);
+            // Those of a claim that was displaced are free.
+            again.removeAll(free);
+            // What is spent cannot be locked.
+            reservedCoins.keep(purpose, again);
+            all.addAll(again);
+            stuck.bringBack(rpc.toItself(waiting, reservedCoins.all()));
+        }
+        List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
+        locks.keep(purpose, missing);
+        all.addAll(missing);
+        return List.copyOf(all);
+    }
+
+    /** Coins in blocks that nobody has reserved, and that the claim with this purpose spends while it is in none. */
+    private List<FeeInput> payingFor(Bytes32 purpose, List<ChainTransaction> waiting) throws InterruptedException {
+        Set<OutPoint> spent = new HashSet<>();
+        waiting.stream().filter(tx -> FeeCoins.isFor(purpose, tx))
+                .forEach(tx -> tx.inputs().stream().skip(1).forEach(input -> spent.add(input.outPoint())));
+        spent.removeAll(reservedCoins.all());
+        List<FeeInput> coins = new ArrayList<>();
+        for (OutPoint input : spent) {
+            await(chain.unspentOutput(input)).filter(coin -> FeeCoinSelection.isP2wpkh(coin.scriptPubkey()))
+                    .ifPresent(coin -> coins.add(FeeCoinSelection.of(input, coin.amountSat())));
+        }
+        return coins;
+    }
+
+    Set<OutPoint> inChain(Set<OutPoint> coins) throws InterruptedException {
+        Set<OutPoint> found = new HashSet<>();
+        for (OutPoint coin : coins) {
+            if (await(chain.unspentOutput(coin)).isPresent()) {
+                found.add(coin);
+            }
+        }
+        return found;
+    }
+}
