@@ -78,7 +78,8 @@ final class WalletQueries implements WalletApi {
         return services.tables().ask(() -> {
             if (!services.tables().transactions().areListed()) {
                 throw Refusals.precondition("the wallet is bitcoind's, which lists its transactions itself:"
-                        + " bitcoin-cli listtransactions");
+                        + " bitcoin-cli listtransactions. A payment that no mempool has taken yet is missing there, and"
+                        + " is made later: until then another one to the same address is refused");
             }
             return null;
         });

@@ -281,8 +281,27 @@ public final class BitcoindWallet implements Wallet {
             if (first.isPresent()) {
                 return first.get();
             }
+            requireListed(List.of(scriptPubkey));
             return published(reserve(scriptPubkey, amountSat, feeratePerKw, coins, Optional.of(request)).funded());
         });
+    }
+
+    /**
+     * Who does not know whether a payment was made looks at the wallet's transactions before he pays again. bitcoind
+     * lists only what its mempool has had, and cannot be given another one.
+     */
+    private void requireListed(List<Bytes> payees) throws InterruptedException {
+        for (WalletState.Funded entry : reservedCoins.funded()) {
+            if (entry.publish() && scripts(entry.tx()).stream().anyMatch(payees::contains)
+                    && rpc.confirmations(entry.tx().txid()).isEmpty()) {
+                throw new IllegalArgumentException("nothing more was paid: transaction " + entry.tx().txid().reversed()
+                        + " pays to this address already, and is published as soon as the mempool takes it");
+            }
+        }
+    }
+
+    private static List<Bytes> scripts(ChainTransaction tx) {
+        return tx.outputs().stream().map(ChainTransaction.Output::scriptPubkey).toList();
     }
 
     private FundedTransaction published(FundedTransaction payment) throws InterruptedException {
@@ -346,6 +365,7 @@ public final class BitcoindWallet implements Wallet {
     public CompletionStage<Void> pay(Bytes32 name, FundedTransaction transaction) {
         return turn.step(() -> {
             if (!reservedCoins.isPaying(transaction.txid())) {
+                requireListed(scripts(ChainTransaction.parse(transaction.signedTx())));
                 locks.put(name, transaction, Optional.of(UNNAMED));
                 published(transaction);
             }

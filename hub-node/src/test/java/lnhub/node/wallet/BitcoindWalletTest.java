@@ -195,9 +195,7 @@ class BitcoindWalletTest extends WalletLeasesContract {
         balance(0, 100_000 - sent.feeSat(), 0);
     }
 
-    @Test
-    void aPaymentThatCouldNotBePublishedIsPublishedLater() throws Exception {
-        deposit(500_000);
+    private void publishNothing() throws Exception {
         wallet.close();
         Chain deaf = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {Chain.class}, (proxy, method, arguments) -> method.getName().equals("publish")
@@ -205,6 +203,26 @@ class BitcoindWalletTest extends WalletLeasesContract {
                                 new ChainException(ChainException.Kind.UNREACHABLE, "deliberate"))
                         : method.invoke(chain, arguments));
         wallet = open(deaf, kept);
+    }
+
+    /** Who was not told what became of a payment looks for it among bitcoind's transactions, and pays again. */
+    @Test
+    void nobodyIsPaidAgainWhileBitcoindDoesNotListTheFirstPayment() throws Exception {
+        deposit(500_000, 500_000, 500_000, 500_000, 500_000);
+        publishNothing();
+        FundedTransaction first = get(wallet.send(Wallet.UNNAMED, FUNDING, 400_000, 253));
+        assertThatThrownBy(() -> get(wallet.send(Wallet.UNNAMED, FUNDING, 400_000, 253)))
+                .hasCauseInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(first.txid().reversed().toString());
+        get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 100_000, 253));
+        get(chain.publish(first.signedTx()));
+        get(wallet.send(Wallet.UNNAMED, FUNDING, 100_000, 253));
+    }
+
+    @Test
+    void aPaymentThatCouldNotBePublishedIsPublishedLater() throws Exception {
+        deposit(500_000);
+        publishNothing();
         assertThat(get(wallet.send(Wallet.UNNAMED, FUNDING, 400_000, 253)).outputIndex()).isNotNegative();
         balance(0, 0, 500_000);
         assertThat(get(wallet.unseen())).isEmpty();
