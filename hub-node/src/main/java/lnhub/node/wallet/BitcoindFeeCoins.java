@@ -46,7 +46,7 @@ final class BitcoindFeeCoins {
             // What is spent cannot be locked.
             reservedCoins.keep(purpose, again);
             all.addAll(again);
-            stuck.bringBack(rpc.toItself(waiting, reservedCoins.all()));
+            stuck.bringBack(purpose, amountSat, feeratePerKw, rpc.toItself(waiting, reservedCoins.all()));
         }
         List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
         locks.keep(purpose, missing);

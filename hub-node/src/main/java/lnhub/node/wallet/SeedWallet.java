@@ -317,7 +317,8 @@ public final class SeedWallet implements Wallet {
 
     /** What was kept before may be spent in the mempool, by the claim it was kept for; what is new must not be. */
     private CompletionStage<List<FeeInput>> keep(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw, stuck::bringBack);
+        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw,
+                idle -> stuck.bringBack(purpose, amountSat, feeratePerKw, idle));
         List<OutPoint> added = fees.missing().stream().map(FeeInput::outPoint).toList();
         return gone(added, () -> { }, this::dueNow).thenCompose(gone -> {
             coins.avoid(gone);

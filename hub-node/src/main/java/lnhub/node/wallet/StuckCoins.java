@@ -1,6 +1,9 @@
 package lnhub.node.wallet;
 
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,11 +32,17 @@ import org.slf4j.LoggerFactory;
  */
 final class StuckCoins {
     private static final Logger LOG = LoggerFactory.getLogger(StuckCoins.class);
+    private static final Comparator<ChainTransaction> LARGEST_FIRST =
+            Comparator.comparingLong(StuckCoins::sumSat).reversed();
+    /** What a coin pays for on its way: the transaction that brings it back, and its input in the claim. */
+    private static final long WAY_WEIGHT = 750;
 
     private final Chain chain;
     private final Function<Bytes, CompletionStage<Bytes>> sign;
     /** Since the last block: claims ask every few seconds, and estimates change with blocks. */
     private final Set<Bytes32> judged = ConcurrentHashMap.newKeySet();
+    /** What is being brought back since then, by the purpose that lacks it. */
+    private final Map<Bytes32, Long> comingSat = new HashMap<>();
 
     /** @param sign adds the wallet's witnesses */
     StuckCoins(Chain chain, Function<Bytes, CompletionStage<Bytes>> sign) {
@@ -41,25 +50,50 @@ final class StuckCoins {
         this.sign = sign;
     }
 
-    void newBlock() {
+    synchronized void newBlock() {
         judged.clear();
+        comingSat.clear();
     }
 
     /**
-     * Nobody waits for it: a claim asks again, and then this is tried again.
+     * The largest first, and no more than the claim asks for: each costs what the next block does. Nobody waits for it:
+     * a claim asks again, and then this is tried again.
      *
      * @param idle in the mempool; they spend coins of the wallet that nobody has reserved, and pay the wallet alone
      */
-    void bringBack(List<ChainTransaction> idle) {
-        idle.stream().filter(stuck -> judged.add(stuck.txid())).forEach(stuck -> replacement(stuck)
-                .thenCompose(better -> better.map(bare -> publish(stuck, bare))
-                        .orElse(CompletableFuture.completedStage(null)))
-                .exceptionally(failure -> {
+    synchronized void bringBack(Bytes32 purpose, long amountSat, int feeratePerKw, List<ChainTransaction> idle) {
+        for (ChainTransaction stuck : idle.stream().sorted(LARGEST_FIRST).toList()) {
+            if (comingSat.getOrDefault(purpose, 0L) < amountSat && judged.add(stuck.txid())) {
+                long leftSat = Math.max(0, sumSat(stuck) - WAY_WEIGHT * feeratePerKw / 1000);
+                comingSat.merge(purpose, leftSat, Long::sum);
+                // Not in this call, which would go as deep as the list is long.
+                replace(stuck).thenAcceptAsync(replaced -> {
+                    if (!replaced) {
+                        staysAway(purpose, leftSat);
+                        bringBack(purpose, amountSat, feeratePerKw, idle);
+                    }
+                }).exceptionally(failure -> {
                     LOG.warn("a claim lacks coins that wait in transaction {}, which could not be replaced: {}",
                             stuck.txid().reversed(), StageFailure.cause(failure).getMessage());
+                    staysAway(purpose, leftSat);
                     judged.remove(stuck.txid());
                     return null;
-                }));
+                });
+            }
+        }
+    }
+
+    private synchronized void staysAway(Bytes32 purpose, long sat) {
+        comingSat.computeIfPresent(purpose, (same, before) -> Math.max(0, before - sat));
+    }
+
+    private static long sumSat(ChainTransaction tx) {
+        return tx.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+    }
+
+    private CompletionStage<Boolean> replace(ChainTransaction stuck) {
+        return replacement(stuck).thenCompose(better -> better.map(bare -> publish(stuck, bare))
+                .orElse(CompletableFuture.completedStage(false)));
     }
 
     /**
@@ -82,8 +116,8 @@ final class StuckCoins {
         });
     }
 
-    private CompletionStage<Void> publish(ChainTransaction stuck, Bytes replacement) {
-        return sign.apply(replacement).thenCompose(chain::publish).thenAccept(answer -> {
+    private CompletionStage<Boolean> publish(ChainTransaction stuck, Bytes replacement) {
+        return sign.apply(replacement).thenCompose(chain::publish).thenApply(answer -> {
             if (answer instanceof Published.Rejected rejected) {
                 LOG.warn("a claim lacks coins that wait in transaction {}, and its replacement is refused: {}",
                         stuck.txid().reversed(), rejected.reason());
@@ -91,6 +125,7 @@ final class StuckCoins {
                 LOG.info("a claim lacks coins that waited in transaction {}: that was replaced",
                         stuck.txid().reversed());
             }
+            return !(answer instanceof Published.Rejected);
         });
     }
 }

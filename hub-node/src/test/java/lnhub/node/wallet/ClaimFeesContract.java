@@ -351,6 +351,25 @@ abstract class ClaimFeesContract extends WalletFixture {
         assertThat(reserve(purpose, 200_000)).containsExactly(coin);
     }
 
+    /** Many channels have closed in one block. At 500 sat/vB each coin that is brought back costs 55,000 sat. */
+    @Test
+    void bringsBackNoMoreCoinsThanAreLacking() throws Exception {
+        deposit(100_000, 150_000);
+        Transaction first = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        Transaction second = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        List<FeeInput> coins = reserve(PURPOSE, 200_000);
+        Transaction larger = child(first, coins.getFirst());
+        child(second, coins.getLast());
+        balance(0, 250_660 - 2 * 400, 0);
+        get(wallet.releaseFees(PURPOSE));
+        askUntilReplaced(larger);
+        balance(0, 250_330 - 400 - 1_098, 0);
+        mine(1, TestMoney.ADDRESS);
+        balance(250_330 - 400 - 1_098, 0, 0);
+    }
+
     @Test
     void leavesTheFeeReserve() throws Exception {
         deposit(300_000, 200_000);
