@@ -62,6 +62,11 @@ final class BitcoindLocks {
         if (unlockOnly(orphans)) {
             reserved.removeAll(locked);
         }
+        if (!reserved.isEmpty()) {
+            // Most are spent by their claims. With a call for each, hundreds of channels would get no answer in time.
+            reserved.retainAll(rpc.unlocked(true).stream().map(BitcoindWalletRpc.Listed::outPoint)
+                    .collect(Collectors.toSet()));
+        }
         for (OutPoint coin : reserved) {
             lockUnlessSpent(coin);
         }
