@@ -3,6 +3,8 @@ package lnhub.actors.peer;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
@@ -20,27 +22,41 @@ final class BegunChannels {
     private static final Duration ASK_AGAIN = Duration.ofSeconds(5);
     private static final String LOST = "the order to open a channel was lost inside this node";
 
+    private final Openings openings;
     private final Entities entities;
     private final ActorRef<PeerCommand> self;
     private final TimerScheduler<PeerCommand> timers;
+    private final Set<ChannelRef> begun = new HashSet<>();
 
-    BegunChannels(Entities entities, ActorRef<PeerCommand> self, TimerScheduler<PeerCommand> timers) {
+    /** @param openings where they have a place meanwhile */
+    BegunChannels(Openings openings, Entities entities, ActorRef<PeerCommand> self,
+            TimerScheduler<PeerCommand> timers) {
+        this.openings = openings;
         this.entities = entities;
         this.self = self;
         this.timers = timers;
     }
 
     void begun(PeerCommand.LookAfter channel) {
+        begun.add(channel.ref());
+        openings.begun(channel.ref());
         timers.startTimerWithFixedDelay(channel.ref(), channel, ASK_AGAIN);
     }
 
     void settled(ChannelRef ref) {
+        begun.remove(ref);
+        openings.settled(ref);
         timers.cancel(ref);
+    }
+
+    /** The peer's entity ends, and with its connection do these. */
+    void end() {
+        begun.forEach(openings::settled);
     }
 
     /** The question goes the way that the order went, behind it. */
     void look(PeerCommand.LookAfter channel) {
-        if (!timers.isTimerActive(channel.ref())) {
+        if (!begun.contains(channel.ref())) {
             // This has waited behind the channel's end.
             return;
         }

@@ -7,8 +7,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -19,6 +21,7 @@ import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OpenChannel;
@@ -28,8 +31,12 @@ import lnhub.protocol.wire.OpenChannel;
  * anything, and a stranger can have as many names as he likes. For all threads.
  */
 public final class Openings {
-    /** Channels that wait for their funding; one that never comes is waited for during two weeks (BOLT 2). */
+    /**
+     * Channels that are being agreed upon, or wait for their funding; one that never comes is waited for during two
+     * weeks (BOLT 2).
+     */
     static final int MAX_UNCONFIRMED = 1_000;
+    static final String NO_PLACE = "too many channels of others wait for their funding to confirm";
     /**
      * A funder may give its channel up at once and open the next one. The journal and the lists of channels keep some
      * rows of each for good, so its place is free only after this time.
@@ -45,6 +52,8 @@ public final class Openings {
     private final InstantSource clock;
     /** The oldest first; no more than there are places. */
     private final Deque<GivenUp> givenUp = new ArrayDeque<>();
+    /** Those without a record yet: nobody is asked again before they get one, however long the peer waits with it. */
+    private final Set<ChannelRef> begun = ConcurrentHashMap.newKeySet();
     private Optional<CompletableFuture<Bytes>> spare = Optional.empty();
 
     /** A channel of a peer's that has ended without its funding. */
@@ -69,8 +78,17 @@ public final class Openings {
 
     /** Whether the peer may open a channel: one that has paid for an open one, with us or with others, always may. */
     boolean admits(PublicKey peer) {
-        return channels.unconfirmed() + givenUp().size() < MAX_UNCONFIRMED || !channels.with(peer).isEmpty()
-                || isKnown.test(peer);
+        return begun.size() + channels.unconfirmed() + givenUp().size() < MAX_UNCONFIRMED
+                || !channels.with(peer).isEmpty() || isKnown.test(peer);
+    }
+
+    void begun(ChannelRef ref) {
+        begun.add(ref);
+    }
+
+    /** It has a record, by which it is counted from now on, or has come to nothing. */
+    void settled(ChannelRef ref) {
+        begun.remove(ref);
     }
 
     /** How many channels with this peer wait for their funding, or were given up since yesterday. */
@@ -88,6 +106,9 @@ public final class Openings {
 
     /** Whether the peer may open this channel, as the operator's programs say, and then where it pays us. */
     CompletionStage<Verdict> judge(PublicKey peer, OpenChannel message) {
+        if (!admits(peer)) {
+            return CompletableFuture.completedStage(new Verdict.Refused(NO_PLACE));
+        }
         if (ChannelTlvs.channelType(message.tlvs()).filter(WITHOUT_ANCHORS::equals).isPresent()) {
             return CompletableFuture.completedStage(new Verdict.Refused(
                     "channel_type must have option_anchors: without it fees can eat HTLCs"));

@@ -91,7 +91,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.dialler = new Dialler(nodeId, services, context, timers);
         this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef);
         this.missed = new MissedChannels(services, timers);
-        this.unrecorded = new BegunChannels(entities, context.getSelf(), timers);
+        this.unrecorded = new BegunChannels(services.openings(), entities, context.getSelf(), timers);
     }
 
     @Override
@@ -232,6 +232,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private void dropConnection() {
         current.ifPresent(connected -> connected.connection().tell(
                 new ConnectionCommand.Close("the peer's entity restarts")));
+        unrecorded.end();
         current = Optional.empty();
     }
 
@@ -306,10 +307,6 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
                         + " are open; allowed are " + services.maxOpening() + " and " + services.maxChannels());
                 return;
             }
-            if (!services.openings().admits(nodeId)) {
-                refuse(request.message(), "too many channels of others wait for their funding to confirm");
-                return;
-            }
             preparing++;
             context.pipeToSelf(services.openings().judge(nodeId, request.message()),
                     (verdict, none) -> new PeerCommand.Judged(request, verdict));
@@ -328,6 +325,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case Verdict.Refused refused -> refuse(message, refused.reason());
             case Verdict.Accepted twice when opening.containsKey(id) || state.channel(id).isPresent() ->
                     refuse(message, "temporary_channel_id is in use");
+            case Verdict.Accepted late when !services.openings().admits(nodeId) -> refuse(message, Openings.NO_PLACE);
             case Verdict.Accepted accepted -> {
                 ChannelRef ref = newRef();
                 start(id, ref, Optional.empty());

@@ -65,6 +65,9 @@ abstract class PeerFixture {
     volatile boolean allAwake = true;
     /** Of the operator's programs. */
     volatile CompletionStage<Verdict> verdict = CompletableFuture.completedStage(Verdict.ACCEPTED);
+    private final FakeWallet wallet = new FakeWallet();
+    private final Openings openings = new Openings((opener, message) -> verdict, wallet::closingScript, channels,
+            node -> false, clock);
     ActorRef<PeerCommand> peer;
 
     /** The channel here is a probe: it never announces itself by itself. */
@@ -115,10 +118,8 @@ abstract class PeerFixture {
             public void close() {
             }
         };
-        FakeWallet wallet = new FakeWallet();
         return kit.spawn(PeerEntity.create(nodeId, new PeerServices(nowhere, wallet, node -> announced, () -> UNKNOWN,
-                new Openings((opener, message) -> verdict, wallet::closingScript, channels, node -> false, clock), 8,
-                100, clock, awakeWithin, () -> allAwake, presence::add),
+                openings, 8, 100, clock, awakeWithin, () -> allAwake, presence::add),
                 new Entities(ClusterSharding.get(system)), passivated.ref()::tell));
     }
 
