@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** HTLCs of one payment hash and one amount, as parts of a payment may be, are claimed and told of one by one. */
-class AuditSameHashTest {
+class HtlcsOfOneHashTest {
     private static final int HEIGHT = 1_000;
 
     @ParameterizedTest

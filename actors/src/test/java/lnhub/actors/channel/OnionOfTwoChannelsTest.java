@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
  * them moves to the other's process it has to wake up there all the same.
  */
 @Timeout(60)
-class AuditOnionTest extends ChannelEntityFixture {
+class OnionOfTwoChannelsTest extends ChannelEntityFixture {
     private static final Bytes32 HASH = Hashes.sha256(TestStates.bytes32(99).toArray());
     private static final Bytes ONION = OnionBuilder.build(PrivateKey.wrap(TestStates.bytes32(55).toArray()),
             List.of(SEED.nodeKey().publicKey()), List.of(new HopPayload.Final(20_000_000, 700,
