@@ -140,7 +140,7 @@ public final class NodeActors {
     private final Payments payments;
     private final OwnPortrait portrait;
     private final AtomicLong connections = new AtomicLong();
-    private final Connections peerConnections = new Connections();
+    private final Connections peerConnections = new Connections(peer -> !directory().with(peer).isEmpty());
 
     /**
      * What a process gives its actors.

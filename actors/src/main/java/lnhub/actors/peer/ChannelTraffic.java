@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.ChannelRef;
@@ -15,9 +16,13 @@ import lnhub.protocol.wire.Message;
  * a channel that missed one of its peer's must not go on as if it had not been said.
  */
 final class ChannelTraffic {
-    /** Messages that may be under way inside the node before we stop reading, and where we start again. */
+    /** Messages that may be under way inside the node before we stop reading; at half of them we start again. */
     private static final int MAX_UNCONSUMED = 4_096;
-    private static final int RESUME_BELOW = 2_048;
+    /**
+     * The same of a peer without an open channel. Anybody gets a channel that hears nothing while the database is away,
+     * by open_channel, and strangers have as many names as they like.
+     */
+    private static final int MAX_OF_STRANGERS = 32;
     /** For each of these a message counts once more: a channel may sleep, and 4,096 long ones would fill our memory. */
     private static final int LONG_KILOBYTES = 4;
 
@@ -41,10 +46,16 @@ final class ChannelTraffic {
     }
 
     private final Map<ChannelRef, Counts> channels = new HashMap<>();
+    private final BooleanSupplier hasOpenChannel;
+    private int limit = MAX_OF_STRANGERS;
     private long unconsumed;
     /** Of the message that was heard last, a part of one too; and where it ended. */
     private int kilobytes;
     private long heardBytes;
+
+    ChannelTraffic(BooleanSupplier hasOpenChannel) {
+        this.hasOpenChannel = hasOpenChannel;
+    }
 
     /** The peer has said something, for a channel or not. */
     Message heard(ConnectionCommand.Received received) {
@@ -141,10 +152,17 @@ final class ChannelTraffic {
 
     /** Whether enough of the peer's messages is under way to channels. */
     boolean isFull() {
-        return unconsumed >= MAX_UNCONSUMED;
+        return unconsumed >= limit();
     }
 
     boolean hasRoom() {
-        return unconsumed < RESUME_BELOW;
+        return unconsumed < limit() / 2;
+    }
+
+    private int limit() {
+        if (limit == MAX_OF_STRANGERS && hasOpenChannel.getAsBoolean()) {
+            limit = MAX_UNCONSUMED;
+        }
+        return limit;
     }
 }

@@ -71,7 +71,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private final Entities entities;
     private final TimerScheduler<ConnectionCommand> timers;
     private final Map<Bytes32, ChannelRef> routes = new HashMap<>();
-    private final ChannelTraffic traffic = new ChannelTraffic();
+    private final ChannelTraffic traffic;
     private final List<ChannelMessage> early = new ArrayList<>();
     private boolean initialised;
     private boolean attached;
@@ -99,6 +99,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         this.services = services;
         this.entities = entities;
         this.timers = timers;
+        this.traffic = services.connections().traffic(peer);
         this.answers = new PendingAnswers(peer);
         this.presence = new Presence(peer, services.connections());
         peer.send(new Init(services.features(), List.of(services.chainHash()), TlvStream.EMPTY));
@@ -160,11 +161,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void received(Message message) {
         presence.heard(channel -> channel.tell(new ChannelCommand.PeerIsThere(getContext().getSelf())));
-        if (!initialised) {
-            first(message);
-            return;
-        }
         switch (message) {
+            case Message any when !initialised -> first(any);
             case Init again -> refuse("init was sent twice");
             case Ping ping when ping.numPongBytes() < NO_PONG -> answer(new Pong(ping.numPongBytes()));
             case Ping silent -> { }
@@ -253,6 +251,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         if (!timers.isTimerActive(STOCK)) {
             timers.startSingleTimer(STOCK, new ConnectionCommand.TakeStock(), HEARD_WITHIN);
         }
+        resumeIfRoom();
     }
 
     private void route(ChannelMessage message) {

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.UnknownMessage;
@@ -19,12 +20,18 @@ import lnhub.protocol.wire.UnknownMessage;
  * by how many connections the transport admits.
  */
 public final class Connections {
+    private final Predicate<PublicKey> hasOpenChannel;
     private final AtomicLong last = new AtomicLong();
     private final Map<PeerConnection, Long> numbers = new ConcurrentHashMap<>();
     private final ConcurrentNavigableMap<Long, Open> open = new ConcurrentSkipListMap<>();
     /** Those of peers that came without a channel, in the order in which they came. */
     private final SequencedSet<PeerConnection> strangers = new LinkedHashSet<>();
     private volatile BiConsumer<PublicKey, UnknownMessage> listener = (peer, message) -> { };
+
+    /** @param hasOpenChannel whether a channel with this peer is funded, in whichever process it lives */
+    public Connections(Predicate<PublicKey> hasOpenChannel) {
+        this.hasOpenChannel = hasOpenChannel;
+    }
 
     /**
      * A connection.
@@ -39,6 +46,11 @@ public final class Connections {
         long number = last.incrementAndGet();
         numbers.put(connection, number);
         open.put(number, new Open(number, connection, Duration.ZERO));
+    }
+
+    /** What counts the messages between a new connection and its channels. */
+    ChannelTraffic traffic(PeerConnection connection) {
+        return new ChannelTraffic(() -> hasOpenChannel.test(connection.nodeId()));
     }
 
     /** @param ping from our ping to the peer's pong (BOLT 1) */

@@ -86,7 +86,7 @@ final class TestHub implements AutoCloseable {
             InstantSource.system(), Duration.ofHours(1));
     final AtomicLong nanos = new AtomicLong();
     final NodeChannels channels = new NodeChannels(DEFAULTS, nanos::get);
-    final Connections connections = new Connections();
+    final Connections connections = new Connections(anybody -> true);
     private final Map<PublicKey, ActorRef<PeerCommand>> peers = new ConcurrentHashMap<>();
     /** Entities of channels that are to be told apart from {@link #channel}. */
     final Map<ChannelRef, ActorRef<ChannelCommand>> others = new ConcurrentHashMap<>();

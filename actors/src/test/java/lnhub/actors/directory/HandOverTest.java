@@ -23,7 +23,7 @@ class HandOverTest {
     private static final String OTHER = "the other process";
 
     private final NodeChannels channels = new NodeChannels(DEFAULTS);
-    private final Connections connections = new Connections();
+    private final Connections connections = new Connections(anybody -> true);
 
     /** The other process tells of channel n. */
     private void elsewhere(int n, boolean usable) {

@@ -47,8 +47,8 @@ class TwoMembersTest {
     private List<TestMember> processes;
     private final NodeChannels a = new NodeChannels(new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE));
     private final NodeChannels b = new NodeChannels(new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE));
-    private final Connections connectionsOfA = new Connections();
-    private final Connections connectionsOfB = new Connections();
+    private final Connections connectionsOfA = new Connections(anybody -> true);
+    private final Connections connectionsOfB = new Connections(anybody -> true);
     private AllMembers all;
     private TestProbe<Void> probe;
 

@@ -63,7 +63,7 @@ class ConnectionActorTest {
     private static TestProbe<PeerCommand> peer;
 
     private final BlockingQueue<Object> socket = new LinkedBlockingQueue<>();
-    private final Connections connections = new Connections();
+    private final Connections connections = new Connections(anybody -> true);
     private final AtomicInteger turnsOver = new AtomicInteger();
     private volatile long bytesSent;
     private ActorRef<ConnectionCommand> connection;

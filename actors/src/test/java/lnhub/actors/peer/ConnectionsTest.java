@@ -11,7 +11,7 @@ import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
 
 class ConnectionsTest {
-    private final Connections connections = new Connections();
+    private final Connections connections = new Connections(anybody -> true);
 
     private static TestConnection connection(int n) {
         return TestConnection.of(TestStates.key(n), n, true, n);

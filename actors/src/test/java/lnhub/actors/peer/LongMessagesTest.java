@@ -62,7 +62,7 @@ class LongMessagesTest {
         connection = kit.spawn(ConnectionActor.create(
                 new FakeSocket(PrivateKey.wrap(ID.toArray()).publicKey(), socket, () -> 0),
                 new ConnectionServices(InitMessages.OURS, ID, kit.<GossipCommand>createTestProbe().ref(),
-                        Duration.ofHours(1), new Connections(), (peer, introduce) -> () -> { }),
+                        Duration.ofHours(1), new Connections(anybody -> true), (peer, introduce) -> () -> { }),
                 new Entities(sharding)));
         assertThat(socket.poll(60, TimeUnit.SECONDS)).isInstanceOf(Init.class);
         say(new Init(InitMessages.OURS, List.of(ID), TlvStream.EMPTY), 100);
@@ -99,6 +99,40 @@ class LongMessagesTest {
         assertThat(socket.poll(20, TimeUnit.SECONDS)).isEqualTo("pause");
         connection.tell(new ConnectionCommand.Counted(new ChannelRef(ID), 0, 300));
         assertThat(socket.poll(20, TimeUnit.SECONDS)).as("once it is awake").isEqualTo("resume");
+    }
+
+    /**
+     * Anybody gets a channel by open_channel. It hears nothing until the journal has read and remembered it, so for as
+     * long as the database is away, and all that is said to it meanwhile waits in memory.
+     */
+    @Test
+    void littleWaitsOfPeersWithoutAnOpenChannel() throws Exception {
+        ConnectionServices services = new ConnectionServices(InitMessages.OURS, ID, kit.spawn(Behaviors.ignore()),
+                Duration.ofHours(1), new Connections(anybody -> false), (peer, introduce) -> () -> { });
+        long waiting = 0;
+        for (int stranger = 0; stranger < 100; stranger++) {
+            waiting += readOf(Hashes.sha256(new byte[] {2, (byte) stranger}), services);
+        }
+        assertThat(waiting >> 20).as("megabytes of a hundred strangers").isLessThan(20);
+    }
+
+    /** @return how many bytes a new peer can say to its channel until it is not read any more */
+    private long readOf(Bytes32 name, ConnectionServices services) throws InterruptedException {
+        BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+        connection = kit.spawn(ConnectionActor.create(
+                new FakeSocket(PrivateKey.wrap(name.toArray()).publicKey(), heard, () -> 0), services,
+                new Entities(ClusterSharding.get(system))));
+        assertThat(heard.take()).isInstanceOf(Init.class);
+        said = 0;
+        say(new Init(InitMessages.OURS, List.of(ID), TlvStream.EMPTY), 100);
+        connection.tell(new ConnectionCommand.Attach(Map.of(ID, new ChannelRef(name)),
+                kit.spawn(Behaviors.<PeerCommand>ignore())));
+        do {
+            say(SOMETHING, LONGEST);
+            // It comes out behind the pause, if there is one.
+            connection.tell(new ConnectionCommand.Send(SOMETHING));
+        } while (heard.take() == SOMETHING);
+        return said;
     }
 
     /** It can have reading paused as often as it likes: only so many warnings are logged between two heartbeats. */

@@ -20,7 +20,7 @@ class PeerMessagesTest {
     private static final PublicKey OTHER = TestStates.key(3);
     private static final Bytes HALF = Bytes.wrap(new byte[(int) PeerMessages.MAX_HEARD_BYTES / 2]);
 
-    private final Connections connections = new Connections();
+    private final Connections connections = new Connections(anybody -> true);
     private final List<PeerMessage> heard = new ArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
     private final PeerMessages messages = new PeerMessages(connections, heard::add, nanos::get);

@@ -16,7 +16,7 @@ class PresenceTest {
 
     private long read;
     private final FakeSocket socket = new FakeSocket(PEER, new ArrayDeque<>(), () -> read);
-    private final Presence presence = new Presence(socket, new Connections());
+    private final Presence presence = new Presence(socket, new Connections(anybody -> true));
 
     private Optional<String> heartbeat() {
         presence.heard(channel -> { });
