@@ -60,6 +60,7 @@ final class Enforcement {
         List<PublishedClaim> before = state.claims();
         List<OutPoint> taken = ChainClaims.takenBy(transaction, spent.output(), state, context.signer());
         taken.forEach(output -> record(new Event.OutputTaken(output, taken(output, spent, transaction))));
+        draft.link(draft.link().withoutRefusals());
         releaseFormer(before);
         boolean wantedCoins = state.spend().filter(FundingSpend.Ours.class::isInstance).isPresent();
         if (wantedCoins && state.claims().stream().noneMatch(claim -> claim.txid().equals(transaction.txid()))) {

@@ -64,6 +64,14 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
     }
 
     /**
+     * A block has taken an output, so another claim has had its turn. A peer can have any HTLC refused once, together
+     * with a small one: it would wait behind all that expire later, however little they are worth.
+     */
+    Hearsay withoutRefusals() {
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, List.of());
+    }
+
+    /**
      * What was refused asks for coins last, and of that what was refused longest ago first: however many claims a peer
      * keeps out of the mempool, each of the others has its turn.
      */

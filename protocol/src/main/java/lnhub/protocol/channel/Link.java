@@ -298,6 +298,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.refusing(first));
     }
 
+    Link withoutRefusals() {
+        return with(chain.withoutRefusals());
+    }
+
     Link hastened(Command.Hasten haste) {
         return with(chain.with(haste));
     }
