@@ -23,7 +23,11 @@ package lnhub.protocol.channel;
  * Closing            FundingSpent             OnChain
  * DataLost           FundingSpent             OnChain
  * Live               ForceCloseStarted        OnChain
- * Live               DataLost                 DataLost
+ * AwaitingSignature  DataLost                 DataLost
+ * AwaitingReady      DataLost                 DataLost
+ * Normal             DataLost                 DataLost
+ * NegotiatingClose   DataLost                 DataLost
+ * Closing            DataLost                 DataLost
  * Live               FundingAbandoned         Closed
  * OnChain            ChannelClosed            Closed
  * </pre>

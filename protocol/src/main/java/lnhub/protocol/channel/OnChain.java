@@ -53,12 +53,12 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     }
 
     /** Whatever becomes of the block that has shown a later commitment, ours is an old one from then on. */
-    private static boolean provesLoss(FundingSpend kind) {
+    static boolean provesLoss(FundingSpend kind) {
         return kind instanceof FundingSpend.PeersFuture
                 || kind instanceof FundingSpend.Ours ours && ours.age() == FundingSpend.Age.FUTURE;
     }
 
-    private OnChain losing() {
+    OnChain losing() {
         return new OnChain(funded, Optional.empty(), reason, true, facts, resolved, claims);
     }
 

@@ -272,11 +272,23 @@ final class UnilateralClose {
                 && remove.id() == htlcId && remove.settlement().isFulfilled());
     }
 
-    /** Nothing is certain yet; but if it is the peer's commitment, it can be paid for when something is due. */
+    /**
+     * Nothing is certain yet; but if it is the peer's commitment, it can be paid for when something is due. And a later
+     * one than we know has our signature whether or not a block takes it: ours must not take its place.
+     */
     static Decision fundingSpentUnconfirmed(Live state, Link link, Bytes transaction, Context context) {
         Link seeing = link.seeing(new Hearsay.Seen(transaction, context.blockHeight()));
+        if (showsLoss(state, transaction, context)) {
+            return Reestablish.lost(state, seeing, "the mempool has a later commitment than we know: data is lost");
+        }
         return state instanceof OnChain onChain ? new Enforcement(onChain, new DecisionDraft(seeing), context).advance()
                 : Decision.none(seeing);
+    }
+
+    private static boolean showsLoss(Live state, Bytes transaction, Context context) {
+        return !state.isLost() && (state.maySignLater() || state instanceof OnChain)
+                && spendsOurs(state.funded().params(), ChainTransaction.parse(transaction))
+                && OnChain.provesLoss(kind(state, context.signer(), transaction));
     }
 
     /** Somebody has spent the funding output. */
