@@ -131,8 +131,10 @@ class PeerFeeratesTest {
             chained.pair.pay(chained.pair.bob, i, 60_000_000, TestNode.HEIGHT + 60);
         }
         chained.pair.exchange();
-        chained.pair.alice.tell(new Command.ChangeFeerate(100_000));
+        chained.pair.alice.propose(new Update.Fee(100_000));
         chained.pair.exchange();
+        assertThat(chained.pair.bob.state()).as("it fails the channel").isInstanceOf(OnChain.class);
+        assertThat(chained.pair.bob.commitments().feeratePerKw()).isLessThan(100_000);
         chained.alice.tell(new Command.ForceClose("attack"));
         chained.mine(120);
         long gained = chained.gainedSat(chained.bob) - ChainedPair.CAPACITY_SAT / 2;
