@@ -14,7 +14,6 @@ import lnhub.protocol.channel.commitment.View;
 final class Limits {
     private static final long CLTV_LIMIT = 500_000_000L;
     private static final int FEE_SPIKE_FACTOR = 2;
-    /** So many times more may become dust by a fee rate that has crossed our HTLCs. */
     private static final int CROSSING_FACTOR = 10;
 
     private Limits() {
@@ -37,9 +36,18 @@ final class Limits {
                 "the sender cannot afford HTLC " + add.id() + " above its reserve");
     }
 
+    /**
+     * What a rate may take of HTLCs that it has crossed: the limit for dust. Where that is below lnd's an honest peer
+     * would lose its channel for a few small payments, so then it is some times as much, up to lnd's.
+     */
+    private static long crossingMsat(ChannelPolicy policy) {
+        long limitMsat = policy.maxDustExposureMsat();
+        return Math.max(limitMsat, Math.min(CROSSING_FACTOR * limitMsat, FeeExposure.TOLERATED_MSAT));
+    }
+
     /** Without anchors HTLC transactions pay the commitment's rate, whatever their HTLCs are worth. */
     private static boolean areClaimsTooDear(Tally next, ChannelPolicy policy) {
-        return next.claimFeesMsat() > CROSSING_FACTOR * policy.maxDustExposureMsat();
+        return next.claimFeesMsat() > crossingMsat(policy);
     }
 
     /** A rate that stays or falls is taken whatever it costs. */
@@ -215,11 +223,10 @@ final class Limits {
     private static boolean crossesTooMuch(Commitments commitments, List<Update> proposed, int feerate,
             ChannelPolicy policy) {
         return raised(commitments, proposed, feerate).dustMsat() > Math.max(
-                Tally.of(commitments, View.REMOTE_NEXT, proposed).dustMsat(),
-                CROSSING_FACTOR * policy.maxDustExposureMsat());
+                Tally.of(commitments, View.REMOTE_NEXT, proposed).dustMsat(), crossingMsat(policy));
     }
 
-    /** No more is on its way than an honest peer may cross; it may have the usual exposure in HTLCs of its own. */
+    /** No more is on its way than an honest peer may cross; a tenth is left for HTLCs of its own. */
     private static boolean mayBecomeDust(Update.Add add, Commitments commitments, List<Update> proposed,
             ChannelPolicy policy) {
         if (commitments.params().format().hasAnchors()) {
@@ -227,7 +234,7 @@ final class Limits {
         }
         Tally dearest = raised(commitments, proposed, policy.maxFeeratePerKw());
         return dearest.isDust(add.amountMsat())
-                && dearest.dustMsat() > (CROSSING_FACTOR - 1) * policy.maxDustExposureMsat();
+                && dearest.dustMsat() > crossingMsat(policy) - crossingMsat(policy) / CROSSING_FACTOR;
     }
 
     private static Tally raised(Commitments commitments, List<Update> proposed, int feerate) {
