@@ -73,10 +73,18 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
 
     /**
      * What was refused asks for coins last, and of that what was refused longest ago first: however many claims a peer
-     * keeps out of the mempool, each of the others has its turn.
+     * keeps out of the mempool, each of the others has its turn. Not an HTLC that nobody else was seen to take: it
+     * was refused for another in its transaction, or since the mempool asked for more than was known, and what is worth
+     * far less would keep its coin.
      */
     Comparator<List<Claim>> lastRefusedLast() {
-        return Comparator.comparingInt(claims -> refused.indexOf(claims.getFirst().outPoint()));
+        return Comparator.comparingInt(claims ->
+                mayBeKeptOut(claims) ? refused.indexOf(claims.getFirst().outPoint()) : -1);
+    }
+
+    private boolean mayBeKeptOut(List<Claim> claims) {
+        return claims.getFirst().kind() == Claim.Kind.ANCHOR
+                || rivals.hasAny(claims.stream().map(Claim::outPoint).toList());
     }
 
     /**
