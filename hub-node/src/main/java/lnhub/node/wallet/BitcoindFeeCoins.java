@@ -54,6 +54,23 @@ final class BitcoindFeeCoins {
         return List.copyOf(all);
     }
 
+    /**
+     * bitcoind takes coins for spent by a claim that its mempool has dropped, until that is abandoned. Another claim
+     * may need them before the next block.
+     */
+    void release(Bytes32 purpose) throws InterruptedException {
+        Set<OutPoint> released = reservedCoins.feeCoins(purpose);
+        if (released.isEmpty()) {
+            return;
+        }
+        locks.release(purpose);
+        for (ChainTransaction claim : rpc.waiting(await(chain.tip()).hash())) {
+            if (claim.inputs().stream().anyMatch(input -> released.contains(input.outPoint()))) {
+                rpc.abandon(claim.txid());
+            }
+        }
+    }
+
     /** Coins in blocks that nobody has reserved, and that the claim with this purpose spends while it is in none. */
     private List<FeeInput> payingFor(Bytes32 purpose, List<ChainTransaction> waiting) throws InterruptedException {
         Set<OutPoint> spent = new HashSet<>();

@@ -338,7 +338,7 @@ public final class BitcoindWallet implements Wallet {
 
     @Override
     public CompletionStage<Void> releaseFees(Bytes32 purpose) {
-        return turn.step(() -> locks.release(purpose));
+        return turn.step(() -> fees.release(purpose));
     }
 
     @Override

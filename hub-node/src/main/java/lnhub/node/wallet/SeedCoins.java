@@ -347,8 +347,8 @@ final class SeedCoins {
         return true;
     }
 
-    synchronized void releaseFees(Bytes32 purpose) {
-        reservedCoins.release(purpose);
+    synchronized List<FeeInput> releaseFees(Bytes32 purpose) {
+        return reservedCoins.release(purpose);
     }
 
     // --- coins for programs ---

@@ -3,7 +3,6 @@ package lnhub.node.wallet;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -11,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Block;
@@ -49,6 +47,7 @@ public final class SeedWallet implements Wallet {
     private final Chain chain;
     private final BitcoinNetwork network;
     private final SeedCoins coins;
+    private final SeedMempool mempool;
     private final StuckCoins stuck;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     /** Ends when what was asked for last about coins for fees is done. */
@@ -59,6 +58,7 @@ public final class SeedWallet implements Wallet {
         this.chain = chain;
         this.network = network;
         this.coins = coins;
+        this.mempool = new SeedMempool(chain, coins);
         this.stuck = new StuckCoins(chain, bare -> signFeeInputs(bare, Optional.empty()));
     }
 
@@ -97,7 +97,7 @@ public final class SeedWallet implements Wallet {
             if (ready.isDone()) {
                 stuck.newBlock();
                 publishAgain();
-                lookAtMempool();
+                mempool.look();
             }
             return CompletableFuture.completedFuture(null);
         }
@@ -106,7 +106,7 @@ public final class SeedWallet implements Wallet {
         public void upToDate(boolean recent) {
             if (!ready.isDone()) {
                 publishAgain();
-                lookAtMempool();
+                mempool.look();
                 ready.completeAsync(() -> null);
             }
         }
@@ -139,18 +139,6 @@ public final class SeedWallet implements Wallet {
                     LOG.info("published {} again: {}", entry.tx().txid().reversed(),
                             failure == null ? published : failure.getMessage()));
         }
-    }
-
-    /**
-     * A claim that lost to another is gone from the mempool without a word: what was to pay for it is whole again. Nor
-     * is it told what comes into a crowded one, where coins get stuck.
-     */
-    private void lookAtMempool() {
-        Map<OutPoint, Bytes32> spent = coins.spentUnconfirmed();
-        chain.unconfirmedSpends(Stream.concat(spent.keySet().stream(), coins.unspent().stream()
-                .map(OwnOutput::outPoint)).collect(Collectors.toSet())).thenAccept(all -> all.forEach(coins::see));
-        spent.forEach((coin, spender) -> chain.spendableOutput(coin).thenAccept(there ->
-                there.ifPresent(free -> coins.forgetUnlessConfirmed(spender))));
     }
 
     @Override
@@ -347,10 +335,7 @@ public final class SeedWallet implements Wallet {
 
     @Override
     public CompletionStage<Void> releaseFees(Bytes32 purpose) {
-        return inTurn(() -> {
-            coins.releaseFees(purpose);
-            return CompletableFuture.completedFuture(null);
-        });
+        return inTurn(() -> mempool.lookAt(coins.releaseFees(purpose)));
     }
 
     @Override

@@ -24,6 +24,8 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How every wallet pays the fees of claims. */
 abstract class ClaimFeesContract extends WalletFixture {
@@ -226,9 +228,10 @@ abstract class ClaimFeesContract extends WalletFixture {
                 .isInstanceOf(Published.Accepted.class);
     }
 
-    /** Both sides have closed by force: the commitment whose anchor was spent with the coin never confirms. */
-    @Test
-    void aCoinWhoseClaimLostItsParentIsFreeAgain() throws Exception {
+    /** Another commitment takes the place of the one that the coin paid for. A peer can do that after each block. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCoinWhoseClaimLostItsParentIsFreeAgain(boolean afterABlock) throws Exception {
         deposit(100_000);
         FeeInput coin = reserve(PURPOSE, 50_000).getFirst();
         Transaction own = reward();
@@ -240,10 +243,13 @@ abstract class ClaimFeesContract extends WalletFixture {
         balance(0, claim.txOut.getFirst().amount.toLong(), 0);
         Transaction other = TestMoney.spend(own, TestMoney.pay(ownSat - 90_000));
         assertThat(publish(TestMoney.raw(other))).isInstanceOf(Published.Accepted.class);
-        mine(1, TestMoney.ADDRESS);
-        balance(0, 0, 100_000);
+        if (afterABlock) {
+            mine(1, TestMoney.ADDRESS);
+            balance(0, 0, 100_000);
+        }
         get(wallet.releaseFees(PURPOSE));
-        mine(1, TestMoney.ADDRESS);
+        assertThat(reserve(OTHER_PURPOSE, 50_000)).containsExactly(coin);
+        get(wallet.releaseFees(OTHER_PURPOSE));
         balance(100_000, 0, 0);
         check(get(wallet.fund(FUNDING, 50_000, 253)), 50_000, 253);
     }
