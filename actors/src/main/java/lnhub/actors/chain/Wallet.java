@@ -98,7 +98,7 @@ public interface Wallet extends AutoCloseable {
      * others only when they do not suffice. When all that are free do not either, it answers with all that there are. A
      * coin that a block has spent is left out, and comes back when that block is abandoned; six blocks deep it is
      * forgotten. What nobody has asked for in six blocks and half an hour is free again. This may use the fee reserve.
-     * Where coins are lacking, those that wait in a claim which pays for nothing any more are brought back for a later
+     * Where coins are lacking, those that were given back and still wait in the mempool are brought back for a later
      * request.
      *
      * <p>Fails with {@link InsufficientFunds} when there is not one.

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import lnhub.actors.api.FakeWallet;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.ReturnTransaction;
 import lnhub.protocol.transactions.CoinChoice;
@@ -48,7 +47,7 @@ class PublisherTest {
         chain.add(deposit);
         Publication claim = new Publication(ReturnTransaction.of(
                 List.of(new FeeInput(deposit.outPoint(0), 1_000_000, FeeInput.P2WPKH_WITNESS_SIZE)),
-                new ClaimRequest.Unconfirmed(1_000, 0), SCRIPT, 253).orElseThrow(), Optional.empty(), true);
+                0, SCRIPT, 253).orElseThrow(), Optional.empty(), true);
         assertThat(publisher.publish(claim).toCompletableFuture().join()).as("it is taken").isFalse();
         chain.refuse(new Published.Rejected(Published.Cause.FEE_TOO_LOW, "insufficient fee"));
         assertThat(publisher.publish(claim).toCompletableFuture().join()).isTrue();

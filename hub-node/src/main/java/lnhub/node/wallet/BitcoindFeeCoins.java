@@ -46,7 +46,7 @@ final class BitcoindFeeCoins {
             // What is spent cannot be locked.
             reservedCoins.keep(purpose, again);
             all.addAll(again);
-            stuck.bringBack(purpose, amountSat, feeratePerKw, rpc.toItself(waiting, reservedCoins.all()));
+            stuck.bringBack(purpose, amountSat, feeratePerKw, rpc.idle(waiting, reservedCoins.all(), stuck::isGivenUp));
         }
         List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
         locks.keep(purpose, missing);
@@ -59,6 +59,7 @@ final class BitcoindFeeCoins {
      * may need them before the next block.
      */
     void release(Bytes32 purpose) throws InterruptedException {
+        stuck.givenBack(purpose);
         Set<OutPoint> released = reservedCoins.feeCoins(purpose);
         if (released.isEmpty()) {
             return;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -240,12 +241,14 @@ final class BitcoindWalletRpc implements AutoCloseable {
         return List.copyOf(waiting.values());
     }
 
-    /** Those of them that spend none of these coins, and pay nobody but the wallet. */
-    List<ChainTransaction> toItself(List<ChainTransaction> all, Set<OutPoint> without) throws InterruptedException {
+    /** Those of them that spend none of these coins, and are given up or pay the wallet alone. */
+    List<ChainTransaction> idle(List<ChainTransaction> all, Set<OutPoint> without, Predicate<ChainTransaction> givenUp)
+            throws InterruptedException {
         Set<OutPoint> own = new HashSet<>();
         unlocked(false).stream().filter(coin -> coin.confirmations() == 0).forEach(coin -> own.add(coin.outPoint()));
         return all.stream().filter(tx -> tx.inputs().stream().noneMatch(input -> without.contains(input.outPoint()))
-                && IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint).allMatch(own::contains)).toList();
+                && (givenUp.test(tx)
+                || IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint).allMatch(own::contains))).toList();
     }
 
     /** The coins of a transaction are whole again, unless the mempool or a block has it. */

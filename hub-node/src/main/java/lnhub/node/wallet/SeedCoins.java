@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.ChosenCoins;
@@ -320,14 +319,13 @@ final class SeedCoins {
 
     // --- the fees of claims ---
 
-    /** @param lacking told of what {@link StuckCoins} may bring back, when the coins do not suffice; not to block */
-    synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw,
-            Consumer<List<ChainTransaction>> lacking) {
+    /** @param stuck told of what it may bring back, when the coins do not suffice */
+    synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, StuckCoins stuck) {
         List<FeeInput> free = free().stream()
                 .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList();
         if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
             reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.all()));
-            lacking.accept(ledger.toItself(reservedCoins.all()));
+            stuck.bringBack(purpose, amountSat, feeratePerKw, ledger.idle(reservedCoins.all(), stuck::isGivenUp));
         }
         return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw));
     }

@@ -305,8 +305,7 @@ public final class SeedWallet implements Wallet {
 
     /** What was kept before may be spent in the mempool, by the claim it was kept for; what is new must not be. */
     private CompletionStage<List<FeeInput>> keep(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw,
-                idle -> stuck.bringBack(purpose, amountSat, feeratePerKw, idle));
+        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw, stuck);
         List<OutPoint> added = fees.missing().stream().map(FeeInput::outPoint).toList();
         return gone(added, () -> { }, this::dueNow).thenCompose(gone -> {
             coins.avoid(gone);
@@ -335,6 +334,7 @@ public final class SeedWallet implements Wallet {
 
     @Override
     public CompletionStage<Void> releaseFees(Bytes32 purpose) {
+        stuck.givenBack(purpose);
         return inTurn(() -> mempool.lookAt(coins.releaseFees(purpose)));
     }
 

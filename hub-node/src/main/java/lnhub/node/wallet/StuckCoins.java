@@ -16,6 +16,8 @@ import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Unmined;
 import lnhub.actors.chain.Unspent;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.ReturnTransaction;
 import lnhub.protocol.transactions.Trimming;
@@ -25,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A block may take a commitment without our child that was to pay for it. That stays in the mempool and pays for
- * nothing, and once fees have risen it keeps its coins until they fall. So when a claim lacks coins such a transaction
- * is replaced by one that brings them back with the next block. The claim could not replace it itself where it pays for
+ * Once fees have risen, coins stay in the mempool until they fall: in a claim that is not worth more and has given them
+ * back, or in a child whose commitment a block has taken without it. So when a claim lacks coins such a transaction is
+ * replaced by one that brings them back with the next block. The claim could not replace it itself where it pays for
  * another commitment: no replacement may have a new unconfirmed input (BIP 125, rule 2). For all threads.
  */
 final class StuckCoins {
@@ -41,6 +43,8 @@ final class StuckCoins {
     private final Function<Bytes, CompletionStage<Bytes>> sign;
     /** Since the last block: claims ask every few seconds, and estimates change with blocks. */
     private final Set<Bytes32> judged = ConcurrentHashMap.newKeySet();
+    /** Purposes whose coins were given back since then: a claim that has fallen behind does so every few seconds. */
+    private final Set<Bytes32> givenBack = ConcurrentHashMap.newKeySet();
     /** What is being brought back since then, by the purpose that lacks it. */
     private final Map<Bytes32, Long> comingSat = new HashMap<>();
 
@@ -52,14 +56,25 @@ final class StuckCoins {
 
     synchronized void newBlock() {
         judged.clear();
+        givenBack.clear();
         comingSat.clear();
+    }
+
+    void givenBack(Bytes32 purpose) {
+        givenBack.add(purpose);
+    }
+
+    /** Whether it is a claim that does not want its coins. */
+    boolean isGivenUp(ChainTransaction waiting) {
+        return givenBack.contains(FeeCoins.purpose(waiting.inputs().getFirst().outPoint()));
     }
 
     /**
      * The largest first, and no more than the claim asks for: each costs what the next block does. Nobody waits for it:
      * a claim asks again, and then this is tried again.
      *
-     * @param idle in the mempool; they spend coins of the wallet that nobody has reserved, and pay the wallet alone
+     * @param idle in the mempool; they spend coins of the wallet that nobody has reserved, and pay the wallet alone or
+     *             are given up
      */
     synchronized void bringBack(Bytes32 purpose, long amountSat, int feeratePerKw, List<ChainTransaction> idle) {
         for (ChainTransaction stuck : idle.stream().sorted(LARGEST_FIRST).toList()) {
@@ -88,7 +103,8 @@ final class StuckCoins {
     }
 
     private static long sumSat(ChainTransaction tx) {
-        return tx.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+        return tx.outputs().stream().filter(output -> FeeCoinSelection.isP2wpkh(output.scriptPubkey()))
+                .mapToLong(ChainTransaction.Output::amountSat).sum();
     }
 
     private CompletionStage<Boolean> replace(ChainTransaction stuck) {
@@ -97,23 +113,30 @@ final class StuckCoins {
     }
 
     /**
-     * None while it still pays for something: for an input that is in no block yet. Nor where more than an anchor would
-     * be left behind: that is a program's transaction, and brings money in.
+     * Unless it is given up, none while it still pays for something: for an input that is in no block yet. Nor where
+     * more than an anchor would be left behind: that is a program's transaction, and brings money in.
      */
     private CompletionStage<Optional<Bytes>> replacement(ChainTransaction stuck) {
         List<CompletableFuture<Optional<Unspent>>> inputs = stuck.inputs().stream()
                 .map(input -> chain.unspentOutput(input.outPoint()).toCompletableFuture()).toList();
         return CompletableFuture.allOf(inputs.toArray(CompletableFuture<?>[]::new)).thenCompose(all -> {
             List<Unspent> confirmed = inputs.stream().flatMap(input -> input.join().stream()).toList();
-            List<FeeInput> coins = confirmed.stream().filter(input -> FeeCoinSelection.isP2wpkh(input.scriptPubkey()))
-                    .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList();
+            List<Unspent> own = confirmed.stream().filter(input -> FeeCoinSelection.isP2wpkh(input.scriptPubkey()))
+                    .toList();
+            List<FeeInput> coins = own.stream().map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat()))
+                    .toList();
             boolean isIdle = confirmed.size() == inputs.size() && confirmed.stream().allMatch(input ->
                     FeeCoinSelection.isP2wpkh(input.scriptPubkey()) || input.amountSat() <= Trimming.ANCHOR_SAT);
             return chain.unmined(stuck.txid()).thenCombine(chain.feeRates(), (waiting, rates) -> waiting
-                    .filter(any -> isIdle).map(Unmined::alone).flatMap(paid ->
-                            ReturnTransaction.of(coins, paid, stuck.outputs().getFirst().scriptPubkey(),
-                                    rates.within(1))));
+                    .filter(paid -> !own.isEmpty() && (isIdle || isGivenUp(stuck)) && isBehind(paid, rates.within(1)))
+                    .flatMap(paid -> ReturnTransaction.of(coins, paid.alone().feeSat(), own.getFirst().scriptPubkey(),
+                            rates.within(1))));
         });
+    }
+
+    private static boolean isBehind(Unmined waiting, int feeratePerKw) {
+        ClaimRequest.Unconfirmed paid = waiting.worst(feeratePerKw);
+        return paid.feeSat() * 1000 < feeratePerKw * paid.weight();
     }
 
     private CompletionStage<Boolean> publish(ChainTransaction stuck, Bytes replacement) {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import lnhub.actors.chain.Block;
 import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.protocol.claims.ChainTransaction;
@@ -123,11 +124,12 @@ final class WalletLedger {
         return spent;
     }
 
-    /** What is in no block, spends coins that are in one and none of these, and pays nobody but the wallet. */
-    List<ChainTransaction> toItself(Set<OutPoint> without) {
+    /** What is in no block, spends coins in one but none of these, and is given up or pays the wallet alone. */
+    List<ChainTransaction> idle(Set<OutPoint> without, Predicate<ChainTransaction> givenUp) {
         return spentUnconfirmed().values().stream().distinct().map(txid -> entries.get(txid).tx)
                 .filter(tx -> tx.inputs().stream().noneMatch(input -> without.contains(input.outPoint()))
-                        && tx.outputs().stream().allMatch(output -> keys.path(output.scriptPubkey()).isPresent()))
+                        && (givenUp.test(tx)
+                        || tx.outputs().stream().allMatch(output -> keys.path(output.scriptPubkey()).isPresent())))
                 .toList();
     }
 

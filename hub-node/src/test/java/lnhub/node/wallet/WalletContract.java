@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What every wallet must do, whoever keeps its keys and whatever chain it is on. */
-abstract class WalletContract extends ClaimFeesContract {
+abstract class WalletContract extends StuckCoinsContract {
     @Test
     @Timeout(900)
     void isPaidAtAddressesThatAreNeverHandedOutTwice() throws Exception {

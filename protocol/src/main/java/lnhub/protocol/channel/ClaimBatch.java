@@ -88,6 +88,12 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
                         && blocksLeft >= AnchorPlan.RELAXED_BLOCKS && soonPerKw > FeePolicy.LOW_PER_KW);
     }
 
+    /** Below this rate no mempool has it, or no block takes it in time: its coins would be kept for nothing. */
+    long leastWorthACoin(Context context) {
+        return Math.max(context.feerates().mempoolMinimum(),
+                FeePolicy.leastPerKw(payWithin(), context.feerateWithin()));
+    }
+
     /** A commitment that was paid for before fees rose: it is not raised by a storm. */
     boolean isQuiet(IntUnaryOperator feerateWithin) {
         return parent.isPresent() && waitsForCalm(feerateWithin);

@@ -172,7 +172,7 @@ final class ClaimPlan {
         ClaimBatch wanted = raises(published, rates.applyAsLong(worthwhile))
                 ? replaceable(worthwhile, rates, replacedFeeSat) : worthwhile;
         long rate = wanted.isQuiet(context.feerateWithin()) ? published.feeratePerKw() : rates.applyAsLong(wanted);
-        if (wanted.needsCoins() && Math.max(rate, published.feeratePerKw()) < context.feerates().mempoolMinimum()) {
+        if (wanted.needsCoins() && Math.max(rate, published.feeratePerKw()) < wanted.leastWorthACoin(context)) {
             giveBack(wanted);
             return;
         }
@@ -196,7 +196,7 @@ final class ClaimPlan {
         return reserved.map(Command.CoinsReserved::coins).orElse(List.of()).containsAll(published.coins());
     }
 
-    /** The mempool has thrown out what they pay for: others may need these coins, and have a deadline. */
+    /** No block will take in time what they pay for: others may need these coins, and have a deadline. */
     private void giveBack(ClaimBatch wanted) {
         if (reserved.isEmpty()) {
             draft.effect(new Effect.ReleaseCoins(wanted.purpose()));

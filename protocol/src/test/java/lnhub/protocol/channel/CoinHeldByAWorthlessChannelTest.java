@@ -132,6 +132,33 @@ class CoinHeldByAWorthlessChannelTest {
                 state.facts().spend().map(ChainFacts.Spend::height), chain.book.refused()).isNotEmpty();
     }
 
+    /** The same where the small one was being claimed already when fees rose, and its transaction still waits. */
+    @Test
+    void aClaimThatHasFallenBehindDoesNotHoldTheOnlyCoin() {
+        chain.earn(hub, 1, COIN_SAT);
+        Pair carrier = open(10_000_000, 5_000_000);
+        Pair bait = open(100_000, 50_000);
+        List.of(carrier, bait).forEach(pair -> {
+            pair.hold = true;
+            pair.pay(pair.bob, pair == bait ? 2 : 1, (pair == bait ? 4_000 : HTLC_SAT) * 1000,
+                    pair == bait ? EXPIRY - 20 : EXPIRY);
+            pair.exchange();
+            pair.disconnect();
+            pair.bob.effects.clear();
+        });
+        pairs.forEach(pair -> tell(pair.bob, new Command.PayDebts()));
+        hub.feeratePerKw = 253;
+        tell(bait.bob, new Command.PeerError("bye"));
+        mineUntil(EXPIRY - 20);
+        assertThat(((OnChain) bait.bob.state()).claims()).anyMatch(claim -> !claim.coins().isEmpty());
+        hub.feeratePerKw = 2 * BLOCKS_ASK_PER_KW;
+        chain.ledger.fullBelowPerKw = 2 * BLOCKS_ASK_PER_KW * 9 / 10;
+        mineUntil(UPSTREAM_GIVEN_UP);
+        OnChain state = (OnChain) carrier.bob.state();
+        assertThat(state.facts().taken()).as("what was taken of the commitment %s in time; refused: %s",
+                state.facts().spend().map(ChainFacts.Spend::height), chain.book.refused()).isNotEmpty();
+    }
+
     /**
      * The hub knows the preimage of an HTLC of 4,000 sat that has a week left, and the peer sends an error: the claim
      * pays what a block takes within a day, and keeps the coin until then. Another peer is silent, whose large HTLC the

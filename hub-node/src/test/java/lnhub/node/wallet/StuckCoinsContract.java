@@ -1,0 +1,170 @@
+package lnhub.node.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import fr.acinq.bitcoin.ByteVector;
+import fr.acinq.bitcoin.ScriptWitness;
+import fr.acinq.bitcoin.Transaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.Published;
+import lnhub.node.bitcoind.TestMoney;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Test;
+
+/** What every wallet does about coins that wait in the mempool, while a claim lacks them. */
+abstract class StuckCoinsContract extends ClaimFeesContract {
+    /**
+     * A block has taken the commitment without our child, and the next ones ask for 10 sat/vB. The HTLC of another
+     * channel is due, and needs that coin.
+     */
+    @Test
+    void bringsBackACoinThatPaysForNothingWhenAClaimLacksIt() throws Exception {
+        deposit(100_000);
+        Transaction commitment = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        Transaction child = child(commitment, reserve(PURPOSE, 50_000).getFirst());
+        balance(0, 100_000 + 330 - 400, 0);
+        get(wallet.releaseFees(PURPOSE));
+        assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        // One input and one output at 2,500 sat per 1000 weight units.
+        long restSat = 100_000 - 1_098;
+        balance(0, restSat, 0);
+        assertThat(get(chain.unmined(TestMoney.txid(child)))).isEmpty();
+        mine(1, TestMoney.ADDRESS);
+        balance(restSat, 0, 0);
+        assertThat(amounts(reserve(OTHER_PURPOSE, 20_000))).containsExactly(restSat);
+    }
+
+    /** In the mempool; its first output is for anybody to take. */
+    private Transaction parent(long outputSat) throws Exception {
+        Transaction own = reward();
+        Transaction parent = TestMoney.spend(own, TestMoney.pay(outputSat, FUNDING),
+                TestMoney.pay(own.txOut.getFirst().amount.toLong() - outputSat - 5_000));
+        assertThat(publish(TestMoney.raw(parent))).isInstanceOf(Published.Accepted.class);
+        return parent;
+    }
+
+    /** In the mempool, with a fee of 400 sat. */
+    private Transaction child(Transaction parent, FeeInput coin) throws Exception {
+        Transaction child = new Transaction(2, List.of(TestMoney.input(parent), TestMoney.input(coin.outPoint())),
+                List.of(TestMoney.pay(parent.txOut.getFirst().amount.toLong() + coin.amountSat() - 400,
+                        get(wallet.closingScript()))), 0)
+                .updateWitness(0, new ScriptWitness(List.of(new ByteVector(new byte[] {0x51}))));
+        assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(child), Optional.empty()))))
+                .isInstanceOf(Published.Accepted.class);
+        return child;
+    }
+
+    /** As a channel does that gets no coins. */
+    private void askUntilReplaced(Transaction stuck) throws Exception {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (get(chain.unmined(TestMoney.txid(stuck))).isPresent()) {
+            assertThat(System.nanoTime()).as("the coin is brought back in time").isLessThan(end);
+            assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        }
+    }
+
+    /** Coins get stuck when fees are high, and then the mempool is too large to be told of. */
+    @Test
+    void bringsBackACoinFromAMempoolThatIsNotWatched() throws Exception {
+        deposit(100_000);
+        Transaction commitment = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        Transaction child = child(commitment, reserve(PURPOSE, 50_000).getFirst());
+        get(wallet.releaseFees(PURPOSE));
+        wallet.close();
+        wallet = open(CrowdedMempool.of(chain), kept);
+        askUntilReplaced(child);
+        mine(1, TestMoney.ADDRESS);
+        balance(100_000 - 1_098, 0, 0);
+    }
+
+    /** A program has added a coin of the wallet to what it takes from a swap, and its lease is over. */
+    @Test
+    void leavesAloneWhatBringsMoneyIn() throws Exception {
+        deposit(100_000, 150_000);
+        Transaction swap = parent(700_000);
+        mine(1, TestMoney.ADDRESS);
+        Transaction commitment = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        List<FeeInput> coins = reserve(PURPOSE, 200_000);
+        child(swap, coins.getFirst());
+        Transaction child = child(commitment, coins.getLast());
+        balance(0, 950_330 - 2 * 400, 0);
+        get(wallet.releaseFees(PURPOSE));
+        askUntilReplaced(child);
+        balance(0, 950_000 - 400 - 1_098, 0);
+        mine(1, TestMoney.ADDRESS);
+        balance(950_000 - 400 - 1_098, 0, 0);
+    }
+
+    /**
+     * A channel takes its child for thrown out when the mempool asks for more than that pays, and gives its coins back.
+     * But the peer's child may keep the commitment there, and ours with it. Then an HTLC comes due.
+     */
+    @Test
+    void keepsACoinAgainForTheClaimThatStillSpendsIt() throws Exception {
+        deposit(100_000);
+        Transaction commitment = parent(330);
+        Bytes32 purpose = purpose(commitment);
+        FeeInput coin = reserve(purpose, 1_000).getFirst();
+        child(commitment, coin);
+        balance(0, 100_000 + 330 - 400, 0);
+        get(wallet.releaseFees(purpose));
+        balance(0, 100_000 + 330 - 400, 0);
+        assertThat(reserve(purpose, 20_000)).containsExactly(coin);
+        assertThat(reserve(purpose, 200_000)).containsExactly(coin);
+    }
+
+    /** Many channels have closed in one block. At 500 sat/vB each coin that is brought back costs 55,000 sat. */
+    @Test
+    void bringsBackNoMoreCoinsThanAreLacking() throws Exception {
+        deposit(100_000, 150_000);
+        Transaction first = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        Transaction second = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        List<FeeInput> coins = reserve(PURPOSE, 200_000);
+        Transaction larger = child(first, coins.getFirst());
+        child(second, coins.getLast());
+        balance(0, 250_660 - 2 * 400, 0);
+        get(wallet.releaseFees(PURPOSE));
+        askUntilReplaced(larger);
+        balance(0, 250_330 - 400 - 1_098, 0);
+        mine(1, TestMoney.ADDRESS);
+        balance(250_330 - 400 - 1_098, 0, 0);
+    }
+
+    /** A small HTLC is not worth what blocks ask for now. One that still wants its coin keeps it. */
+    @Test
+    void bringsBackTheCoinOfAClaimThatHasFallenBehind() throws Exception {
+        deposit(100_000, 150_000);
+        Transaction wanted = parent(20_000);
+        mine(1, TestMoney.ADDRESS);
+        Transaction small = parent(20_000);
+        mine(1, TestMoney.ADDRESS);
+        Transaction stays = child(wanted, reserve(purpose(wanted), 120_000).getFirst());
+        Transaction behind = child(small, reserve(purpose(small), 1_000).getFirst());
+        balance(0, 290_000 - 2 * 400, 0);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (get(chain.unmined(TestMoney.txid(behind))).isPresent()) {
+            assertThat(System.nanoTime()).as("the coin is brought back in time").isLessThan(end);
+            get(wallet.releaseFees(purpose(small)));
+            assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 500_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        }
+        assertThat(get(chain.unmined(TestMoney.txid(stays)))).isPresent();
+        mine(1, TestMoney.ADDRESS);
+        balance(170_000 - 400 + 100_000 - 1_098, 0, 0);
+    }
+
+    private static Bytes32 purpose(Transaction parent) {
+        return FeeCoins.purpose(ChainTransaction.parse(TestMoney.raw(parent)).outPoint(0));
+    }
+}
