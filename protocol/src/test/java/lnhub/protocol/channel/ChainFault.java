@@ -26,7 +26,17 @@ enum ChainFault {
     /** It accepts every fee rate, whatever that leaves of HTLCs. */
     ANY_RATE,
     /** It does not know what its mempool asks for. */
-    NO_MINIMUM;
+    NO_MINIMUM,
+    /** It goes on paying with a coin that somebody else has spent. */
+    SPENT_COIN,
+    /** It keeps a coin that is granted when what it was to pay for is settled. */
+    KEEPS_LATE_COIN,
+    /** It knows that it has lost data only while the block that has shown it is in the chain. */
+    FORGETS_LOSS,
+    /** Once it has closed by force it publishes its commitment, but not the funding transaction that this spends. */
+    FORGETS_FUNDING,
+    /** Its channel is not told that the operator was told no. */
+    OPENS_ANYWAY;
 
     /** What a channel hears instead of this. */
     Command heard(Command command) {

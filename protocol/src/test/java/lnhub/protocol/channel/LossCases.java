@@ -2,10 +2,13 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CommitmentFormat;
 
 /** What peers, fees and slow processes once took from a hub; each case names what it may cost now. */
@@ -15,6 +18,7 @@ final class LossCases {
     private static final int MOST_BLOCKS = 90;
     private static final long HALF_SAT = ChainedPair.CAPACITY_SAT / 2;
     private static final int FULL_MEMPOOL_PER_KW = 5_000;
+    private static final long HTLC_SAT = 100_000;
 
     private final SimLedger ledger = new SimLedger(HEIGHT);
     private final ChainFault fault;
@@ -25,7 +29,10 @@ final class LossCases {
     }
 
     private ChainedPair open(CommitmentFormat format, ChannelPolicy policy) {
-        ChainedPair chained = ChainedPair.open(format, ledger, TestWallet.AMPLE, policy);
+        return planted(ChainedPair.open(format, ledger, TestWallet.AMPLE, policy));
+    }
+
+    private ChainedPair planted(ChainedPair chained) {
         chained.ends().forEach(end -> end.fault = fault);
         chained.pair.hold = true;
         return chained;
@@ -93,5 +100,108 @@ final class LossCases {
         chained.pair.exchange();
         chained.mineUntilClosed(chained.bob, MOST_BLOCKS);
         assertThat(chained.gainedSat(chained.bob)).isEqualTo(HALF_SAT);
+    }
+
+    /** Bob's claim is lost with a mempool, and its coin pays for something else, a few blocks before the deadline. */
+    void aFeeCoinIsSpentElsewhere() {
+        ChainedPair chained = open(CommitmentFormat.ANCHORS, TestNode.shortDelay());
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        chained.bob.tell(new Command.ForceClose("test"));
+        chained.mine(EXPIRY - 4 - ledger.height());
+        fulfill(chained, 0);
+        FeeInput coin = ((OnChain) chained.bob.end.state()).claims().stream()
+                .flatMap(claim -> claim.coins().stream()).findFirst().orElseThrow();
+        ledger.crash();
+        assertThat(ledger.publish(List.of(chained.book.spending(coin, chained.pair.bob.node)))).isEmpty();
+        isTakenInTime(chained);
+    }
+
+    /**
+     * Bob's only coin is granted for his commitment when a block has that already. His HTLC needs it, and expires
+     * before his delayed balance becomes another coin.
+     */
+    void aCoinIsGrantedTooLate() {
+        ChainedPair chained = planted(ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
+                new TestWallet(1, 200_000, true), ChannelPolicy.DEFAULT));
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        fulfill(chained, 0);
+        chained.bob.end.node.feeratePerKw = FULL_MEMPOOL_PER_KW;
+        chained.bob.walletIsBusy = true;
+        chained.bob.tell(new Command.ForceClose("test"));
+        chained.mine(1);
+        assertThat(chained.spender()).as("the commitment, without a child").isPresent();
+        chained.bob.walletCatchesUp();
+        isTakenInTime(chained);
+    }
+
+    private void isTakenInTime(ChainedPair chained) {
+        chained.mine(EXPIRY - ledger.height());
+        assertThat(chained.alice.outcomes.values()).as("what the chain shows when the HTLC expires")
+                .containsExactly(new Settlement.Fulfilled(Onions.preimage(1)));
+    }
+
+    /**
+     * Alice's database is an older one, as a block with Bob's commitment shows her. That block is undone, and for a
+     * while no mempool has his commitment: hers would get into the next one, and he would take all.
+     */
+    void theBlockThatShowedLostDataIsUndone(CommitmentFormat format) {
+        ChainedPair chained = open(format, TestNode.shortDelay());
+        Journal journal = chained.pair.alice.journal;
+        long kept = journal.size();
+        chained.pair.hold = false;
+        chained.pair.pay(chained.pair.bob, 1, HTLC_SAT * 1000, EXPIRY);
+        chained.pair.exchange();
+        chained.pair.disconnect();
+        while (journal.size() > kept) {
+            journal.forgetLast();
+        }
+        chained.alice.restart();
+        chained.bob.tell(new Command.ForceClose("test"));
+        chained.mine(1);
+        chained.alice.restart();
+        chained.bob.mute = true;
+        chained.undo(1);
+        ledger.crash();
+        chained.alice.restart();
+        chained.mine(1);
+        chained.bob.mute = false;
+        chained.mineUntilClosed(chained.alice, MOST_BLOCKS);
+        assertThat(chained.gainedSat(chained.alice)).as("what is left of her balance")
+                .isEqualTo(HALF_SAT + HTLC_SAT - chained.commitmentFeeSat());
+    }
+
+    /** No mempool has the funding transaction any more, and the wallet keeps its coins for it. */
+    void aChannelIsClosedBeforeItsFundingIsInABlock(CommitmentFormat format) {
+        ChainedPair chained = planted(ChainedPair.unconfirmed(format, ledger));
+        chained.pair.disconnect();
+        chained.alice.tell(new Command.ForceClose("test"));
+        ledger.crash();
+        chained.mineUntilClosed(chained.alice, MOST_BLOCKS);
+        assertThat(chained.gainedSat(chained.alice)).isEqualTo(ChainedPair.CAPACITY_SAT - chained.commitmentFeeSat());
+    }
+
+    /**
+     * Alice's operator is told that Bob has not agreed, and will try again. Bob agrees then, and would get what is
+     * pushed twice.
+     *
+     * @param funded whether it is funding_signed that comes too late, or accept_channel already
+     */
+    void aPeerAgreesToAnOpeningThatWasGivenUp(boolean funded) {
+        Pair pair = new Pair();
+        pair.negotiate(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 300_000_000, UnaryOperator.identity());
+        if (funded) {
+            pair.deliver(pair.bob);
+            pair.fund();
+            pair.deliver(pair.alice);
+        }
+        if (fault != ChainFault.OPENS_ANYWAY) {
+            pair.alice.tell(new Command.GiveUpOpening("the peer has not agreed"));
+        }
+        pair.deliver(pair.bob);
+        if (!funded && pair.alice.last(Effect.FundChannel.class).isPresent()) {
+            pair.fund();
+        }
+        pair.exchange();
+        assertThat(pair.alice.effects(Effect.PublishTx.class)).as("what is published after the no").isEmpty();
     }
 }

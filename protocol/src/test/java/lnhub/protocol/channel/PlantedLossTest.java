@@ -7,6 +7,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link LossCases} hold, and each of them fails for the mistake that it is there to notice. */
 class PlantedLossTest {
@@ -31,5 +32,36 @@ class PlantedLossTest {
     @Test
     void aCloseThatNoMempoolTakes() {
         onlyFailsWith(ChainFault.NO_MINIMUM, "has not ended", LossCases::aCloseIsAgreedOnWhileTheMempoolIsFull);
+    }
+
+    @Test
+    void aFeeCoinThatIsSpentElsewhereAndNotReplaced() {
+        onlyFailsWith(ChainFault.SPENT_COIN, "when the HTLC expires", LossCases::aFeeCoinIsSpentElsewhere);
+    }
+
+    @Test
+    void aCoinThatIsGrantedTooLateAndKept() {
+        onlyFailsWith(ChainFault.KEEPS_LATE_COIN, "when the HTLC expires", LossCases::aCoinIsGrantedTooLate);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aProofOfLostDataThatIsForgottenWithItsBlock(CommitmentFormat format) {
+        onlyFailsWith(ChainFault.FORGETS_LOSS, "what is left of her balance",
+                cases -> cases.theBlockThatShowedLostDataIsUndone(format));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFundingThatIsNotPublishedAgainAfterAForceClose(CommitmentFormat format) {
+        onlyFailsWith(ChainFault.FORGETS_FUNDING, "has not ended",
+                cases -> cases.aChannelIsClosedBeforeItsFundingIsInABlock(format));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOpeningThatIsGivenUpAndGoesOn(boolean funded) {
+        onlyFailsWith(ChainFault.OPENS_ANYWAY, "what is published after the no",
+                cases -> cases.aPeerAgreesToAnOpeningThatWasGivenUp(funded));
     }
 }

@@ -1,0 +1,40 @@
+package lnhub.protocol.channel;
+
+import java.util.List;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.TestChain;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+
+/** Transactions that spend one coin of a wallet, and can be replaced. */
+final class CoinSpend {
+    private static final Bytes STRANGER = Bytes.fromHex("0014" + "11".repeat(20));
+    /** From here on a count takes more than a byte. */
+    private static final int LONG_COUNT = 0xfd;
+
+    private CoinSpend() {
+    }
+
+    static ChainTransaction.Output toStranger(long amountSat) {
+        return new ChainTransaction.Output(amountSat, STRANGER);
+    }
+
+    static Bytes signed(FeeInput coin, TestNode owner, List<ChainTransaction.Output> outputs) {
+        return TestChain.signCoins(unsigned(coin.outPoint(), outputs), owner.key, spent -> coin.amountSat());
+    }
+
+    static Bytes unsigned(OutPoint coin, List<ChainTransaction.Output> outputs) {
+        StringBuilder hex = new StringBuilder("02000000" + "01" + coin.txid().toHex()
+                + "%08x".formatted(Integer.reverseBytes(coin.index())) + "00" + "fdffffff" + count(outputs.size()));
+        for (ChainTransaction.Output output : outputs) {
+            hex.append("%016x".formatted(Long.reverseBytes(output.amountSat())))
+                    .append(count(output.scriptPubkey().length())).append(output.scriptPubkey().toHex());
+        }
+        return Bytes.fromHex(hex + "00000000");
+    }
+
+    private static String count(int count) {
+        return count < LONG_COUNT ? "%02x".formatted(count) : "fd%04x".formatted(Short.reverseBytes((short) count));
+    }
+}
