@@ -257,6 +257,28 @@ class ClosingFeesTest {
         assertThat(pair.alice.effects(Effect.PublishClaimAgain.class)).isNotEmpty();
     }
 
+    /** Fees rise after the agreement, and the funder is gone. A commitment is paid for with the wallet's coins. */
+    @Test
+    void aCloseThatNoMempoolTakesAnyMoreIsClosedByForce() {
+        SimLedger ledger = new SimLedger(1_000);
+        ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger);
+        chained.alice.tell(new Command.Close());
+        chained.pair.exchange();
+        chained.alice.mute = true;
+        ledger.spike(5_000);
+        chained.pair.bob.node.mempoolMinimum = 5_000;
+        chained.pair.bob.node.feeratePerKw = 6_000;
+        chained.mine(3);
+        assertThat(chained.pair.bob.state()).isInstanceOf(Closing.class);
+        assertThat(chained.book.refused()).anyMatch(refusal -> refusal.startsWith("B: mempool min fee not met"));
+        chained.bob.tell(new Command.ForceClose("the operator does not wait"));
+        chained.mineUntilClosed(chained.bob, 40);
+        assertThat(chained.pair.bob.journal.has(Event.ForceCloseStarted.class)).isTrue();
+        assertThat(chained.gainedSat(chained.bob)).isEqualTo(ChainedPair.CAPACITY_SAT / 2);
+        assertThat(chained.book.feesSat(chained.pair.bob.node)).as("for the commitment and his output")
+                .isBetween(5_000L, 20_000L);
+    }
+
     private void blocks(int count) {
         for (int i = 0; i < count; i++) {
             pair.alice.node.height++;
