@@ -1,0 +1,41 @@
+package lnhub.actors.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.FishingOutcomes;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import java.util.List;
+import java.util.Optional;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.transactions.CoinChoice;
+import org.junit.jupiter.api.Test;
+
+/** Without anchors update_fee can turn HTLCs into miners' fees: we open no such channel, whoever is to fund it. */
+class OpeningWithoutAnchorsTest extends PeerFixture {
+
+    @Test
+    void itIsRefusedHoweverItIsAskedForAndHoldsUpNoOther() {
+        connected();
+        TestProbe<Effect.Outcome> operator = kit.createTestProbe();
+        PeerCommand.Open without = new PeerCommand.Open(1_000_000, 0, true, false, Optional.empty(), operator.ref());
+        for (PeerCommand order : List.of(without, new PeerCommand.OpenAs(CHANNEL, without),
+                new PeerCommand.OpenFrom(CHANNEL, without, CoinChoice.ANY), new PeerCommand.OpenUnfunded(without))) {
+            peer.tell(order);
+            assertThat(operator.receiveMessage(SOON)).as("the answer to %s", order).isInstanceOfSatisfying(
+                    Effect.Outcome.Refused.class, refused ->
+                            assertThat(refused.reason()).contains("does not offer option_anchors"));
+        }
+
+        peer.tell(new PeerCommand.Open(2_000_000, 0, true, true, Optional.empty(), operator.ref()));
+        assertThat(firstOrder()).isInstanceOfSatisfying(Command.Open.class, open ->
+                assertThat(open.fundingSat()).isEqualTo(2_000_000));
+    }
+
+    private Command firstOrder() {
+        return ((ChannelCommand.Ask) channel.fishForMessage(SOON, message -> message instanceof ChannelCommand.Ask
+                ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore()).getLast()).command();
+    }
+}
