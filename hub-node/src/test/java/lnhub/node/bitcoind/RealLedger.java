@@ -30,6 +30,12 @@ final class RealLedger extends NodeLedger {
         return new RealLedger(RealBitcoind.start("-maxmempool=5", "-persistmempool=0"));
     }
 
+    /** Its mempool takes whatever is relayed, and its blocks only what pays so much. */
+    static RealLedger withFullBlocks(int satPerVbyte) throws IOException {
+        return new RealLedger(RealBitcoind.start("-persistmempool=0",
+                "-blockmintxfee=" + BigDecimal.valueOf(satPerVbyte * 1000L, 8).toPlainString()));
+    }
+
     @Override
     public void crash() {
         try {

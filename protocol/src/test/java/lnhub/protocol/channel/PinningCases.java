@@ -1,0 +1,249 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.AnchorClaim;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.ClaimTransaction;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.FeePolicy;
+import lnhub.protocol.claims.TestChain;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+
+/**
+ * A peer uses the rules of the mempool against a hub, Alice, that has one coin. For a chain whose blocks take nothing
+ * below {@link #BLOCK_SAT_PER_VBYTE}: what pays less stays in its mempool, from one case to the next too.
+ */
+public final class PinningCases {
+    public static final int BLOCK_SAT_PER_VBYTE = 5;
+
+    /** The hub's estimate: twice what blocks ask for. */
+    private static final int ESTIMATE_PER_KW = 2 * 250 * BLOCK_SAT_PER_VBYTE;
+    private static final TestWallet ONE_COIN = new TestWallet(1, 300_000, true);
+    private static final long PEERS_COIN_SAT = 4_000_000;
+    private static final long HTLC_SAT = 2_000_000;
+    /** More than the hub's coin, for nearly 100,000 virtual bytes: it cannot be outbid, and no block takes it. */
+    private static final long PIN_FEE_SAT = 320_000;
+    private static final int PIN_OUTPUTS = 2_200;
+    private static final ChainTransaction.Output BALLAST =
+            new ChainTransaction.Output(330, Bytes.fromHex("0020" + "22".repeat(32)));
+    /** More than the relay of a replacement costs (BIP 125, rule 4). */
+    private static final long OUTBID_SAT = 500;
+    private static final Settlement FULFILLED = new Settlement.Fulfilled(Onions.preimage(1));
+
+    private final TestLedger ledger;
+    private final ChainedPair chained;
+    private final ChainEnd hub;
+    private final ChainEnd peer;
+    private final int expiry;
+
+    /** Opens the channel, for one case. */
+    public PinningCases(TestLedger ledger) {
+        this.ledger = ledger;
+        this.chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, ONE_COIN, ChannelPolicy.DEFAULT);
+        this.hub = chained.alice;
+        this.peer = chained.bob;
+        this.expiry = ledger.height() + 24;
+        chained.pair.hold = true;
+        peer.mute = true;
+    }
+
+    /** The hub knows the preimage of the peer's HTLC, which the peer takes back unless a commitment is in a block. */
+    public void aCommitmentIsPinnedWithTwoChildren(boolean revoked) {
+        Rogue rogue = new Rogue(peer.end.node, peer.end.ref);
+        rogue.keep(peer.end.ref, peer.end.state());
+        chained.pair.pay(peer.end, 1, HTLC_SAT * 1000, expiry);
+        part();
+        rogue.keep(peer.end.ref, peer.end.state());
+        Rogue.Kept pinned = revoked ? rogue.kept().getFirst() : rogue.kept().getLast();
+        Bytes child = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments().params()),
+                pinned.commitment(), true).orElseThrow(), peersCoins(1).getFirst(), 1_000);
+        publish(pinned.transaction());
+        pin(child);
+        chained.mine(1);
+        assertThat(chained.spender()).as("what a block takes of the pin").isEmpty();
+
+        hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, pinned.transaction()));
+        hub.tell(new Command.Settle(0, FULFILLED, Optional.empty()));
+        // The revoked commitment has no HTLC: what is to be had there is all of the peer's balance.
+        long dueSat = revoked ? ChainedPair.CAPACITY_SAT / 2 : HTLC_SAT;
+        while (ledger.height() < expiry - 1 && !hasTaken(dueSat)) {
+            lookAndMine();
+        }
+        assertThat(hasTaken(dueSat)).as("whether it is taken before the HTLC expires; refused: %s",
+                chained.book.refused()).isTrue();
+        assertThat(chained.spender().map(ChainTransaction::txid)).hasValue(pinned.commitment().txid());
+        hasPaidLittle();
+    }
+
+    /** The larger HTLC is pinned with its preimage. The peer would show that of the other when it is too late. */
+    public void anHtlcIsPinnedBesideAnother(int blocksLater) {
+        chained.pair.pay(hub.end, 1, HTLC_SAT * 1000, expiry);
+        chained.pair.pay(hub.end, 2, HTLC_SAT / 2 * 1000, expiry + blocksLater);
+        close();
+        OutPoint pinned = output(0);
+        OutPoint other = output(1);
+        Bytes pin = withCoin(peersClaim(pinned), peersCoins(1).getFirst(), 0);
+        pin(pin);
+        hub.tell(new Command.OutputSpentUnconfirmed(pinned, pin));
+        assertThat(hub.outcomes.values()).as("what upstream was told").containsExactly(FULFILLED);
+
+        while (ledger.height() < expiry + blocksLater + 2) {
+            lookAndMine();
+        }
+        assertThat(isTaken(pinned)).as("whether the pin has ended").isFalse();
+        assertThat(isTaken(other)).as("whether the other HTLC is taken back; refused: %s", chained.book.refused())
+                .isTrue();
+        hasPaidLittle();
+    }
+
+    /** @param seen whether the hub is told of the peer's claim in the moment in which the mempool has that */
+    public void aClaimIsCycledOutOnce(boolean seen) {
+        chained.pair.pay(hub.end, 1, HTLC_SAT * 1000, expiry);
+        close();
+        FeeInput coin = peersCoins(1).getFirst();
+        chained.mine(expiry - ledger.height());
+        OutPoint htlc = output(0);
+        cycle(htlc, coin, seen);
+        assertThat(hub.outcomes.containsValue(FULFILLED)).as("whether upstream was told the preimage").isEqualTo(seen);
+        lookAndMine();
+        assertThat(isTaken(htlc)).as("whether the HTLC is taken back; refused: %s", chained.book.refused()).isTrue();
+        hasPaidLittle();
+    }
+
+    /** The hub never sees the peer's claim, and its own is never back in time: but it is dearer to outbid each time. */
+    public void aClaimIsCycledOutBeforeEveryBlock() {
+        chained.pair.pay(hub.end, 1, HTLC_SAT * 1000, expiry);
+        close();
+        List<FeeInput> coins = peersCoins(FeePolicy.SECURITY_DELAY + FeePolicy.PATIENCE);
+        chained.mine(expiry - ledger.height());
+        OutPoint htlc = output(0);
+        long costSat = 0;
+        for (FeeInput coin : coins) {
+            costSat += cycle(htlc, coin, false);
+            chained.mine(1);
+        }
+        assertThat(costSat).as("what %d blocks have cost the peer", coins.size()).isGreaterThan(HTLC_SAT);
+        chained.mine(1);
+        assertThat(isTaken(htlc)).as("whether the HTLC is taken back once the peer stops").isTrue();
+    }
+
+    // --- the hub ---
+
+    private void part() {
+        chained.pair.exchange();
+        chained.pair.disconnect();
+        hub.end.node.feeratePerKw = ESTIMATE_PER_KW;
+    }
+
+    /**
+     * The hub's commitment is in a block, and the peer learns the first preimage. It pays for itself: a child would
+     * leave two coins of one.
+     */
+    private void close() {
+        hub.end.tell(new Command.ChangeFeerate(ESTIMATE_PER_KW));
+        part();
+        hub.tell(new Command.ForceClose("test"));
+        chained.mine(3);
+        assertThat(chained.book.unspentSat(hub.end.node.coinScript())).as("the hub's coins").hasSize(1);
+        peer.tell(new Command.Settle(0, FULFILLED, Optional.empty()));
+    }
+
+    /** A node has its channels look several times between two blocks. */
+    private void lookAndMine() {
+        hub.tell(new Command.PayDebts());
+        chained.mine(1);
+    }
+
+    private static ChainClaims claims(ChainEnd of) {
+        return ChainClaims.of((OnChain) of.end.state(), of.end.node.signer(of.end.ref)).orElseThrow();
+    }
+
+    private OutPoint output(long htlcId) {
+        return claims(hub).htlcs().values().stream().filter(output -> output.htlc().id() == htlcId).findFirst()
+                .orElseThrow().outPoint();
+    }
+
+    private boolean isTaken(OutPoint output) {
+        return !chained.book.spends(Set.of(output)).isEmpty();
+    }
+
+    /** Whether a block has the hub's claim to an output of this amount. */
+    private boolean hasTaken(long amountSat) {
+        return chained.spender().filter(commitment -> chained.book.spentSat(hub.end.node, commitment, amountSat) > 0)
+                .isPresent();
+    }
+
+    private void hasPaidLittle() {
+        assertThat(chained.book.feesSat(hub.end.node)).as("the hub's fees").isLessThan(HTLC_SAT / 100);
+    }
+
+    // --- the peer ---
+
+    /** It takes a block, which must have nothing of the channel's: nobody is told what is in it. */
+    private List<FeeInput> peersCoins(int count) {
+        Bytes script = peer.end.node.coinScript();
+        List<OutPoint> coins = ledger.pay(script, PEERS_COIN_SAT, count);
+        coins.forEach(coin -> chained.book.paid(coin, PEERS_COIN_SAT, script));
+        chained.catchUp();
+        return coins.stream().map(coin -> new FeeInput(coin, PEERS_COIN_SAT, FeeInput.P2WPKH_WITNESS_SIZE)).toList();
+    }
+
+    private Claim peersClaim(OutPoint output) {
+        return claims(peer).open().stream().filter(claim -> claim.outPoint().equals(output)).findFirst().orElseThrow();
+    }
+
+    /** @param feeSat at least, and what is relayed */
+    private Bytes withCoin(Claim claim, FeeInput coin, long feeSat) {
+        TestNode node = peer.end.node;
+        ClaimTransaction built = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(List.of(claim),
+                List.of(coin), node.coinScript(), 253, Long.MAX_VALUE, feeSat, ClaimRequest.Unconfirmed.NONE));
+        return TestChain.signCoins(built.signed(node.signer(peer.end.ref)::signClaim), node.key, spent ->
+                coin.amountSat());
+    }
+
+    /** Publishes it with a heavy child. */
+    private void pin(Bytes transaction) {
+        ChainTransaction parent = ChainTransaction.parse(transaction);
+        long amountSat = parent.outputs().getFirst().amountSat();
+        List<ChainTransaction.Output> outputs = new ArrayList<>(Collections.nCopies(PIN_OUTPUTS, BALLAST));
+        outputs.add(CoinSpend.toStranger(amountSat - PIN_OUTPUTS * BALLAST.amountSat() - PIN_FEE_SAT));
+        publish(transaction);
+        publish(CoinSpend.signed(new FeeInput(parent.outPoint(0), amountSat, FeeInput.P2WPKH_WITNESS_SIZE),
+                peer.end.node, outputs));
+    }
+
+    /**
+     * The peer replaces the hub's claim with its own, and that with another use of its coin: nothing spends the HTLC.
+     *
+     * @return the fee that it pays for this
+     */
+    private long cycle(OutPoint htlc, FeeInput coin, boolean seen) {
+        assertThat(ledger.isUnspent(htlc)).as("whether the mempool lacks the hub's claim").isFalse();
+        long hubsSat = ((OnChain) hub.end.state()).claims().stream().filter(claim -> claim.spends(htlc))
+                .mapToLong(PublishedClaim::feeSat).max().orElseThrow();
+        Bytes rival = withCoin(peersClaim(htlc), coin, hubsSat + OUTBID_SAT);
+        publish(rival);
+        if (seen) {
+            hub.tell(new Command.OutputSpentUnconfirmed(htlc, rival));
+        }
+        long feeSat = chained.book.feeSat(ChainTransaction.parse(rival)) + OUTBID_SAT;
+        publish(CoinSpend.signed(coin, peer.end.node, List.of(CoinSpend.toStranger(coin.amountSat() - feeSat))));
+        assertThat(ledger.isUnspent(htlc)).as("whether both claims are gone").isTrue();
+        return feeSat;
+    }
+
+    private void publish(Bytes transaction) {
+        assertThat(ledger.publish(List.of(transaction))).as("why the peer's transaction is refused").isEmpty();
+    }
+}
