@@ -94,6 +94,25 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
                 FeePolicy.leastPerKw(payWithin(), context.feerateWithin()));
     }
 
+    /** Others may need the coins that it would keep, though no block takes it. */
+    boolean isWorthAsking(long feeratePerKw, Context context) {
+        return !waitsForCalm(context.feerateWithin()) && feeratePerKw >= leastWorthACoin(context);
+    }
+
+    /** What a first transaction with so many coins pays. */
+    long rate(int coins, Bytes script, Context context) {
+        long highest = highest(coins, script, context);
+        long rate = Math.max(Math.min(leastPerKw, highest),
+                FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), highest));
+        int nextHeight = context.blockHeight() + 1;
+        return claims.stream().anyMatch(claim -> claim.isRacedFor(nextHeight))
+                ? FeePolicy.racingPerKw(rate, highest) : rate;
+    }
+
+    long highest(int coins, Bytes script, Context context) {
+        return FeePolicy.highestPerKw(blocksLeft, context.feerateWithin(), budgetPerKw(coins, script));
+    }
+
     /** A commitment that was paid for before fees rose: it is not raised by a storm. */
     boolean isQuiet(IntUnaryOperator feerateWithin) {
         return parent.isPresent() && waitsForCalm(feerateWithin);

@@ -123,7 +123,7 @@ final class ClaimPlan {
         List<Claim> ordered = new ArrayList<>(claims);
         ordered.sort(Comparator.comparingLong(Claim::amountSat).reversed());
         ClaimBatch first = ClaimBatch.of(List.of(ordered.removeFirst()), nextHeight);
-        long rate = Math.max(rate(first, 0), raised(published, first, 0));
+        long rate = Math.max(first.rate(0, script, context), raised(published, first, 0));
         List<Bytes32> replaces = List.of(published.txid());
         boolean mayBeGone = rivals().hasAny(published.outputs()) || isThrownOut(published);
         boolean fits = published.feeSat() + first.relayFeeSat() <= first.budgetSat();
@@ -142,15 +142,16 @@ final class ClaimPlan {
         }
         List<FeeInput> given = reserved.map(Command.CoinsReserved::coins).orElse(List.of());
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
-        ClaimBatch wanted = replaceable(worthwhile, batch -> rate(batch, given.size()), 0);
-        long rate = rate(wanted, given.size());
-        if (!wanted.needsCoins() || reserved.isPresent()) {
+        ClaimBatch wanted = replaceable(worthwhile, batch -> batch.rate(given.size(), script, context), 0);
+        long rate = wanted.rate(given.size(), script, context);
+        if (wanted.needsCoins() && reserved.isEmpty()) {
+            if (wanted.isWorthAsking(rate, context)) {
+                askForCoins(wanted, rate, 0);
+            }
+        } else if (!wanted.needsCoins() || rate >= wanted.leastWorthACoin(context)) {
+            // Many small coins may use up the budget: no block would take that, and no large coin could outbid it.
             ClaimBatch payable = payable(wanted, given, 0);
             build(payable, given, affordable(payable, given, rate), 0, List.of());
-        } else if (!wanted.waitsForCalm(context.feerateWithin())
-                && rate >= FeePolicy.leastPerKw(wanted.payWithin(), context.feerateWithin())) {
-            // Others may need the coins that this would keep, though no block takes it.
-            askForCoins(wanted, rate, 0);
         }
     }
 
@@ -168,12 +169,12 @@ final class ClaimPlan {
         long replacedFeeSat = waits ? published.feeSat() : 0;
         ClaimBatch worthwhile = hasTime ? all : worthwhile(all, given.size(), replacedFeeSat);
         ToLongFunction<ClaimBatch> rates =
-                batch -> Math.max(rate(batch, given.size()), raised(published, batch, given.size()));
+                batch -> Math.max(batch.rate(given.size(), script, context), raised(published, batch, given.size()));
         ClaimBatch wanted = raises(published, rates.applyAsLong(worthwhile))
                 ? replaceable(worthwhile, rates, replacedFeeSat) : worthwhile;
         long rate = wanted.isQuiet(context.feerateWithin()) ? published.feeratePerKw() : rates.applyAsLong(wanted);
         if (wanted.needsCoins() && Math.max(rate, published.feeratePerKw()) < wanted.leastWorthACoin(context)) {
-            giveBack(wanted);
+            giveBack(wanted, replacedFeeSat);
             return;
         }
         if (reserved.isPresent() || !wanted.needsCoins()) {
@@ -196,9 +197,14 @@ final class ClaimPlan {
         return reserved.map(Command.CoinsReserved::coins).orElse(List.of()).containsAll(published.coins());
     }
 
-    /** No block will take in time what they pay for: others may need these coins, and have a deadline. */
-    private void giveBack(ClaimBatch wanted) {
-        if (reserved.isEmpty()) {
+    /**
+     * No block will take in time what they pay for: others may need these coins, and have a deadline. Where one in
+     * their place would do it is asked for; as long as the wallet answers with too many, they are given back then.
+     */
+    private void giveBack(ClaimBatch wanted, long replacedFeeSat) {
+        if (reserved.isEmpty() && wanted.isWorthAsking(wanted.rate(1, script, context), context)) {
+            askForCoins(wanted, wanted.rate(1, script, context), replacedFeeSat);
+        } else if (reserved.isEmpty()) {
             draft.effect(new Effect.ReleaseCoins(wanted.purpose()));
         }
     }
@@ -254,22 +260,13 @@ final class ClaimPlan {
         return draft.link().chainHeight().orElse(-1) >= context.blockHeight();
     }
 
-    private long rate(ClaimBatch wanted, int coins) {
-        long highest = highest(wanted, coins);
-        long rate = Math.max(Math.min(wanted.leastPerKw(), highest),
-                FeePolicy.feeratePerKw(wanted.payWithin(), context.feerateWithin(), highest));
-        int nextHeight = context.blockHeight() + 1;
-        return wanted.claims().stream().anyMatch(claim -> claim.isRacedFor(nextHeight))
-                ? FeePolicy.racingPerKw(rate, highest) : rate;
-    }
-
     private long raised(PublishedClaim published, ClaimBatch wanted, int coins) {
         return FeePolicy.raisedPerKw(published.feeratePerKw(), context.blocksWaited(published.height()),
                 wanted.blocksLeft(), highest(wanted, coins));
     }
 
     private long highest(ClaimBatch wanted, int coins) {
-        return FeePolicy.highestPerKw(wanted.blocksLeft(), context.feerateWithin(), wanted.budgetPerKw(coins, script));
+        return wanted.highest(coins, script, context);
     }
 
     /** Small ones that are not worth what confirms in time are left out: their sender would have all otherwise. */
