@@ -184,10 +184,16 @@ final class Enforcement {
         return advance();
     }
 
-    /** What came too late, or is too little for anything, is given back. */
+    /**
+     * What came too late, or is too little for anything, is given back. A commitment that they bring into no mempool is
+     * as good as refused: another may be far lighter, and would never find the coins free.
+     */
     Decision reserved(Command.CoinsReserved reserved) {
         if (!publish(Optional.of(reserved)).spendsReserved()) {
             draft.effect(new Effect.ReleaseCoins(reserved.purpose()));
+            AnchorPlan.wanted(state, draft.link().chain(), context).stream()
+                    .filter(batch -> batch.purpose().equals(reserved.purpose()))
+                    .forEach(batch -> draft.link(draft.link().refusedClaim(batch.claims().getFirst().outPoint())));
         }
         return draft.decision();
     }
