@@ -1,5 +1,6 @@
 package lnhub.protocol.channel;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -151,6 +152,28 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
                 replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000);
         return new Effect.ReserveCoins(purpose(), feeSat + ShutdownScript.dustThresholdSat(script) + 1,
                 (int) feeratePerKw);
+    }
+
+    /**
+     * The wallet gives coins for a rate, and knows of no budget. Once that is used up each further coin only adds
+     * weight: the smallest are left out as long as the others pay a higher rate.
+     *
+     * @param spent by the transaction that is to be replaced: these stay
+     */
+    List<FeeInput> useful(List<FeeInput> given, List<FeeInput> spent, Bytes script) {
+        List<FeeInput> useful = new ArrayList<>(given);
+        long sat = given.stream().mapToLong(FeeInput::amountSat).sum() - ShutdownScript.dustThresholdSat(script);
+        for (FeeInput coin : given.stream().filter(other -> !spent.contains(other))
+                .sorted(Comparator.comparingLong(FeeInput::amountSat)).toList()) {
+            long restSat = sat - coin.amountSat();
+            if (sat <= budgetSat || restSat <= 0 || ratePaidWith(Math.min(restSat, budgetSat), useful.size() - 1)
+                    <= ratePaidWith(budgetSat, useful.size())) {
+                break;
+            }
+            useful.remove(coin);
+            sat = restSat;
+        }
+        return List.copyOf(useful);
     }
 
     /** What the budget allows; claims that pay for themselves must leave an output that is relayed. */

@@ -140,7 +140,7 @@ final class ClaimPlan {
         if (!isMeant(all)) {
             return;
         }
-        List<FeeInput> given = reserved.map(Command.CoinsReserved::coins).orElse(List.of());
+        List<FeeInput> given = reserved.map(got -> all.useful(got.coins(), List.of(), script)).orElse(List.of());
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
         ClaimBatch wanted = replaceable(worthwhile, batch -> batch.rate(given.size(), script, context), 0);
         long rate = wanted.rate(given.size(), script, context);
@@ -163,7 +163,8 @@ final class ClaimPlan {
         if (!isMeant(all)) {
             return;
         }
-        List<FeeInput> given = reserved.map(Command.CoinsReserved::coins).orElse(published.coins());
+        List<FeeInput> given = reserved.map(got -> all.useful(got.coins(), published.coins(), script))
+                .orElse(published.coins());
         boolean waits = !isThrownOut(published);
         boolean hasTime = waits && all.blocksLeft() >= FeePolicy.SECURITY_DELAY;
         long replacedFeeSat = waits ? published.feeSat() : 0;

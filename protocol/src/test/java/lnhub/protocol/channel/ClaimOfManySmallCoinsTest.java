@@ -8,6 +8,8 @@ import java.util.Queue;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The wallet keeps its reserve as coins of 50,000 sat, and at 500 sat/vB each costs 34,000 to spend. Half of an HTLC
@@ -48,6 +50,24 @@ class ClaimOfManySmallCoinsTest {
         mineUntil(EXPIRY + 1);
         assertThat(state().claims()).anyMatch(claim -> claim.coins().size() == 2);
         blocksAsk(STORM_PER_KW);
+        assertTakenInTime();
+    }
+
+    /**
+     * What has waited for long asks for nearly its highest rate, and gets most coins for that. The estimate is paid
+     * with three of them, and less than half of the HTLC.
+     */
+    @ParameterizedTest
+    @CsvSource({"90000, 70000", "125000, 75000"})
+    void isRaisedWithAsManyAsPayBestWhenTheStormAbates(int stormPerKw, int laterPerKw) {
+        chain.earn(hub, 6, SMALL_SAT);
+        closeWith(300_000);
+        mineUntil(EXPIRY - 1);
+        blocksAsk(25_000);
+        mineUntil(EXPIRY);
+        blocksAsk(stormPerKw);
+        mineUntil(EXPIRY + 30);
+        blocksAsk(laterPerKw);
         assertTakenInTime();
     }
 
