@@ -156,11 +156,13 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
 
     /**
      * The wallet gives coins for a rate, and knows of no budget. Once that is used up each further coin only adds
-     * weight: the smallest are left out as long as the others pay a higher rate.
+     * weight: the smallest are left out as long as the others pay a higher rate. Not where even that is too little for
+     * a block: what is left of the budget would be taken for a rate that can be paid, and all coins kept for it.
      *
      * @param spent by the transaction that is to be replaced: these stay
      */
-    List<FeeInput> useful(List<FeeInput> given, List<FeeInput> spent, Bytes script) {
+    List<FeeInput> useful(Command.CoinsReserved reserved, List<FeeInput> spent, Bytes script, Context context) {
+        List<FeeInput> given = reserved.coins();
         List<FeeInput> useful = new ArrayList<>(given);
         long sat = given.stream().mapToLong(FeeInput::amountSat).sum() - ShutdownScript.dustThresholdSat(script);
         for (FeeInput coin : given.stream().filter(other -> !spent.contains(other))
@@ -173,7 +175,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
             useful.remove(coin);
             sat = restSat;
         }
-        return List.copyOf(useful);
+        return ratePaidWith(sat, useful.size()) < leastWorthACoin(context) ? given : List.copyOf(useful);
     }
 
     /** What the budget allows; claims that pay for themselves must leave an output that is relayed. */

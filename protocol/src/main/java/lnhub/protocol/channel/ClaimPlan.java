@@ -38,7 +38,7 @@ final class ClaimPlan {
     private final Optional<Command.CoinsReserved> reserved;
     private final Bytes script;
     private final Set<Bytes32> replaced = new HashSet<>();
-    private final List<Map.Entry<List<Claim>, Effect.ReserveCoins>> asks = new ArrayList<>();
+    private final List<Map.Entry<ClaimBatch, Effect.ReserveCoins>> asks = new ArrayList<>();
     private boolean spendsReserved;
 
     /** @param reserved what the wallet has just given: then only the claims that it is for are planned */
@@ -140,18 +140,18 @@ final class ClaimPlan {
         if (!isMeant(all)) {
             return;
         }
-        List<FeeInput> given = reserved.map(got -> all.useful(got.coins(), List.of(), script)).orElse(List.of());
+        List<FeeInput> given = reserved.map(got -> all.useful(got, List.of(), script, context)).orElse(List.of());
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
         ClaimBatch wanted = replaceable(worthwhile, batch -> batch.rate(given.size(), script, context), 0);
         long rate = wanted.rate(given.size(), script, context);
-        if (wanted.needsCoins() && reserved.isEmpty()) {
-            if (wanted.isWorthAsking(rate, context)) {
-                askForCoins(wanted, rate, 0);
-            }
-        } else if (!wanted.needsCoins() || rate >= wanted.leastWorthACoin(context)) {
+        if (!wanted.needsCoins() || reserved.isPresent() && rate >= wanted.leastWorthACoin(context)) {
             // Many small coins may use up the budget: no block would take that, and no large coin could outbid it.
             ClaimBatch payable = payable(wanted, given, 0);
             build(payable, given, affordable(payable, given, rate), 0, List.of());
+        } else if (reserved.isPresent()) {
+            draft.link(draft.link().tooDear(wanted, rate));
+        } else if (wanted.isWorthAsking(rate, context)) {
+            askForCoins(wanted, rate, 0);
         }
     }
 
@@ -163,7 +163,7 @@ final class ClaimPlan {
         if (!isMeant(all)) {
             return;
         }
-        List<FeeInput> given = reserved.map(got -> all.useful(got.coins(), published.coins(), script))
+        List<FeeInput> given = reserved.map(got -> all.useful(got, published.coins(), script, context))
                 .orElse(published.coins());
         boolean waits = !isThrownOut(published);
         boolean hasTime = waits && all.blocksLeft() >= FeePolicy.SECURITY_DELAY;
@@ -175,7 +175,7 @@ final class ClaimPlan {
                 ? replaceable(worthwhile, rates, replacedFeeSat) : worthwhile;
         long rate = wanted.isQuiet(context.feerateWithin()) ? published.feeratePerKw() : rates.applyAsLong(wanted);
         if (wanted.needsCoins() && Math.max(rate, published.feeratePerKw()) < wanted.leastWorthACoin(context)) {
-            giveBack(wanted, replacedFeeSat);
+            giveBack(wanted, rate, replacedFeeSat);
             return;
         }
         if (reserved.isPresent() || !wanted.needsCoins()) {
@@ -202,10 +202,12 @@ final class ClaimPlan {
      * No block will take in time what they pay for: others may need these coins, and have a deadline. Where one in
      * their place would do it is asked for; as long as the wallet answers with too many, they are given back then.
      */
-    private void giveBack(ClaimBatch wanted, long replacedFeeSat) {
-        if (reserved.isEmpty() && wanted.isWorthAsking(wanted.rate(1, script, context), context)) {
+    private void giveBack(ClaimBatch wanted, long rate, long replacedFeeSat) {
+        if (reserved.isPresent()) {
+            draft.link(draft.link().tooDear(wanted, rate));
+        } else if (wanted.isWorthAsking(wanted.rate(1, script, context), context)) {
             askForCoins(wanted, wanted.rate(1, script, context), replacedFeeSat);
-        } else if (reserved.isEmpty()) {
+        } else {
             draft.effect(new Effect.ReleaseCoins(wanted.purpose()));
         }
     }
@@ -246,13 +248,13 @@ final class ClaimPlan {
     }
 
     private void askForCoins(ClaimBatch wanted, long rate, long replacedFeeSat) {
-        asks.add(Map.entry(wanted.claims(), wanted.coins(rate, replacedFeeSat, script)));
+        asks.add(Map.entry(wanted, wanted.coins(rate, replacedFeeSat, script)));
     }
 
     /** When all is planned: who asks first may get the only coin, whether or not something waits for it already. */
     void ask() {
-        asks.sort(Map.Entry.comparingByKey(
-                draft.link().chain().lastRefusedLast().thenComparing(ClaimBatch.byNeed(context.blockHeight() + 1))));
+        asks.sort(Map.Entry.comparingByKey(draft.link().chain().tooDearLast(context).thenComparing(ClaimBatch::claims,
+                draft.link().chain().lastRefusedLast().thenComparing(ClaimBatch.byNeed(context.blockHeight() + 1)))));
         asks.forEach(ask -> draft.effect(ask.getValue()));
     }
 

@@ -1,6 +1,7 @@
 package lnhub.protocol.channel;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,43 +25,62 @@ import lnhub.protocol.units.Bytes;
  * @param haste what the operator wants a commitment to pay there
  * @param closing the height at which a commitment began to wait for a block, as far as this process knows
  * @param refused the first outputs of claims that have had coins, and that the mempool has refused; the latest last
+ * @param tooDear the first outputs of claims that gave their coins back, each with the rate that its budget paid
  */
 public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded, Map<Origin, Integer> expiring,
-        Rivals rivals, Optional<Command.Hasten> haste, OptionalInt closing, List<OutPoint> refused) {
+        Rivals rivals, Optional<Command.Hasten> haste, OptionalInt closing, List<OutPoint> refused,
+        Map<OutPoint, Long> tooDear) {
     static final Hearsay UNKNOWN = new Hearsay(OptionalInt.empty(), Optional.empty(), false, Map.of(), Rivals.NONE,
-            Optional.empty(), OptionalInt.empty(), List.of());
+            Optional.empty(), OptionalInt.empty(), List.of(), Map.of());
 
     Hearsay at(OptionalInt height) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
     }
 
     Hearsay with(Optional<Seen> spend) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
     }
 
     Hearsay unfunded(boolean unfunded) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
     }
 
     Hearsay with(Map<Origin, Integer> expiring) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
     }
 
     Hearsay with(Rivals rivals) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
     }
 
     Hearsay with(Command.Hasten wanted) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, Optional.of(wanted), closing, refused);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, Optional.of(wanted), closing, refused,
+                tooDear);
     }
 
     Hearsay closing(int since) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since), refused);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since), refused, tooDear);
     }
 
     Hearsay refusing(OutPoint first) {
         return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing,
-                Stream.concat(refused.stream().filter(other -> !other.equals(first)), Stream.of(first)).toList());
+                Stream.concat(refused.stream().filter(other -> !other.equals(first)), Stream.of(first)).toList(),
+                tooDear);
+    }
+
+    Hearsay tooDear(ClaimBatch batch, long paidPerKw) {
+        Map<OutPoint, Long> more = new HashMap<>(tooDear);
+        more.put(batch.claims().getFirst().outPoint(), paidPerKw);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, Map.copyOf(more));
+    }
+
+    /**
+     * What would do with one large coin asks at each look, and may get many small ones that it gives back. It has them
+     * in the moment in which the next claim asks: so it asks last, until fees have fallen to what it paid with them.
+     */
+    Comparator<ClaimBatch> tooDearLast(Context context) {
+        return Comparator.comparing(batch -> tooDear.getOrDefault(batch.claims().getFirst().outPoint(), Long.MAX_VALUE)
+                < batch.leastWorthACoin(context));
     }
 
     /**
@@ -68,7 +88,7 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
      * with a small one: it would wait behind all that expire later, however little they are worth.
      */
     Hearsay withoutRefusals() {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, List.of());
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, List.of(), tooDear);
     }
 
     /**

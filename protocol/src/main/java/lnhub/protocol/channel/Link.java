@@ -298,6 +298,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.refusing(first));
     }
 
+    Link tooDear(ClaimBatch batch, long paidPerKw) {
+        return with(chain.tooDear(batch, paidPerKw));
+    }
+
     Link withoutRefusals() {
         return with(chain.withoutRefusals());
     }
