@@ -233,8 +233,7 @@ final class ClaimPlan {
     }
 
     private boolean raises(PublishedClaim published, long rate) {
-        return isThrownOut(published)
-                || rate * 100 >= published.feeratePerKw() * (100 + LEAST_RAISE_PERCENT);
+        return isThrownOut(published) || rate * 100 >= published.feeratePerKw() * (100 + LEAST_RAISE_PERCENT);
     }
 
     /** Whether the coins that have just come pay for something. */
@@ -253,8 +252,9 @@ final class ClaimPlan {
 
     /** When all is planned: who asks first may get the only coin, whether or not something waits for it already. */
     void ask() {
-        asks.sort(Map.Entry.comparingByKey(draft.link().chain().tooDearLast(context).thenComparing(ClaimBatch::claims,
-                draft.link().chain().lastRefusedLast().thenComparing(ClaimBatch.byNeed(context.blockHeight() + 1)))));
+        asks.sort(Map.Entry.comparingByKey(draft.link().chain().failedLast(context)
+                .thenComparing(ClaimBatch::claims, ClaimBatch.byNeed(context.blockHeight() + 1))));
+        draft.link(draft.link().asking(asks.stream().map(Map.Entry::getKey).toList(), context));
         asks.forEach(ask -> draft.effect(ask.getValue()));
     }
 

@@ -24,7 +24,7 @@ import lnhub.protocol.units.Bytes;
  * @param rivals what somebody else was seen to take there
  * @param haste what the operator wants a commitment to pay there
  * @param closing the height at which a commitment began to wait for a block, as far as this process knows
- * @param refused the first outputs of claims that have had coins, and that the mempool has refused; the latest last
+ * @param refused the first outputs of claims that have had coins in vain, in the order of their turns
  * @param tooDear the first outputs of claims that gave their coins back, each with the rate that its budget paid
  */
 public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded, Map<Origin, Integer> expiring,
@@ -62,7 +62,12 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
         return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since), refused, tooDear);
     }
 
+    /** What waits for its turn keeps its place: it may have failed with what the one before it had left. */
     Hearsay refusing(OutPoint first) {
+        return refused.contains(first) ? this : withLast(first);
+    }
+
+    private Hearsay withLast(OutPoint first) {
         return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing,
                 Stream.concat(refused.stream().filter(other -> !other.equals(first)), Stream.of(first)).toList(),
                 tooDear);
@@ -70,17 +75,9 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
 
     Hearsay tooDear(ClaimBatch batch, long paidPerKw) {
         Map<OutPoint, Long> more = new HashMap<>(tooDear);
-        more.put(batch.claims().getFirst().outPoint(), paidPerKw);
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, Map.copyOf(more));
-    }
-
-    /**
-     * What would do with one large coin asks at each look, and may get many small ones that it gives back. It has them
-     * in the moment in which the next claim asks: so it asks last, until fees have fallen to what it paid with them.
-     */
-    Comparator<ClaimBatch> tooDearLast(Context context) {
-        return Comparator.comparing(batch -> tooDear.getOrDefault(batch.claims().getFirst().outPoint(), Long.MAX_VALUE)
-                < batch.leastWorthACoin(context));
+        more.put(first(batch), paidPerKw);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, Map.copyOf(more))
+                .refusing(first(batch));
     }
 
     /**
@@ -92,19 +89,36 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
     }
 
     /**
-     * What was refused asks for coins last, and of that what was refused longest ago first: however many claims a peer
-     * keeps out of the mempool, each of the others has its turn. Not an HTLC that nobody else was seen to take: it
-     * was refused for another in its transaction, or since the mempool asked for more than was known, and what is worth
-     * far less would keep its coin.
+     * What has had coins in vain has them again in the moment in which the next claim asks. So all such ask last, and
+     * take turns: however many claims a peer keeps out of the mempool, each of the others is the first in its time.
      */
-    Comparator<List<Claim>> lastRefusedLast() {
-        return Comparator.comparingInt(claims ->
-                mayBeKeptOut(claims) ? refused.indexOf(claims.getFirst().outPoint()) : -1);
+    Comparator<ClaimBatch> failedLast(Context context) {
+        return Comparator.comparingInt(batch -> hasFailed(batch, context) ? 1 + refused.indexOf(first(batch)) : -1);
+    }
+
+    /** These ask in this order: the first of those that take turns has had its own. */
+    Hearsay asking(List<ClaimBatch> batches, Context context) {
+        return batches.stream().filter(batch -> hasFailed(batch, context)).findFirst()
+                .map(batch -> withLast(first(batch))).orElse(this);
+    }
+
+    /**
+     * Too dear, until fees have fallen to what it paid with the coins that it got; or refused. Not an HTLC that nobody
+     * else was seen to take: it was refused for another in its transaction, or since the mempool asked for more than
+     * was known, and what is worth far less would keep its coin.
+     */
+    private boolean hasFailed(ClaimBatch batch, Context context) {
+        return tooDear.getOrDefault(first(batch), Long.MAX_VALUE) < batch.leastWorthACoin(context)
+                || refused.contains(first(batch)) && mayBeKeptOut(batch.claims());
     }
 
     private boolean mayBeKeptOut(List<Claim> claims) {
         return claims.getFirst().kind() == Claim.Kind.ANCHOR
                 || rivals.hasAny(claims.stream().map(Claim::outPoint).toList());
+    }
+
+    private static OutPoint first(ClaimBatch batch) {
+        return batch.claims().getFirst().outPoint();
     }
 
     /**

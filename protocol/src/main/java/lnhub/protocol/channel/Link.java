@@ -302,6 +302,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.tooDear(batch, paidPerKw));
     }
 
+    Link asking(List<ClaimBatch> batches, Context context) {
+        return with(chain.asking(batches, context));
+    }
+
     Link withoutRefusals() {
         return with(chain.withoutRefusals());
     }

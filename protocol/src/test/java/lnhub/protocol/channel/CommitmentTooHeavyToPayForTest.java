@@ -25,11 +25,13 @@ class CommitmentTooHeavyToPayForTest {
 
     private final SimLedger ledger = new SimLedger(HEIGHT);
 
+    /** @param crumbs coins that are of no use to the heavy one: ours gets them when it asks second, and fails too */
     @ParameterizedTest
-    @CsvSource({"1, false", "1, true", "6, true"})
-    void oursIsPaidForBeforeTheHtlcExpires(int coins, boolean shown) {
+    @CsvSource({"1, false, 0", "1, true, 0", "6, true, 0", "1, true, 1", "6, true, 1"})
+    void oursIsPaidForBeforeTheHtlcExpires(int coins, boolean shown, int crumbs) {
         ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
                 new TestWallet(coins, WALLET_SAT / coins, true), ChannelPolicy.DEFAULT);
+        chained.bob.earn(crumbs, 1_000);
         Pair pair = chained.pair;
         Bytes heavy = heavyAndRevoked(pair);
         chained.payAndPart(1, 4_000_000_000L, EXPIRY);

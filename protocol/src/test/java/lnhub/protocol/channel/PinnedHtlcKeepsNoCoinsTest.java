@@ -29,13 +29,27 @@ class PinnedHtlcKeepsNoCoinsTest {
     private static final long HTLC_SAT = 1_000_000;
     private static final long WALLET_SAT = 300_000;
     private static final long PIN_SAT = WALLET_SAT + 10_000;
+    private static final int STORM_PER_KW = 25_000;
 
     private final SimLedger ledger = new SimLedger(HEIGHT);
+    private int crumbs;
+    private int later = LATER;
 
     @ParameterizedTest
     @CsvSource({"1, 1", "6, 1", "1, 3"})
     void anotherHtlcIsTakenBackBeforeItIsFailedUpstream(int coins, int pins) {
         assertThat(isTakenBack(coins, pins, ChainFault.NONE)).isTrue();
+    }
+
+    /**
+     * Anybody can send the wallet crumbs. A claim that asks while the pinned one has the real coin gets those, and is
+     * too dear with them: it must not stay behind the pinned one for that.
+     */
+    @Test
+    void alsoWhereItHasOnceGotNothingButCrumbs() {
+        crumbs = 100;
+        later = EXPIRY;
+        assertThat(isTakenBack(1, 1, ChainFault.NONE)).isTrue();
     }
 
     @Test
@@ -51,7 +65,7 @@ class PinnedHtlcKeepsNoCoinsTest {
         Pair pair = chained.pair;
         pair.hold = true;
         for (int id = 0; id <= pins; id++) {
-            pair.pay(pair.alice, id + 1, HTLC_SAT * 1000, id < pins ? EXPIRY + id : LATER);
+            pair.pay(pair.alice, id + 1, (HTLC_SAT - id) * 1000, id < pins ? EXPIRY + id : later);
         }
         pair.exchange();
         pair.disconnect();
@@ -68,7 +82,12 @@ class PinnedHtlcKeepsNoCoinsTest {
             chained.alice.tell(new Command.OutputSpentUnconfirmed(output(chained, id), pin));
         }
         ledger.pin(pinned);
-        chained.mine(LATER + UPSTREAM_LEFT - ledger.height());
+        if (crumbs > 0) {
+            chained.alice.earn(crumbs, 330);
+            pair.alice.node.feeratePerKw = STORM_PER_KW;
+            ledger.fullBelowPerKw = STORM_PER_KW * 19L / 20;
+        }
+        chained.mine(later + UPSTREAM_LEFT - ledger.height());
         return ((OnChain) chained.alice.end.state()).facts().isTaken(output(chained, pins));
     }
 
