@@ -156,20 +156,21 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
 
     /**
      * The wallet gives coins for a rate, and knows of no budget. Once that is used up each further coin only adds
-     * weight: the smallest are left out as long as the others pay a higher rate. Not where even that is too little for
-     * a block: what is left of the budget would be taken for a rate that can be paid, and all coins kept for it.
+     * weight, and so do crumbs that the claim began with when there was nothing else: the smallest are left out as long
+     * as the others pay a higher rate. Not where even that is too little for a block: what is left of the budget would
+     * be taken for a rate that can be paid, and all coins kept for it.
      *
-     * @param spent by the transaction that is to be replaced: these stay
+     * @param replacedFeeSat of what waits in the mempool for the same outputs: those that stay must outbid it
      */
-    List<FeeInput> useful(Command.CoinsReserved reserved, List<FeeInput> spent, Bytes script, Context context) {
+    List<FeeInput> useful(Command.CoinsReserved reserved, long replacedFeeSat, Bytes script, Context context) {
         List<FeeInput> given = reserved.coins();
         List<FeeInput> useful = new ArrayList<>(given);
         long sat = given.stream().mapToLong(FeeInput::amountSat).sum() - ShutdownScript.dustThresholdSat(script);
-        for (FeeInput coin : given.stream().filter(other -> !spent.contains(other))
-                .sorted(Comparator.comparingLong(FeeInput::amountSat)).toList()) {
+        for (FeeInput coin : given.stream().sorted(Comparator.comparingLong(FeeInput::amountSat)).toList()) {
             long restSat = sat - coin.amountSat();
-            if (sat <= budgetSat || restSat <= 0 || ratePaidWith(Math.min(restSat, budgetSat), useful.size() - 1)
-                    <= ratePaidWith(budgetSat, useful.size())) {
+            long leastSat = replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight(useful.size()) / 1000;
+            if (restSat <= leastSat || ratePaidWith(Math.min(restSat, budgetSat), useful.size() - 1)
+                    <= ratePaidWith(Math.min(sat, budgetSat), useful.size())) {
                 break;
             }
             useful.remove(coin);

@@ -140,7 +140,7 @@ final class ClaimPlan {
         if (!isMeant(all)) {
             return;
         }
-        List<FeeInput> given = reserved.map(got -> all.useful(got, List.of(), script, context)).orElse(List.of());
+        List<FeeInput> given = reserved.map(got -> all.useful(got, 0, script, context)).orElse(List.of());
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
         ClaimBatch wanted = replaceable(worthwhile, batch -> batch.rate(given.size(), script, context), 0);
         long rate = wanted.rate(given.size(), script, context);
@@ -163,11 +163,11 @@ final class ClaimPlan {
         if (!isMeant(all)) {
             return;
         }
-        List<FeeInput> given = reserved.map(got -> all.useful(got, published.coins(), script, context))
-                .orElse(published.coins());
         boolean waits = !isThrownOut(published);
         boolean hasTime = waits && all.blocksLeft() >= FeePolicy.SECURITY_DELAY;
         long replacedFeeSat = waits ? published.feeSat() : 0;
+        List<FeeInput> given = reserved.map(got -> all.useful(got, replacedFeeSat, script, context))
+                .orElse(published.coins());
         ClaimBatch worthwhile = hasTime ? all : worthwhile(all, given.size(), replacedFeeSat);
         ToLongFunction<ClaimBatch> rates =
                 batch -> Math.max(batch.rate(given.size(), script, context), raised(published, batch, given.size()));
@@ -215,7 +215,7 @@ final class ClaimPlan {
     private void replace(PublishedClaim published, ClaimBatch wanted, List<FeeInput> given, long rate) {
         boolean thrownOut = isThrownOut(published);
         boolean raises = !wanted.isPresigned() && raises(published, rate);
-        boolean coinsGone = !given.containsAll(published.coins());
+        boolean coinsGone = !hasItsCoins(published);
         boolean outbids = !coinsGone && !(thrownOut && wanted.claims().size() < published.outputs().size());
         // Two claims could each keep a coin that is too small for either, and none would be made.
         spendsReserved |= !coinsGone && Math.max(rate, published.feeratePerKw()) >= context.feerates().mempoolMinimum();

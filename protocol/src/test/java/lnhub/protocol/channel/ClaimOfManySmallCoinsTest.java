@@ -71,6 +71,21 @@ class ClaimOfManySmallCoinsTest {
         assertTakenInTime();
     }
 
+    /**
+     * Anybody can send the wallet crumbs, and a claim gets them while the real coin pays for another channel's. Each
+     * costs far more than it is at what blocks ask for: with them no coin that comes later brings the claim that far.
+     */
+    @ParameterizedTest
+    @CsvSource({"330, 25000", "1000, 15000"})
+    void isNotHeldBackByTheCrumbsThatItBeganWith(long crumbSat, int stormPerKw) {
+        chain.earn(hub, 100, crumbSat);
+        closeWith(4_000_000);
+        blocksAsk(stormPerKw);
+        mineUntil(EXPIRY + 1);
+        chain.earn(hub, 1, 300_000);
+        assertTakenInTime();
+    }
+
     private void closeWith(long htlcSat) {
         pair.announced = false;
         pair.checksTransactions = false;

@@ -51,7 +51,7 @@ final class SimChain {
     void earn(TestNode node, int coins, long coinSat) {
         Bytes script = node.coinScript();
         node.walletScript = Optional.of(script);
-        wallets.put(node, new SimWallet(script, book));
+        wallets.putIfAbsent(node, new SimWallet(script, book));
         for (OutPoint outPoint : ledger.pay(script, coinSat, coins)) {
             book.paid(outPoint, coinSat, script);
         }
