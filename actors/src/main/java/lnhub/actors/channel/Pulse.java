@@ -2,6 +2,7 @@ package lnhub.actors.channel;
 
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import lnhub.actors.messages.ChannelCommand;
 
@@ -11,6 +12,8 @@ import lnhub.actors.messages.ChannelCommand;
  */
 final class Pulse {
     private static final int SLOWER = 12;
+    /** Each is quicker by up to one part in so many. */
+    private static final int SPREAD = 20;
 
     private final TimerScheduler<ChannelCommand> timers;
     private final Duration tick;
@@ -18,7 +21,9 @@ final class Pulse {
 
     Pulse(TimerScheduler<ChannelCommand> timers, Duration tick) {
         this.timers = timers;
-        this.tick = tick;
+        // Channels that woke up together would stay in step. One that has the wallet's coins for a moment at each look
+        // would then always have them when another one asks.
+        this.tick = tick.minusNanos(ThreadLocalRandom.current().nextLong(1 + tick.toNanos() / SPREAD));
     }
 
     void begin() {
