@@ -18,12 +18,11 @@ final class EmbeddedFile {
     private static final int LEAST_IN_USE_PERCENT = 70;
     /** What is written anew at a time, in bytes: commits wait for it. */
     private static final int STEP = 2 << 20;
-    /**
-     * Where more of the file is free, what lies at its end is moved into gaps, so many bytes at a time. Not for less
-     * than that: each time H2 flushes the disk up to five times, and all commits wait for it.
-     */
-    private static final int LEAST_TAKEN_PERCENT = 75;
-    private static final long MOVED = 4 << 20;
+    /** Where more of the file is free, what lies at its end is moved into gaps, so many bytes at a time. */
+    private static final int LEAST_TAKEN_PERCENT = 85;
+    private static final long MOVED = 3 << 20;
+    /** Not to gain fewer bytes: each time H2 flushes the disk up to five times, and all commits wait for it. */
+    private static final long LEAST_FREE = 4 << 20;
 
     /**
      * What H2 does by itself. Its public way to the same takes what is oldest first, nearly all of which is in use: a
@@ -53,7 +52,7 @@ final class EmbeddedFile {
             call(ALONE, store, rewrite);
         }
         int takenPercent = file.getFillRate();
-        if (takenPercent < LEAST_TAKEN_PERCENT && file.size() * (100 - takenPercent) / 100 >= MOVED
+        if (takenPercent < LEAST_TAKEN_PERCENT && file.size() * (100 - takenPercent) / 100 >= LEAST_FREE
                 && file instanceof RandomAccessStore gaps) {
             gaps.compactMoveChunks(LEAST_TAKEN_PERCENT, MOVED, store);
         }
