@@ -44,7 +44,7 @@ class RestartIT {
             network.connect(alice, back.nodeId(), back.lightningAddress());
             network.connect(bob, back.nodeId(), back.lightningAddress());
             network.awaitUsable(back, 2);
-            assertThat(Await.get(early).status()).isEqualTo(PaymentStatus.SUCCEEDED);
+            assertThat(Await.get(early).status()).as("%s", Await.get(early)).isEqualTo(PaymentStatus.SUCCEEDED);
             // For the fees of closing two channels by force.
             assertThat(Await.get(back.assembly().wallet().balance()).feeReserveSat()).isEqualTo(300_000);
             assertThat(Balances.of(back).channels().keySet()).isEqualTo(before.channels().keySet())

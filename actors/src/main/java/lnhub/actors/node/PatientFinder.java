@@ -62,12 +62,18 @@ final class PatientFinder implements RouteFinder {
 
     @Override
     public CompletionStage<Answer> find(Wanted wanted) {
+        int awayBefore = away.size();
         return finder.find(wanted).thenCompose(answer -> {
             long pauseMs = Math.max(PAUSE_MS, waiting.get() * PAUSE_FOR_EACH_MS);
             if (answer instanceof Answer.Found || !hasTime(wanted, pauseMs)) {
                 return CompletableFuture.completedFuture(answer);
             }
-            return finder.mayFind(wanted, away()).thenCompose(maybe -> maybe ? findLater(wanted, pauseMs)
+            Set<ChannelRef> stillAway = away();
+            if (stillAway.size() < awayBefore) {
+                // It may have come back while the search ran, too late to be in it.
+                return find(wanted);
+            }
+            return finder.mayFind(wanted, stillAway).thenCompose(maybe -> maybe ? findLater(wanted, pauseMs)
                     : CompletableFuture.completedFuture(answer));
         });
     }
@@ -91,7 +97,7 @@ final class PatientFinder implements RouteFinder {
             away.clear();
         }
         away.removeIf(this::isBack);
-        return away;
+        return Set.copyOf(away);
     }
 
     private boolean isBack(ChannelRef ref) {

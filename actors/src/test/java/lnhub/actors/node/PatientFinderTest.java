@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.forward.NodeChannels;
@@ -15,6 +16,7 @@ import lnhub.actors.payment.PaymentFailure;
 import lnhub.actors.payment.PaymentOrder;
 import lnhub.actors.payment.RouteFinder.Answer;
 import lnhub.actors.payment.RouteFinder.Avoided;
+import lnhub.actors.payment.RouteFinder.AvoidedChannel;
 import lnhub.actors.payment.RouteFinder.Wanted;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
@@ -42,7 +44,9 @@ class PatientFinderTest {
     private final NodeChannels channels =
             new NodeChannels(new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE), () -> nowMs * 1_000_000);
     private final Deque<Pause> pauses = new ArrayDeque<>();
-    private final PatientFinder finder = new PatientFinder(new GraphRouteFinder(TestStates.NODE, () -> graph, channels,
+    /** What happens on other threads during each of the next searches, after it has looked at the channels. */
+    private final Deque<Runnable> meanwhile = new ArrayDeque<>();
+    private final PatientFinder finder = new PatientFinder(new GraphRouteFinder(TestStates.NODE, this::graph, channels,
             () -> 500, amountMsat -> Map.of(), Runnable::run), channels, List.of(TestStates.ref(1)),
             () -> Instant.ofEpochMilli(nowMs), ms -> then -> pauses.add(new Pause(ms, then)));
 
@@ -52,6 +56,11 @@ class PatientFinderTest {
     @BeforeEach
     void wakeUp() {
         peerIs(false);
+    }
+
+    private Graph graph() {
+        Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run);
+        return graph;
     }
 
     private void peerIs(boolean there) {
@@ -106,6 +115,36 @@ class PatientFinderTest {
         peerIs(true);
         pass();
         assertThat(answer.join()).isInstanceOf(Answer.Found.class);
+    }
+
+    @Test
+    void aChannelThatWakesUpDuringASearchIsNotMissed() {
+        channels.left(TestStates.ref(1));
+        meanwhile.add(() -> { });
+        meanwhile.add(() -> peerIs(false));
+        var answer = findBesideAChannelThatHasFailed();
+        peerIs(true);
+        assertThat(answer).isNotDone();
+        pass();
+        assertThat(answer.join()).isInstanceOf(Answer.Found.class);
+    }
+
+    @Test
+    void aPeerThatComesBackDuringALongSearchIsNotMissed() {
+        meanwhile.add(() -> {
+            peerIs(true);
+            nowMs += 5_000;
+        });
+        assertThat(findBesideAChannelThatHasFailed().join()).isInstanceOf(Answer.Found.class);
+    }
+
+    /** With another channel that could carry it a search goes as far as the graph, which knows the peer. */
+    private CompletableFuture<Answer> findBesideAChannelThatHasFailed() {
+        graph = graph.with(between(TestStates.PEER, FAR));
+        channels.update(TestStates.ref(2), TestStates.normal(2), true, 1);
+        Avoided failed = new Avoided(Set.of(), Set.of(new AvoidedChannel(TestStates.id(2), TestStates.NODE, 0)));
+        return finder.find(new Wanted(wanted(TestStates.PEER, AMOUNT, AMOUNT, MINUTE).order(), AMOUNT, 100_000, 1,
+                failed, nowMs + MINUTE)).toCompletableFuture();
     }
 
     /** The graph is not kept on disk: after a start the first peers tell of it anew. */
