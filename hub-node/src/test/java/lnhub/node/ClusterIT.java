@@ -98,6 +98,10 @@ class ClusterIT {
     }
 
     private void open(TestNetwork network) {
+        try (NodeClient client = cluster.running().getFirst().client()) {
+            // Until then shards move, and a peer whose entity does is hung up on: without a channel it stays away.
+            Await.until("all processes to have settled", () -> cluster.isSettled(client));
+        }
         for (String alias : List.of("alice", "bob", "carol")) {
             HubNode peer = network.start(alias);
             peers.add(peer);
