@@ -45,6 +45,8 @@ class RestartIT {
             network.connect(bob, back.nodeId(), back.lightningAddress());
             network.awaitUsable(back, 2);
             assertThat(Await.get(early).status()).as("%s", Await.get(early)).isEqualTo(PaymentStatus.SUCCEEDED);
+            // A payment has succeeded with its preimage; the balance follows once both have signed.
+            Await.until("rest", () -> Balances.of(back).atRest());
             // For the fees of closing two channels by force.
             assertThat(Await.get(back.assembly().wallet().balance()).feeReserveSat()).isEqualTo(300_000);
             assertThat(Balances.of(back).channels().keySet()).isEqualTo(before.channels().keySet())
