@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.actors.NodeApi;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.shared.SharedWallet;
@@ -310,8 +311,12 @@ public final class HubNode implements RunningNode {
 
     /** Peers could take what they like while this node does not see it: whoever supervises it may start it again. */
     private void blind(Throwable why) {
-        stop(Optional.of(new IllegalStateException("the chain cannot be followed any more, and without that no money "
-                + "is safe: start it again, and report what follows", why)));
+        String blind = "the chain cannot be followed any more, and without that no money is safe: ";
+        if (why instanceof ChainException) {
+            stop(blind + "start it again with a bitcoind that has the blocks; " + why.getMessage());
+        } else {
+            stop(Optional.of(new IllegalStateException(blind + "start it again, and report what follows", why)));
+        }
     }
 
     /** This process was away for so long that another one keeps the wallet, or there are two clusters of one node. */
