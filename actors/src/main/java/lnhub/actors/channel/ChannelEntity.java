@@ -373,7 +373,7 @@ public final class ChannelEntity
     /** Nothing was sent since the process died: say who we are, and repeat what is owed. */
     private void recovered(ChannelState state) {
         link = Link.DOWN;
-        services.node().localEntities().arrived(ref, context.getSelf());
+        services.node().localEntities().arrived(ref, context.getSelf(), !(state instanceof Unfunded));
         caughtUp = !(state instanceof Live live && live.mayForwardLater());
         if (caughtUp) {
             services.node().localEntities().waking().done(ref);

@@ -22,9 +22,12 @@ public final class LocalChannelEntities {
         return waking;
     }
 
-    void arrived(ChannelRef ref, ActorRef<ChannelCommand> channel) {
+    /** @param recovered whether it has records: new ones anybody can open, all the time */
+    void arrived(ChannelRef ref, ActorRef<ChannelCommand> channel, boolean recovered) {
         channels.put(ref, channel);
-        lastNanos = System.nanoTime();
+        if (recovered) {
+            lastNanos = System.nanoTime();
+        }
     }
 
     void left(ChannelRef ref, ActorRef<ChannelCommand> channel) {
