@@ -213,13 +213,15 @@ public final class Crowd implements AutoCloseable {
         }
         await("the hub to sign channels", begun.stream().map(one -> one.opening.signed()).toList());
         Coins.Place place = coins.confirm(transaction, DEPTH);
+        // Until its peer has a channel, not only until that is open: what peers have is counted next.
+        List<CompletableFuture<Void>> taken = new ArrayList<>();
         for (int i = 0; i < begun.size(); i++) {
             Begun one = begun.get(i);
             ShortChannelId id = ShortChannelId.of(place.height(), place.index(), i);
-            one.opening.opened().thenAccept(open -> one.peer.opened(one.opening, open, one.signer, id));
+            taken.add(one.opening.opened().thenAccept(open -> one.peer.opened(one.opening, open, one.signer, id)));
             one.opening.deep(id);
         }
-        await("the hub to open channels", begun.stream().map(one -> one.opening.opened()).toList());
+        await("the hub to open channels", taken);
     }
 
     /** For a hub that stays: its peers will be gone for good. */
