@@ -105,9 +105,13 @@ final class DemoNetwork implements AutoCloseable {
         }
     }
 
+    boolean isCluster() {
+        return hub instanceof LocalCluster;
+    }
+
     /** Whether a process of the hub has ended since it was started. */
     boolean hasLostProcess() {
-        return supervisor.filter(Supervisor::hasSeenAnEnd).isPresent();
+        return hub instanceof LocalCluster cluster && cluster.hasLostProcess();
     }
 
     /** Until the hub's channels stay where they are: while one moves, nobody can pay over it. */

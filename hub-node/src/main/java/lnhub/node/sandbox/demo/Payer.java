@@ -72,14 +72,18 @@ final class Payer implements Flood.Sender {
     /** What fails because a process of the hub has died is tried again, as payers do. */
     private void send(FloodOrder order, SendPaymentRequest request, long started, Consumer<FloodOutcome> ended) {
         pay(order, request, started, outcome -> {
-            boolean again = !outcome.asExpected() && network.hasLostProcess()
-                    && System.nanoTime() - started < TAKEN_OVER_WITHIN.toNanos();
-            if (again) {
-                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS)
-                        .execute(() -> send(order, request, started, ended));
-            } else {
+            if (outcome.asExpected() || !network.isCluster()) {
                 ended.accept(outcome);
+                return;
             }
+            // Judged after the pause: a process loses its connections before anybody is told of its end.
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
+                if (network.hasLostProcess() && System.nanoTime() - started < TAKEN_OVER_WITHIN.toNanos()) {
+                    send(order, request, started, ended);
+                } else {
+                    ended.accept(outcome);
+                }
+            });
         });
     }
 

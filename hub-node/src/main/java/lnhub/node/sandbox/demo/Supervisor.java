@@ -15,7 +15,6 @@ final class Supervisor implements AutoCloseable {
     private final Consumer<String> story;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
-    private volatile boolean seenAnEnd;
 
     /** @param story told of each end */
     Supervisor(LocalCluster cluster, Consumer<String> story) {
@@ -24,16 +23,11 @@ final class Supervisor implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("supervisor").start(this::supervise);
     }
 
-    boolean hasSeenAnEnd() {
-        return seenAnEnd;
-    }
-
     private void supervise() {
         try {
             while (!closed.await(EVERY.toMillis(), TimeUnit.MILLISECONDS)) {
                 int ended = cluster.supervise();
                 if (ended > 0) {
-                    seenAnEnd = true;
                     story.accept((ended == 1 ? "a process" : ended + " processes")
                             + " of the hub ended, and is started again; the others go on");
                 }

@@ -26,6 +26,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<Process> processes = new CopyOnWriteArrayList<>();
     private Optional<LocalPostgres> postgres = Optional.empty();
     private Database database;
+    private volatile boolean startedAgain;
 
     /** A PostgreSQL database that is there already. */
     public record Database(String url, String user, String password) {
@@ -35,7 +36,7 @@ public final class LocalCluster implements AutoCloseable {
     private static final class Process {
         private final Path folder;
         private final Optional<Wire> wire;
-        private HubProcess running;
+        private volatile HubProcess running;
         private volatile Optional<NodeFile> file = Optional.empty();
         private boolean frozen;
 
@@ -191,6 +192,7 @@ public final class LocalCluster implements AutoCloseable {
             if (!process.running.isAlive()) {
                 process.file = Optional.empty();
                 process.frozen = false;
+                startedAgain = true;
                 start(i);
                 ended++;
             } else if (process.file.isEmpty() && !process.frozen) {
@@ -199,6 +201,12 @@ public final class LocalCluster implements AutoCloseable {
         }
         lead();
         return ended;
+    }
+
+    /** Whether a process has ended, be it started again by {@link #supervise} or not yet. */
+    public boolean hasLostProcess() {
+        // In this order: one that runs again was noted before it was started.
+        return processes.stream().anyMatch(process -> !process.running.isAlive()) || startedAgain;
     }
 
     /** SIGSTOP, until it is woken up. */
