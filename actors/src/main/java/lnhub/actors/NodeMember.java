@@ -15,7 +15,7 @@ public record NodeMember(String address, State state, boolean answers, Optional<
     /** As the process sees it that answers. One that joins becomes up when it has worked for some seconds. */
     public enum State { JOINING, UP, LEAVING, UNREACHABLE }
 
-    /** The node's channels are in parts, shards. @param moving those of its shards that are to move elsewhere */
+    /** The node's channels are in parts, shards. @param moving those whose channels or peers are to go elsewhere */
     public record Hosted(int shards, int moving, int channels) {
     }
 

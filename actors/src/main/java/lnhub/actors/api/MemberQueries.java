@@ -9,6 +9,7 @@ import akka.cluster.MemberStatus;
 import akka.cluster.sharding.ShardRegion.ClusterShardingStats;
 import akka.cluster.sharding.typed.GetClusterShardingStats;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import akka.cluster.typed.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import lnhub.actors.NodeMember;
 import lnhub.actors.cluster.Placement;
 import lnhub.actors.cluster.Settled;
@@ -31,21 +33,29 @@ final class MemberQueries {
 
     private final ApiServices services;
 
+    /** A peer's shard may move a moment after that of its channels, which takes them away once more. */
+    private record Shards(Map<Address, Map<String, Integer>> channels, Map<Address, Map<String, Integer>> peers) {
+        Stream<String> in(Address process) {
+            return Stream.of(channels, peers).flatMap(kind -> kind.getOrDefault(process, Map.of()).keySet().stream())
+                    .distinct();
+        }
+    }
+
     MemberQueries(ApiServices services) {
         this.services = services;
     }
 
     CompletionStage<List<NodeMember>> list() {
         Address self = Cluster.get(services.system()).selfMember().address();
-        return shards().thenCombine(services.channels().members().loads(self),
-                (shards, loads) -> list(self, shards, loads));
+        return shards(Entities.CHANNEL).thenCombine(shards(Entities.PEER), Shards::new)
+                .thenCombine(services.channels().members().loads(self), (shards, loads) -> list(self, shards, loads));
     }
 
-    /** The channels in each shard, by the process that hosts it. Nothing at all where one process does not answer. */
-    private CompletionStage<Map<Address, Map<String, Integer>>> shards() {
+    /** The entities in each shard, by the process that hosts it. Nothing at all where one process does not answer. */
+    private CompletionStage<Map<Address, Map<String, Integer>>> shards(EntityTypeKey<?> kind) {
         return AskPattern.ask(ClusterSharding.get(services.system()).shardState(),
                 (ActorRef<ClusterShardingStats> replyTo) ->
-                        new GetClusterShardingStats(Entities.CHANNEL, WITHIN, replyTo),
+                        new GetClusterShardingStats(kind, WITHIN, replyTo),
                 WITHIN.multipliedBy(2), services.system().scheduler()).handle((stats, silent) -> {
                     Map<Address, Map<String, Integer>> shards = new HashMap<>();
                     if (stats != null) {
@@ -62,8 +72,7 @@ final class MemberQueries {
         return counts;
     }
 
-    private List<NodeMember> list(Address self, Map<Address, Map<String, Integer>> shards,
-            Map<Address, MemberLoad> loads) {
+    private List<NodeMember> list(Address self, Shards shards, Map<Address, MemberLoad> loads) {
         ClusterEvent.CurrentClusterState cluster = Cluster.get(services.system()).state();
         List<Member> members = new ArrayList<>();
         cluster.getMembers().forEach(members::add);
@@ -72,18 +81,16 @@ final class MemberQueries {
         return members.stream().map(member -> {
             Address address = member.address();
             return new NodeMember(hostPort(address), state(member, cluster.getUnreachable(), settled),
-                    address.equals(self),
-                    Optional.ofNullable(shards.get(address)).map(hosted -> hosted(address, hosted, placement)),
+                    address.equals(self), hosted(address, shards, placement),
                     Optional.ofNullable(loads.get(address)).map(MemberQueries::load));
         }).sorted(Comparator.comparing(NodeMember::address)).toList();
     }
 
-    private static NodeMember.Hosted hosted(Address address, Map<String, Integer> shards,
-            Optional<Placement> placement) {
-        long moving = placement.map(to -> shards.keySet().stream()
+    private static Optional<NodeMember.Hosted> hosted(Address address, Shards all, Optional<Placement> placement) {
+        long moving = placement.map(to -> all.in(address)
                 .filter(shard -> !to.host(Integer.parseInt(shard)).equals(address.toString())).count()).orElse(0L);
-        return new NodeMember.Hosted(shards.size(), (int) moving,
-                shards.values().stream().mapToInt(Integer::intValue).sum());
+        return Optional.ofNullable(all.channels().get(address)).map(shards -> new NodeMember.Hosted(shards.size(),
+                (int) moving, shards.values().stream().mapToInt(Integer::intValue).sum()));
     }
 
     /** Where each shard belongs, by the processes that mean to stay. */

@@ -283,8 +283,9 @@ public final class LocalCluster implements AutoCloseable {
     public boolean isSettled(NodeClient client) {
         try {
             List<Member> members = client.hub().members(MembersRequest.getDefaultInstance()).getMembersList();
+            // What is hosted is left out when the answer to that was late.
             return members.size() == processes.size() && members.stream().allMatch(member ->
-                    member.getState() == Member.State.UP && member.getHosted().getMoving() == 0);
+                    member.getState() == Member.State.UP && member.hasHosted() && member.getHosted().getMoving() == 0);
         } catch (StatusRuntimeException notNow) {
             return false;
         }
