@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import lnhub.actors.payment.PaymentStatus;
 import lnhub.actors.payment.PaymentView;
 import lnhub.node.config.NodeConfig;
+import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.Member;
 import lnhub.ops.hubrpc.MembersRequest;
@@ -44,6 +45,13 @@ class CutFromDatabaseIT {
     private static String settings(EmbeddedPostgres postgres, String name) {
         return "cluster.enabled = true\n" + DurablePostgres.journal(postgres)
                 + "journal { user = " + name + ", password = " + name + " }";
+    }
+
+    /** Until then the peer's shard may move: while its channel is opened, or away from the process that is cut off. */
+    private static void awaitSettled(List<HubNode> hub) {
+        try (NodeClient client = hub.getFirst().client()) {
+            Await.until("both processes to have settled", () -> LocalCluster.isSettled(client, hub.size()));
+        }
     }
 
     private static boolean hosts(HubNode node) {
@@ -90,6 +98,7 @@ class CutFromDatabaseIT {
                 }
                 hub.add(Await.get(HubNode.start(NodeConfig.read(config))));
             }
+            awaitSettled(hub);
             network.connect(alice, hub.get(0).nodeId(), hub.get(0).lightningAddress());
             network.open(alice, hub.get(0).nodeId(), CAPACITY_SAT, CAPACITY_SAT * 1000 / 2);
             network.mine(TestNetwork.DEPTH);

@@ -281,10 +281,15 @@ public final class LocalCluster implements AutoCloseable {
      * @param client that any of them answers
      */
     public boolean isSettled(NodeClient client) {
+        return isSettled(client, processes.size());
+    }
+
+    /** The same of any node that is to have so many processes. */
+    public static boolean isSettled(NodeClient client, int processes) {
         try {
             List<Member> members = client.hub().members(MembersRequest.getDefaultInstance()).getMembersList();
             // What is hosted is left out when the answer to that was late.
-            return members.size() == processes.size() && members.stream().allMatch(member ->
+            return members.size() == processes && members.stream().allMatch(member ->
                     member.getState() == Member.State.UP && member.hasHosted() && member.getHosted().getMoving() == 0);
         } catch (StatusRuntimeException notNow) {
             return false;
