@@ -62,6 +62,7 @@ class LateStandbyIT {
             OutPoint funding = network.open(alice, hub.nodeId(), CAPACITY_SAT, CAPACITY_SAT * 1000 / 2);
             network.mine(TestNetwork.DEPTH);
             network.awaitUsable(hub, 1);
+            network.awaitUsable(alice, 1);
             TestPayments.requirePaid(alice, hub, 10_000_000, List.of());
             awaitRest(hub, alice);
 
