@@ -11,7 +11,6 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -28,9 +27,9 @@ public final class LoadBalancer implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 10_000;
 
     private final ServerSocket server;
-    private final List<InetSocketAddress> behind = new CopyOnWriteArrayList<>();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger turn = new AtomicInteger();
+    private volatile List<InetSocketAddress> behind = List.of();
     private volatile Predicate<InetAddress> refused = source -> false;
 
     /** Listens on a free port of the loopback address. */
@@ -49,8 +48,7 @@ public final class LoadBalancer implements AutoCloseable {
 
     /** From now on connections go to these. Those there are stay where they are. */
     public void behind(List<InetSocketAddress> processes) {
-        behind.clear();
-        behind.addAll(processes);
+        behind = List.copyOf(processes);
     }
 
     /** From now on connections from there are closed, those that there are too. */
@@ -76,7 +74,7 @@ public final class LoadBalancer implements AutoCloseable {
     }
 
     private void serve(Socket peer) {
-        List<InetSocketAddress> processes = List.copyOf(behind);
+        List<InetSocketAddress> processes = behind;
         int first = turn.getAndIncrement();
         for (int i = 0; i < processes.size(); i++) {
             Socket process = new Socket();
