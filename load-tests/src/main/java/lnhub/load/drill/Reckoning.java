@@ -3,6 +3,7 @@ package lnhub.load.drill;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -30,10 +31,14 @@ final class Reckoning {
     DrillReport report(DrillSettings settings, List<DrillReport.Act> acts, Stage stage)
             throws IOException, InterruptedException {
         Conservation conservation = hub.conservation();
-        stage.until("the channels to come to rest",
-                () -> conservation.isAtRest() && conservation.faults(channels()).isEmpty());
+        // The last answer counts: one more question might get none.
+        Map<String, ChannelBalanceMsat> channels = new HashMap<>();
+        stage.until("the channels to come to rest", () -> {
+            channels.clear();
+            channels.putAll(channels());
+            return conservation.isAtRest() && conservation.faults(channels).isEmpty();
+        });
         List<String> faults = new ArrayList<>(stage.wrong());
-        Map<String, ChannelBalanceMsat> channels = channels();
         faults.addAll(flood.measurements().wrong());
         faults.addAll(hub.crowd().faults());
         faults.addAll(conservation.faults(channels));
