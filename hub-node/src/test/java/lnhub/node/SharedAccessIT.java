@@ -33,7 +33,8 @@ class SharedAccessIT {
     @Test
     void whatOneProcessGivesAndTakesHoldsForAll() throws Exception {
         try (TestNetwork network = new TestNetwork(folder); LocalCluster cluster = LocalCluster.start(Hub.class, 2,
-                folder, new LocalCluster.Settings(network.chainSettings(), "", SMALL), Optional.empty())) {
+                folder, new LocalCluster.Settings(network.chainSettings(), LocalCluster.Settings.PATIENT, SMALL),
+                Optional.empty())) {
             NodeFile first = cluster.running().getFirst();
             NodeFile second = cluster.running().getLast();
             try (NodeClient here = first.client(); NodeClient there = NodeClient.of(second.grpc(), first.folder())) {

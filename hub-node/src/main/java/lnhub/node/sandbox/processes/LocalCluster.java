@@ -55,6 +55,9 @@ public final class LocalCluster implements AutoCloseable {
      * @param wired   whether a process can be cut off from the others; only on Linux
      */
     public record Settings(String hub, String others, List<String> options, boolean wired) {
+        /** All share one machine: a process that waits for its turn is not to be taken for dead. */
+        public static final String PATIENT = "akka.cluster.failure-detector.acceptable-heartbeat-pause = 8 s";
+
         public Settings {
             options = List.copyOf(options);
         }
