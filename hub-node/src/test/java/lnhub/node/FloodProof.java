@@ -46,7 +46,7 @@ final class FloodProof {
         try {
             Await.until(payments + " payments to end, " + this, limit, () -> ended() >= from + payments);
         } catch (AssertionError stuck) {
-            throw new AssertionError(channels(), stuck);
+            throw new AssertionError(this + "; " + channels(), stuck);
         }
     }
 

@@ -114,7 +114,8 @@ final class PaymentFlood {
 
     @Override
     public String toString() {
-        return count() + " have ended, " + inFlight() + " are in flight";
+        return count() + " have ended, " + inFlight() + " are in flight"
+                + (ended.isCompletedExceptionally() ? ", no more are sent after " + ended.exceptionNow() : "");
     }
 
     static long settled(List<Outcome> outcomes) {
