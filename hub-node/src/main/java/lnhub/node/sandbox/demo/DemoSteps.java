@@ -53,9 +53,9 @@ final class DemoSteps {
         List<ChannelEnd> ends = balances(opened);
         List<Conservation.Forward> history = history();
         wrong.addAll(Conservation.history(history, outcomes));
-        wrong.addAll(onChain.prove());
         network.awaitSettled();
         onChain.awaitActive();
+        wrong.addAll(onChain.prove());
         wrong.addAll(onChain.close(ends));
         wrong.addAll(onChain.prove());
         return report(measured, history);
