@@ -37,6 +37,7 @@ final class LedgerList<T> implements OperatorList<T> {
     private final Executor blocking;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private boolean writing;
+    private CompletionStage<?> last = CompletableFuture.completedFuture(null);
 
     /** @param number among all of its kind @param success among those that succeeded, 0 until then */
     record Listed<T>(T view, long number, long success) {
@@ -69,10 +70,18 @@ final class LedgerList<T> implements OperatorList<T> {
                     writing = true;
                     blocking.execute(this::write);
                 }
+                last = added.written();
             }
             return added.written();
         } catch (RuntimeException failed) {
             return CompletableFuture.failedFuture(failed);
+        }
+    }
+
+    /** When all that was put until now is written, or could not be: who has heard of a payment looks for it next. */
+    CompletionStage<Void> written() {
+        synchronized (waiting) {
+            return last.handle((row, failure) -> null);
         }
     }
 
@@ -130,12 +139,12 @@ final class LedgerList<T> implements OperatorList<T> {
 
     /** @param nowMs when it matters whether those that are open have ended by now */
     CompletionStage<List<Listed<T>>> page(Ledger.Query query, OptionalLong nowMs) {
-        return ask(() -> {
+        return written().thenCompose(all -> ask(() -> {
             if (nowMs.isPresent()) {
                 ledger.end(nowMs.getAsLong());
             }
             return rows(query).stream().map(this::listed).toList();
-        });
+        }));
     }
 
     /** Less than what was asked for when that would be too much: a record may be small or very large. */
@@ -162,6 +171,6 @@ final class LedgerList<T> implements OperatorList<T> {
     }
 
     CompletionStage<Long> count() {
-        return ask(ledger::count);
+        return written().thenCompose(all -> ask(ledger::count));
     }
 }

@@ -75,12 +75,12 @@ record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> invoiced
 
     @Override
     public CompletionStage<Void> deletePayment(Bytes32 paymentHash, boolean onlyFailedAttempts) {
-        return cuts.one(paymentHash, onlyFailedAttempts);
+        return paid.written().thenCompose(all -> cuts.one(paymentHash, onlyFailedAttempts));
     }
 
     @Override
     public CompletionStage<Integer> deletePayments(boolean onlyFailed, boolean onlyFailedAttempts) {
-        return cuts.all(onlyFailed, onlyFailedAttempts);
+        return paid.written().thenCompose(all -> cuts.all(onlyFailed, onlyFailedAttempts));
     }
 
     @Override

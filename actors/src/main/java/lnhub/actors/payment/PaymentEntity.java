@@ -356,11 +356,9 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     // --- memory ---
 
     private void changed(PaymentState state) {
-        view(state).ifPresent(view -> {
-            watchers.tell(view);
-            ports.news().accept(view);
-        });
+        // The list is told first, and watchers last: they may ask for it, and for what it has taught, at once.
         rest(state);
+        view(state).ifPresent(ports.news().andThen(watchers::tell));
     }
 
     private Optional<PaymentView> view(PaymentState state) {

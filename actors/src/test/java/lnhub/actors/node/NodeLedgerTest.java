@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -108,6 +110,22 @@ class NodeLedgerTest {
         assertThat(all.payments()).extracting(NodeApi.Payment::index).containsExactly(7L, 8L, 9L);
         assertThat(all.payments()).extracting(NodeApi.Payment::failure).containsExactly(NodeApi.PaymentFailure.NONE,
                 NodeApi.PaymentFailure.NO_ROUTE, NodeApi.PaymentFailure.NONE);
+    }
+
+    /** Of two threads the one that reads may be the faster. */
+    @Test
+    void aPaymentIsListedAsSoonAsAnybodyCanHaveHeardOfIt() throws Exception {
+        Deque<Runnable> tasks = new ArrayDeque<>();
+        NodeLedger slow = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), tasks::push, ledger.clock());
+        slow.paid().put(payment(1, 2, PaymentStatus.SUCCEEDED));
+
+        CompletionStage<PaymentPage> page = slow.payments(latest(9), false, true);
+        while (!tasks.isEmpty()) {
+            tasks.pop().run();
+        }
+
+        assertThat(get(page).payments()).hasSize(1);
+        assertThat(get(page).total()).hasValue(1);
     }
 
     private static Bytes32 hash(int n) {
