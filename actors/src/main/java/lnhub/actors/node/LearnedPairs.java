@@ -131,7 +131,8 @@ public final class LearnedPairs implements ExperienceApi {
 
     // --- the table ---
 
-    private void write() throws SQLException {
+    /** One at a time: who finds no lesson waiting must find it in the table. */
+    private synchronized void write() throws SQLException {
         Map<NodePair, List<Lesson>> lessons = new LinkedHashMap<>();
         synchronized (waiting) {
             waiting.forEach(lesson -> lessons.computeIfAbsent(lesson.pair(), pair -> new ArrayList<>()).add(lesson));
