@@ -102,10 +102,13 @@ class MoneyStreamsIT {
         assertThat(info.getOutgoingAmtMsat()).isEqualTo(AMOUNT_MSAT);
         assertThat(info.getIncomingAmtMsat() - info.getOutgoingAmtMsat()).as("fee").isEqualTo(2_000);
         assertThat(info.getIncomingTimelock()).isGreaterThan(info.getOutgoingTimelock());
-        HtlcEvent settled = next(events, EventType.FORWARD, EventCase.SETTLE_EVENT);
+        // The preimage goes on before bob has signed: either channel may be the first to tell of its end.
+        Predicate<HtlcEvent> isEnd = event -> event.hasSettleEvent() || event.hasFinalHtlcEvent();
+        List<HtlcEvent> ends = List.of(next(events, isEnd), next(events, isEnd));
+        HtlcEvent settled = next(ends.iterator(), EventType.FORWARD, EventCase.SETTLE_EVENT);
         assertThat(settled.getIncomingChannelId()).isEqualTo(offered.getIncomingChannelId()).isNotZero();
         assertThat(settled.getOutgoingChannelId()).isEqualTo(offered.getOutgoingChannelId()).isNotZero();
-        HtlcEvent ended = next(events, EventType.UNKNOWN, EventCase.FINAL_HTLC_EVENT);
+        HtlcEvent ended = next(ends.iterator(), EventType.UNKNOWN, EventCase.FINAL_HTLC_EVENT);
         assertThat(ended.getIncomingHtlcId()).isEqualTo(offered.getIncomingHtlcId());
         assertThat(ended.getFinalHtlcEvent().getSettled()).isTrue();
     }
