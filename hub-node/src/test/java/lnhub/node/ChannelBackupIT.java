@@ -127,6 +127,8 @@ class ChannelBackupIT {
         try (Operator operator = new Operator(client)) {
             mineUntil(network, "the channel to be over", () -> operator.closed(funding).isPresent());
             long owedSat = CAPACITY_SAT / 2 + PAID_SAT;
+            // It reads the blocks by itself, and may be behind the channel.
+            Await.until("the wallet to have the money", () -> operator.balance().getConfirmedBalance() > 0);
             assertThat(operator.balance().getConfirmedBalance()).isBetween(owedSat - FEES_SAT, owedSat);
             assertThat(operator.closed(funding).orElseThrow().getSettledBalance()).isEqualTo(owedSat);
             Await.until("the backup to be without the channel", () ->

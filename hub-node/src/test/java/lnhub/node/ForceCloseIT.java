@@ -156,12 +156,15 @@ class ForceCloseIT {
             requireOutcome(payment, PaymentStatus.SUCCEEDED);
             Await.until("the HTLC to be gone", () -> cheat.channel().isAtRest()
                     && net.hub().channels().stream().allMatch(channel -> channel.getPendingHtlcsCount() == 0));
+            // The HTLC leaves the hub's own commitment a step earlier; it counts as sent only with the revocation.
+            Await.until("the hub to have the revocation", () -> net.hub().channel(funding).getTotalSatoshisSent() > 0);
             long before = OnChainNetwork.wealthSat(net.hub()) - net.hub().channel(funding).getLocalBalance();
             System.out.println("before the breach: " + net.hub().books());
             net.killHub();
             net.network.publish(old);
             net.mine(2);
             net.restartHub();
+            net.awaitSpentInMempool(OnChainNetwork.htlcOf(ChainTransaction.parse(old)));
             net.mineUntil("the penalty", 20, () -> net.isOver(funding, net.hub()));
             assertThat(net.hub().closed(funding).orElseThrow().getCloseType()).isEqualTo(ClosureType.BREACH_CLOSE);
             Await.until("the hub's other channels", () -> net.hub().activeChannels() == 2);

@@ -230,7 +230,8 @@ final class OnChainNetwork implements AutoCloseable {
             }
             mine(1);
         }
-        if (!isSoon(condition)) {
+        // No block follows, and a hub that has just started needs more than a moment for the last one.
+        if (!Await.holds(what, Await.LIMIT, condition)) {
             throw new AssertionError(most + " blocks were not enough for " + what + "; the hub's log:\n"
                     + process.endOfLog());
         }
@@ -300,8 +301,15 @@ final class OnChainNetwork implements AutoCloseable {
     }
 
     private static void requireNear(String who, Operator operator, long expectedSat, long moreFeesSat) {
+        long leastSat = expectedSat - FEES_SAT - moreFeesSat;
+        long mostSat = expectedSat + FEES_SAT;
+        // The wallet reads blocks by itself, and a channel that is just back may have an HTLC to settle.
+        Await.holds("the books of " + who, Await.LIMIT, () -> {
+            long sat = wealthSat(operator);
+            return leastSat <= sat && sat <= mostSat;
+        });
         assertThat(wealthSat(operator)).as("what %s has, in satoshi, fees apart: %s", who, operator.books())
-                .isBetween(expectedSat - FEES_SAT - moreFeesSat, expectedSat + FEES_SAT);
+                .isBetween(leastSat, mostSat);
     }
 
     static long wealthSat(Operator operator) {
