@@ -185,6 +185,8 @@ class BadHtlcIT {
             assertThat(answer).isInstanceOf(ErrorMessage.class);
             assertThat(((ErrorMessage) answer).channelId()).isEqualTo(channelId);
             Await.until("the hub to close the channel", () -> !hostile.network.isUnspent(funding));
+            // A channel shows its state after it has published.
+            Await.until("the hub to show it", () -> !(hostile.hubsSide(channelId).orElseThrow() instanceof Normal));
             assertThat(hostile.hubsSide(channelId)).containsInstanceOf(OnChain.class);
             hostile.closedRightly(funding);
         }

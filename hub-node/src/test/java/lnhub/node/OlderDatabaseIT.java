@@ -48,6 +48,8 @@ class OlderDatabaseIT {
             HubNode recovering = network.start(config);
             network.connect(alice, recovering.nodeId(), recovering.lightningAddress());
             Await.until("alice to close", () -> !network.isUnspent(funding));
+            // A channel shows its state after it has published.
+            Await.until("alice to show it", () -> !Balances.allNormal(alice));
             assertThat(Balances.live(recovering)).singleElement().isInstanceOf(DataLost.class);
             assertThat(Balances.live(alice)).singleElement().isNotInstanceOf(Normal.class);
         }
