@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,6 @@ import org.bitcoinj.base.SegwitAddress;
 final class TestNetwork implements AutoCloseable {
     /** Enough for a channel to be usable and to be announced. */
     static final int DEPTH = 6;
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
     private static final int COINBASE_MATURITY = 100;
     /** Pays to the hash of nothing that anybody knows: rewards that no node is to get. */
     private static final String NOBODY =
@@ -229,7 +227,7 @@ final class TestNetwork implements AutoCloseable {
 
     private <T> T ask(HubNode node, PublicKey peer, Function<ActorRef<T>, PeerCommand> message) {
         return Await.get(node.assembly().actors().entities().peer(peer)
-                .ask(message::apply, ANSWER_WITHIN));
+                .ask(message::apply, Await.LIMIT));
     }
 
     static long usableChannels(HubNode node) {
