@@ -241,7 +241,7 @@ public final class HubNode implements RunningNode {
                 () -> CompletableFuture.supplyAsync(() -> {
                     transport.close();
                     return Done.getInstance();
-                }));
+                }, Thread::startVirtualThread));
         stopActors();
     }
 

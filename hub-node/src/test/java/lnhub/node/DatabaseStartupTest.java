@@ -37,7 +37,8 @@ class DatabaseStartupTest {
             name.refuse(anybody -> refused.incrementAndGet() > 0);
             String url = "jdbc:postgresql://127.0.0.1:" + name.address().getPort() + "/";
             Config journal = JournalConfig.postgres(url + "postgres", "postgres", "postgres");
-            CompletableFuture<Boolean> opened = CompletableFuture.supplyAsync(() -> answers(journal));
+            CompletableFuture<Boolean> opened = CompletableFuture.supplyAsync(() -> answers(journal),
+                    Thread::startVirtualThread);
             Await.until("a second try", () -> refused.get() > 1);
             assertThat(opened).isNotDone();
             name.refuse(anybody -> false);

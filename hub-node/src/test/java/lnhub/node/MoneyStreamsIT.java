@@ -46,7 +46,7 @@ class MoneyStreamsIT {
     /** Nobody says when a stream of transactions has begun: so there is one more until it has. */
     private static Transaction firstReward(TestNetwork network, HubNode node, Iterator<Transaction> coins)
             throws Exception {
-        CompletableFuture<Transaction> told = CompletableFuture.supplyAsync(coins::next);
+        CompletableFuture<Transaction> told = CompletableFuture.supplyAsync(coins::next, Thread::startVirtualThread);
         while (true) {
             network.fund(node, 1);
             try {

@@ -118,7 +118,7 @@ class PluginsIT {
         SendCustomMessageRequest message = SendCustomMessageRequest.newBuilder()
                 .setPeer(ByteString.copyFrom(alice.toArray())).setType(42_069).setData(ByteString.copyFromUtf8("hi"))
                 .build();
-        CompletableFuture<CustomMessage> first = CompletableFuture.supplyAsync(heard::next);
+        CompletableFuture<CustomMessage> first = CompletableFuture.supplyAsync(heard::next, Thread::startVirtualThread);
         Await.until("a message to be heard", () -> {
             ofHub.lightning().sendCustomMessage(message);
             return first.isDone();

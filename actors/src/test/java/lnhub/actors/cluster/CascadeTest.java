@@ -40,7 +40,8 @@ class CascadeTest extends ProcessesFixture {
                         .execute(() -> systems.get(next).terminate());
             }
             CompletableFuture<Object> joined = CompletableFuture.supplyAsync(() -> process(database.config()),
-                    CompletableFuture.delayedExecutor((long) apart * die, TimeUnit.MILLISECONDS))
+                    CompletableFuture.delayedExecutor((long) apart * die, TimeUnit.MILLISECONDS,
+                            Thread::startVirtualThread))
                     .thenCompose(system -> join(system, address(left)));
             assertThat(CompletableFuture.anyOf(ended, joined).join()).isEqualTo("goes on");
             // One that is left on the list could strike off those who live, if it was only frozen.

@@ -95,6 +95,6 @@ class JoinedWithRecoverTest {
             } catch (SQLException failed) {
                 throw new CompletionException(failed);
             }
-        }, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+        }, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread));
     }
 }

@@ -179,7 +179,8 @@ class MembershipTest {
         one.inCluster(first);
         two.inCluster(second);
         // The second one waits for the first, which started before it.
-        CompletableFuture<Void> joined = CompletableFuture.runAsync(() -> join(two, second));
+        CompletableFuture<Void> joined = CompletableFuture.runAsync(() -> join(two, second),
+                Thread::startVirtualThread);
         one.join(first);
         joined.get(60, TimeUnit.SECONDS);
         Membership three = process("three");
@@ -298,7 +299,8 @@ class MembershipTest {
         ActorSystem joins = system();
         Membership fresh = process("fresh");
         fresh.inCluster(joins);
-        CompletableFuture<Void> joined = CompletableFuture.runAsync(() -> join(fresh, joins));
+        CompletableFuture<Void> joined = CompletableFuture.runAsync(() -> join(fresh, joins),
+                Thread::startVirtualThread);
         assertThat(Await.holds("the others to be taken for dead", Duration.ofSeconds(8),
                 () -> !isListed("well"))).isFalse();
         Cluster.get(well).down(Cluster.get(dies).selfAddress());

@@ -13,7 +13,8 @@ import lnhub.ops.hubrpc.Member;
 final class Hosting {
     private static final long PAUSE_MS = 250;
 
-    private final Executor later = CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS);
+    private final Executor later = CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS,
+            Thread::startVirtualThread);
     private final Supplier<List<Member>> members;
     private final int channels;
     private CompletableFuture<Boolean> answer = CompletableFuture.completedFuture(true);
