@@ -3,9 +3,12 @@ package lnhub.node.wallet;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -52,6 +55,8 @@ public final class SeedWallet implements Wallet {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     /** Ends when what was asked for last about coins for fees is done. */
     private CompletionStage<?> feesSettled = ready;
+    /** A request that is repeated waits for the one before: it would hear that it lacks the coins which that has. */
+    private final Map<Bytes32, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
     private Subscription subscription;
 
     private SeedWallet(Chain chain, BitcoinNetwork network, SeedCoins coins) {
@@ -246,10 +251,16 @@ public final class SeedWallet implements Wallet {
     @Override
     public CompletionStage<FundedTransaction> send(
             Bytes32 request, Bytes scriptPubkey, long amountSat, int feeratePerKw, CoinChoice choice) {
-        return ready.thenCompose(synced -> coins.paid(request, scriptPubkey)
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        CompletionStage<Void> turn = Objects.requireNonNullElse(sending.put(request, over), ready);
+        return turn.thenCompose(now -> coins.paid(request, scriptPubkey)
                 .<CompletionStage<FundedTransaction>>map(CompletableFuture::completedFuture)
                 .orElseGet(() -> fund(scriptPubkey, amountSat, feeratePerKw, choice)
-                        .thenCompose(payment -> pay(request, scriptPubkey, payment))));
+                        .thenCompose(payment -> pay(request, scriptPubkey, payment))))
+                .whenComplete((paid, failure) -> {
+                    sending.remove(request, over);
+                    over.complete(null);
+                });
     }
 
     @Override

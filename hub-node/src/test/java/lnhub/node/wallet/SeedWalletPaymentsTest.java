@@ -32,6 +32,9 @@ import org.junit.jupiter.api.Test;
 
 /** What becomes of payments that the wallet has signed: each is made, and once only. */
 class SeedWalletPaymentsTest extends SeedWalletFixture {
+    private final CompletableFuture<Void> asked = new CompletableFuture<>();
+    private final CompletableFuture<Void> mayAnswer = new CompletableFuture<>();
+
     @Test
     void sendsToAnyAddress() throws Exception {
         deposit(1_000_000);
@@ -105,13 +108,9 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         assertThat(get(wallet.reserveForFees(Bytes32.ZEROES, 50_000, 253))).containsExactly(coin);
     }
 
-    /** A block that comes while the coins are being looked up must not let the payment be made twice. */
-    @Test
-    void paysOnceWhateverHappensMeanwhile() throws Exception {
-        deposit(500_000, 600_000);
+    /** Whether a coin is spent it says only when the test lets it. */
+    private void openOnASlowChain() {
         wallet.close();
-        CompletableFuture<Void> asked = new CompletableFuture<>();
-        CompletableFuture<Void> mayAnswer = new CompletableFuture<>();
         Chain slow = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class},
                 (proxy, method, arguments) -> {
                     if (!method.getName().equals("spendableOutput")) {
@@ -121,6 +120,26 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
                     return mayAnswer.thenCompose(now -> chain.spendableOutput((OutPoint) arguments[0]));
                 });
         wallet = SeedWallet.open(slow, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+    }
+
+    /** Whoever heard that the coins do not suffice would pay otherwise, while the first request goes on with them. */
+    @Test
+    void aRequestThatIsRepeatedWhileTheFirstIsUnderWayFindsIt() throws Exception {
+        deposit(500_000);
+        openOnASlowChain();
+        Bytes32 request = Bytes32.fromHex("a1".repeat(32));
+        CompletionStage<FundedTransaction> first = wallet.send(request, TestMoney.SCRIPT, 250_000, 253);
+        get(asked);
+        CompletionStage<FundedTransaction> again = wallet.send(request, TestMoney.SCRIPT, 250_000, 253);
+        mayAnswer.complete(null);
+        assertThat(get(first).txid()).isEqualTo(get(again).txid());
+    }
+
+    /** A block that comes while the coins are being looked up must not let the payment be made twice. */
+    @Test
+    void paysOnceWhateverHappensMeanwhile() throws Exception {
+        deposit(500_000, 600_000);
+        openOnASlowChain();
         CompletionStage<FundedTransaction> sending = wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 250_000, 2_500);
         get(asked);
         regtest.generate(2, TestMoney.SCRIPT);
