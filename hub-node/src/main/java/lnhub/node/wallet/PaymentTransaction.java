@@ -2,11 +2,12 @@ package lnhub.node.wallet;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.BitcoinRules;
-import lnhub.node.wallet.WalletKeys.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -51,18 +52,18 @@ record PaymentTransaction(FundedTransaction funded, List<OutPoint> inputs) {
         }
     }
 
-    /** @param partsSat further outputs to the wallet itself */
-    static PaymentTransaction sign(
-            CoinSelection selection, List<Long> partsSat, WalletKeys keys, Bytes script, long amountSat) {
+    /** @param partsSat further outputs to the wallet itself @param promised as for {@link WalletKeys#takeChange} */
+    static PaymentTransaction sign(CoinSelection selection, List<Long> partsSat, WalletKeys keys,
+            Stream<Bytes> promised, Bytes script, long amountSat) {
         List<OwnOutput> coins = new ArrayList<>(selection.coins());
         coins.sort(Comparator.comparing((OwnOutput coin) -> coin.outPoint().txid().reversed())
                 .thenComparing(coin -> coin.outPoint().index()));
         Payment asked = new Payment(amountSat, script);
         List<Payment> payments = new ArrayList<>(List.of(asked));
-        if (selection.changeSat() > 0) {
-            payments.add(new Payment(selection.changeSat(), keys.takeNext(Branch.INTERNAL)));
-        }
-        partsSat.forEach(partSat -> payments.add(new Payment(partSat, keys.takeNext(Branch.INTERNAL))));
+        List<Long> changeSat = Stream.concat(Stream.of(selection.changeSat()), partsSat.stream())
+                .filter(sat -> sat > 0).toList();
+        Iterator<Bytes> change = keys.takeChange(changeSat.size(), promised).iterator();
+        changeSat.forEach(sat -> payments.add(new Payment(sat, change.next())));
         payments.sort(Comparator.comparingLong(Payment::amountSat).thenComparing(Payment::script));
         Transaction tx = unsigned(coins, payments);
         for (int i = 0; i < coins.size(); i++) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.wallet.WalletState.Funded;
@@ -133,6 +134,12 @@ final class ReservedCoins {
 
     static List<OutPoint> inputs(Funded entry) {
         return entry.tx().inputs().stream().map(ChainTransaction.Input::outPoint).toList();
+    }
+
+    /** What they all pay to. */
+    Stream<Bytes> scripts() {
+        return funded.values().stream().flatMap(entry -> entry.tx().outputs().stream())
+                .map(ChainTransaction.Output::scriptPubkey);
     }
 
     void requireRoom() {

@@ -67,7 +67,7 @@ final class SeedCoins {
         WalletState state = new WalletState(store, keys.accountId());
         WalletState.Content content = state.take();
         keys.advance(Branch.EXTERNAL, content.own().nextExternal());
-        keys.advance(Branch.INTERNAL, content.own().nextInternal());
+        keys.changeFrom(content.own().nextInternal());
         keys.advance(Branch.CLOSING, content.own().nextClosing());
         content.own().read().ifPresent(this::restore);
         this.reservedCoins = new ReservedCoins(state, content, this::own);
@@ -262,7 +262,8 @@ final class SeedCoins {
                 .filter(coin -> !selection.coins().contains(coin)).mapToLong(OwnOutput::amountSat),
                 reserveSat, feeratePerKw);
         PaymentTransaction payment = PaymentTransaction.sign(
-                selection.without(partsSat, feeratePerKw), partsSat, keys, script, amountSat);
+                selection.without(partsSat, feeratePerKw), partsSat, keys,
+                reservedCoins.scripts(), script, amountSat);
         reservedCoins.put(new WalletState.Funded(
                 payment.funded(), ChainTransaction.parse(payment.funded().signedTx()), Optional.empty()));
         return payment;

@@ -4,8 +4,13 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import lnhub.protocol.crypto.Hashes;
@@ -33,6 +38,8 @@ final class WalletKeys {
     private final Map<Bytes, Path> byScript = new HashMap<>();
     private final Bytes account;
     private int further;
+    /** No key for change from this one on is known to have been paid in a block. */
+    private int unpaidChange;
 
     /** The account's branches: the first two are those of BIP 44 ("Change"). The index is the child number. */
     enum Branch {
@@ -119,6 +126,27 @@ final class WalletKeys {
         Bytes script = script(privateKey(new Path(branch, branch == Branch.CLOSING ? index % CLOSING_KEYS : index)));
         derive(branch);
         return script;
+    }
+
+    /**
+     * The keys of a transaction that came to nothing are taken again: with a hundred outputs each, ten of those would
+     * leave a gap that no rescan looks past.
+     *
+     * @param promised what transactions pay to that may still get into a block
+     */
+    List<Bytes> takeChange(int count, Stream<Bytes> promised) {
+        Set<Path> taken = promised.map(this::path).flatMap(Optional::stream).collect(Collectors.toSet());
+        List<Path> paths = IntStream.iterate(unpaidChange, index -> index + 1)
+                .mapToObj(index -> new Path(Branch.INTERNAL, index)).filter(path -> !taken.contains(path))
+                .limit(count).toList();
+        paths.forEach(path -> advance(Branch.INTERNAL, path.index + 1));
+        return paths.stream().map(path -> script(privateKey(path))).toList();
+    }
+
+    /** Change is not paid to any key before this one again. */
+    void changeFrom(int index) {
+        unpaidChange = Math.max(unpaidChange, index);
+        advance(Branch.INTERNAL, index);
     }
 
     Optional<Path> path(Bytes script) {

@@ -192,6 +192,9 @@ final class WalletLedger {
             keys.path(output.scriptPubkey()).ifPresent(path -> {
                 outputs.put(outPoint, new OwnOutput(outPoint, output, path, entry.height, tx.isCoinbase()));
                 keys.advance(path.branch(), path.index() + 1);
+                if (entry.height > 0 && path.branch() == WalletKeys.Branch.INTERNAL) {
+                    keys.changeFrom(path.index() + 1);
+                }
             });
         }
         listener.put(tx, entry.height, this::own);

@@ -136,6 +136,39 @@ class SeedWalletTest extends SeedWalletFixture {
         balance(0, REWARD_SAT, 0);
     }
 
+    /** With the reserve of a hundred channels the change is a hundred coins. A peer agrees, and then never signs. */
+    @Test
+    void findsItsChangeAfterOpeningsThatCameToNothing() throws Exception {
+        deposit(10_000_000);
+        wallet.feeReserve(() -> 5_000_000);
+        for (int i = 0; i < 10; i++) {
+            get(wallet.release(get(wallet.fund(FUNDING, 1_000_000, 253)).txid()));
+        }
+        FundedTransaction funded = get(wallet.fund(FUNDING, 1_000_000, 253));
+        regtest.submit(funded.signedTx());
+        regtest.generate(1, TestMoney.SCRIPT);
+        wallet.close();
+        kept.delete();
+        wallet = open();
+        assertThat(get(wallet.balance()).confirmedSat()).isEqualTo(9_000_000 - funded.feeSat());
+    }
+
+    @Test
+    void paysChangeToNoKeyTwice() throws Exception {
+        deposit(500_000, 500_000, 500_000, 500_000);
+        FundedTransaction buried = get(wallet.fund(FUNDING, 400_000, 253));
+        regtest.submit(buried.signedTx());
+        regtest.generate(ReservedCoins.BURIED, TestMoney.SCRIPT);
+        until(() -> get(wallet.utxos()).stream().anyMatch(coin -> coin.output().outPoint().txid().equals(buried.txid())
+                && coin.output().confirmations() == ReservedCoins.BURIED));
+        FundedTransaction first = get(wallet.fund(FUNDING, 400_000, 253));
+        FundedTransaction second = get(wallet.fund(FUNDING, 400_000, 253));
+        restart();
+        assertThat(List.of(buried, first, second, get(wallet.fund(FUNDING, 400_000, 253))))
+                .map(made -> Transaction.read(made.signedTx().toArray()).txOut.get(1 - made.outputIndex()))
+                .map(change -> change.publicKeyScript).doesNotHaveDuplicates();
+    }
+
     @Test
     void spendsNoCoinThatTheMempoolSpendsEvenWithoutItsStore() throws Exception {
         deposit(500_000, 600_000);
