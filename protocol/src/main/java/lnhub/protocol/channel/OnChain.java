@@ -108,9 +108,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         return switch (command) {
             // Nothing is said unasked: there are peers that part from us for an error, with all their channels.
             case Command.Connected connected -> Decision.none(link);
-            case Command.FromPeer message when message.message() instanceof ChannelReestablish && !isMutual() ->
-                    Decision.of(link, new Effect.Send(
-                            Channel.error(funded.params().channelId(), "the channel is closed on chain")));
+            case Command.FromPeer message when message.message() instanceof ChannelReestablish theirs && !isMutual() ->
+                    answer(theirs, link, context);
             // It has crossed our error. Of all that the peer may still say it alone means something.
             case Command.FromPeer message when message.message() instanceof UpdateFulfillHtlc fulfill ->
                     new Enforcement(this, new DecisionDraft(link), context).told(fulfill.preimage());
@@ -132,6 +131,22 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             case Command.Settle settle -> new Enforcement(this, new DecisionDraft(link), context).settled(settle);
             default -> Live.super.decide(command, link, context);
         };
+    }
+
+    /**
+     * The peer may prove that what we publish is revoked while no block has it yet: then it is neither published nor
+     * paid for any more, and the peer is asked to close, as in {@link DataLost}.
+     */
+    private Decision answer(ChannelReestablish theirs, Link link, Context context) {
+        DecisionDraft draft = new DecisionDraft(link);
+        if (facts.spend().isEmpty() && ReestablishNumbers.provesLoss(funded.commitments(), theirs, context.signer())) {
+            if (!lost) {
+                draft.event(new Event.DataLost("the peer has the secret of our commitment: data is lost"));
+            }
+            draft.effect(new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())));
+        }
+        draft.effect(new Effect.Send(Channel.error(funded.params().channelId(), "the channel is closed on chain")));
+        return draft.decision();
     }
 
     /** Whether what we publish is our commitment already. */

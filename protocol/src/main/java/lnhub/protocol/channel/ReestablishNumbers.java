@@ -21,8 +21,7 @@ sealed interface ReestablishNumbers {
             throw Violation.fail("next_commitment_number is zero");
         }
         if (Long.compareUnsigned(expected, sentRevocations) > 0) {
-            if (expected > 0 && expected < 1L << 48
-                    && theirs.yourLastPerCommitmentSecret().equals(signer.commitmentSecret(expected - 1))) {
+            if (provesLoss(ours, theirs, signer)) {
                 return new WeAreBehind("please fail this channel: we have lost our latest state, you are at "
                         + expected + ", we at " + sentRevocations);
             }
@@ -34,6 +33,13 @@ sealed interface ReestablishNumbers {
             throw Violation.fail("next_revocation_number " + expected + " is too old, we are at " + sentRevocations);
         }
         return new Resume(expected == sentRevocations - 1, mustResendCommitment(ours, theirs));
+    }
+
+    /** Only we can have given away the secret of our current commitment, or of a later one. */
+    static boolean provesLoss(Commitments ours, ChannelReestablish theirs, Signer signer) {
+        long expected = theirs.nextRevocationNumber();
+        return expected > ours.local().number() && expected < 1L << 48
+                && theirs.yourLastPerCommitmentSecret().equals(signer.commitmentSecret(expected - 1));
     }
 
     private static boolean mustResendCommitment(Commitments ours, ChannelReestablish theirs) {
