@@ -157,26 +157,36 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
     /**
      * The wallet gives coins for a rate, and knows of no budget. Once that is used up each further coin only adds
      * weight, and so do crumbs that the claim began with when there was nothing else: the smallest are left out as long
-     * as the others pay a higher rate. Not where even that is too little for a block: what is left of the budget would
-     * be taken for a rate that can be paid, and all coins kept for it.
+     * as the others pay a higher rate. Where even that is too little for a block only crumbs are: what is left of the
+     * budget would be taken for a rate that can be paid, and all coins kept for it.
      *
      * @param replacedFeeSat of what waits in the mempool for the same outputs: those that stay must outbid it
      */
     List<FeeInput> useful(Command.CoinsReserved reserved, long replacedFeeSat, Bytes script, Context context) {
-        List<FeeInput> given = reserved.coins();
+        List<FeeInput> useful = best(reserved.coins(), budgetSat, replacedFeeSat, script);
+        return ratePaidWith(spendableSat(useful, script), useful.size()) >= leastWorthACoin(context) ? useful
+                : best(reserved.coins(), Long.MAX_VALUE, replacedFeeSat, script);
+    }
+
+    private static long spendableSat(List<FeeInput> coins, Bytes script) {
+        return coins.stream().mapToLong(FeeInput::amountSat).sum() - ShutdownScript.dustThresholdSat(script);
+    }
+
+    /** Those that bring the highest rate with a fee of at most {@code mostSat}. */
+    private List<FeeInput> best(List<FeeInput> given, long mostSat, long replacedFeeSat, Bytes script) {
         List<FeeInput> useful = new ArrayList<>(given);
-        long sat = given.stream().mapToLong(FeeInput::amountSat).sum() - ShutdownScript.dustThresholdSat(script);
+        long sat = spendableSat(given, script);
         for (FeeInput coin : given.stream().sorted(Comparator.comparingLong(FeeInput::amountSat)).toList()) {
             long restSat = sat - coin.amountSat();
             long leastSat = replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight(useful.size()) / 1000;
-            if (restSat <= leastSat || ratePaidWith(Math.min(restSat, budgetSat), useful.size() - 1)
-                    <= ratePaidWith(Math.min(sat, budgetSat), useful.size())) {
+            if (restSat <= leastSat || ratePaidWith(Math.min(restSat, mostSat), useful.size() - 1)
+                    <= ratePaidWith(Math.min(sat, mostSat), useful.size())) {
                 break;
             }
             useful.remove(coin);
             sat = restSat;
         }
-        return ratePaidWith(sat, useful.size()) < leastWorthACoin(context) ? given : List.copyOf(useful);
+        return List.copyOf(useful);
     }
 
     /** What the budget allows; claims that pay for themselves must leave an output that is relayed. */

@@ -86,6 +86,22 @@ class ClaimOfManySmallCoinsTest {
         assertTakenInTime();
     }
 
+    /**
+     * The coin that comes is too little for the worst of the storm, and enough for the rest of it. Had it been spent
+     * together with the crumbs, it could not outbid that alone.
+     */
+    @Test
+    void doesNotSpendACoinThatIsTooSmallTogetherWithCrumbs() {
+        chain.earn(hub, 20, 330);
+        closeWith(4_000_000);
+        blocksAsk(55_000);
+        mineUntil(EXPIRY + 1);
+        chain.earn(hub, 1, SMALL_SAT);
+        mineUntil(EXPIRY + 3);
+        blocksAsk(12_500);
+        assertTakenInTime();
+    }
+
     private void closeWith(long htlcSat) {
         pair.announced = false;
         pair.checksTransactions = false;
