@@ -62,6 +62,8 @@ final class Enforcement {
         taken.forEach(output -> record(new Event.OutputTaken(output, taken(output, spent, transaction))));
         draft.link(draft.link().withoutRefusals());
         releaseFormer(before);
+        // More may be kept for it than it has spent: coins that it left out, or got for a replacement.
+        state.claims().stream().filter(claim -> claim.txid().equals(transaction.txid())).forEach(this::release);
         boolean wantedCoins = state.spend().filter(FundingSpend.Ours.class::isInstance).isPresent();
         if (wantedCoins && state.claims().stream().noneMatch(claim -> claim.txid().equals(transaction.txid()))) {
             releaseUnheard(taken);

@@ -100,9 +100,10 @@ class ClaimsOfManyHtlcsTest {
                     Optional.empty()));
         }
         chained.bob.tell(new Command.ForceClose("test"));
-        chained.mine(2);
-        assertThat(claims(chained.bob)).isEqualTo(1);
+        chained.mine(1);
         assertThat(chained.bob.keepsCoinsFor()).hasSize(1);
+        chained.mine(1);
+        assertThat(claims(chained.bob)).isEqualTo(1);
         assertThat(chained.book.refusals).isEmpty();
         chained.mineUntilClosed(chained.bob, 40);
         assertThat(chained.gainedSat(chained.bob)).as("fees of its commitment are the funder's")

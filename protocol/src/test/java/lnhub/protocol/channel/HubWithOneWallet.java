@@ -1,0 +1,84 @@
+package lnhub.protocol.channel;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes;
+
+/** A hub on the simulated chain whose channels end there, and share its coins. It is Bob in each, and alone acts. */
+final class HubWithOneWallet {
+    final SimChain chain = new SimChain();
+    private final TestNode hub = new TestNode(100);
+    private final List<Pair> pairs = new ArrayList<>();
+
+    void earn(int coins, long coinSat) {
+        chain.earn(hub, coins, coinSat);
+    }
+
+    /** A channel that is closed by force with an HTLC of the peer's, whose preimage is not known yet. */
+    Pair closedWith(long htlcSat, int expiry) {
+        Pair pair = new Pair(new TestNode(pairs.size()), hub, pairs.size());
+        pairs.add(pair);
+        pair.announced = false;
+        pair.checksTransactions = false;
+        pair.opened(CommitmentFormat.ANCHORS, 10_000_000, 5_000_000_000L);
+        chain.open((Live) pair.bob.state());
+        pair.hold = true;
+        pair.pay(pair.alice, pairs.size(), htlcSat * 1000, expiry);
+        pair.exchange();
+        pair.disconnect();
+        pair.bob.effects.clear();
+        tell(pair, new Command.PayDebts());
+        tell(pair, new Command.PeerError("bye"));
+        return pair;
+    }
+
+    /** The next peer has been paid. */
+    void learnsPreimage(Pair pair) {
+        for (Htlc.Received htlc : state(pair).funded().commitments().received().htlcs()) {
+            tell(pair, new Command.Settle(htlc.id(),
+                    new Settlement.Fulfilled(pair.preimage(htlc.paymentHash()).orElseThrow()), Optional.empty()));
+        }
+    }
+
+    void blocksAsk(int perKw) {
+        hub.feeratePerKw = perKw;
+        chain.ledger.fullBelowPerKw = perKw * 19L / 20;
+    }
+
+    void mineUntil(int height) {
+        while (chain.ledger.height() < height) {
+            List<Bytes> mined = chain.ledger.mine();
+            hub.height = chain.ledger.height();
+            chain.book.mined(hub.height, mined);
+            for (Pair pair : pairs) {
+                chain.mined(pair.bob.ref, hub.height, mined);
+                chain.news(pair.bob.ref, false).forEach(news -> tell(pair, news));
+            }
+            pairs.forEach(pair -> tell(pair, new Command.PayDebts()));
+        }
+    }
+
+    /** Whether a block has the claim of its HTLC. */
+    static boolean isClaimed(Pair pair) {
+        return state(pair).facts().taken().values().stream().anyMatch(ChainFacts.Taken::preimage);
+    }
+
+    static OnChain state(Pair pair) {
+        return (OnChain) pair.bob.state();
+    }
+
+    private void tell(Pair pair, Command command) {
+        for (Queue<Command> mail = new ArrayDeque<>(List.of(command)); !mail.isEmpty();) {
+            pair.bob.tell(mail.remove());
+            List<Effect> effects = List.copyOf(pair.bob.effects);
+            pair.bob.effects.clear();
+            effects.forEach(effect -> chain.run(hub, pair.bob.ref, effect).forEach(mail::add));
+        }
+    }
+}
