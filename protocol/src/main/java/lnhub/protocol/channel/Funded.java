@@ -73,6 +73,11 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
         return params().funder() && fundingTx.isEmpty() && shortChannelId.isEmpty();
     }
 
+    /** No mutual close is signed before this holds, and then it holds for good. */
+    boolean maySignClose() {
+        return localShutdown.isPresent() && remoteShutdown.isPresent() && !commitments.hasHtlcs();
+    }
+
     boolean isShuttingDown() {
         return localShutdown.isPresent() || remoteShutdown.isPresent();
     }

@@ -49,12 +49,16 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         ChainFacts.Spend spend = new ChainFacts.Spend(spent.txid(), spent.transaction(), spent.height(),
                 spent.blockHash(), spent.kind(), Optional.empty());
         OnChain after = with(facts.with(spend), facts.isSpentBy(spent.txid()) ? claims : List.of());
-        return provesLoss(spent.kind()) ? after.losing() : after;
+        return provesLoss(spent.kind(), funded) ? after.losing() : after;
     }
 
-    /** Whatever becomes of the block that has shown a later commitment, ours is an old one from then on. */
-    static boolean provesLoss(FundingSpend kind) {
-        return kind instanceof FundingSpend.PeersFuture
+    /**
+     * Whatever becomes of the block that has shown a later commitment, ours is an old one from then on. So it is after
+     * a close that we cannot have signed yet, and whose addresses we may not even know.
+     */
+    static boolean provesLoss(FundingSpend kind, Funded funded) {
+        boolean close = kind instanceof FundingSpend.MutualClose || kind instanceof FundingSpend.Unknown;
+        return close && !funded.maySignClose() || kind instanceof FundingSpend.PeersFuture
                 || kind instanceof FundingSpend.Ours ours && ours.age() == FundingSpend.Age.FUTURE;
     }
 

@@ -151,8 +151,7 @@ final class ShuttingDown {
      * not repeat the revocation that has taken the last HTLC away. What each side owns does not depend on that.
      */
     static boolean hasNoHtlcsLeft(Funded funded, Link link) {
-        return funded.localShutdown().isPresent() && funded.remoteShutdown().isPresent()
-                && !funded.commitments().hasHtlcs() && link.proposed().isEmpty();
+        return funded.maySignClose() && link.proposed().isEmpty();
     }
 
     static Decision start(Live after, Decision before, Context context) {

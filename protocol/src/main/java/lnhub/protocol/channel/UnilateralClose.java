@@ -279,7 +279,7 @@ final class UnilateralClose {
     static Decision fundingSpentUnconfirmed(Live state, Link link, Bytes transaction, Context context) {
         Link seeing = link.seeing(new Hearsay.Seen(transaction, context.blockHeight()));
         if (showsLoss(state, transaction, context)) {
-            return Reestablish.lost(state, seeing, "the mempool has a later commitment than we know: data is lost");
+            return Reestablish.lost(state, seeing, "the mempool has a later state than we know: data is lost");
         }
         return state instanceof OnChain onChain ? new Enforcement(onChain, new DecisionDraft(seeing), context).advance()
                 : Decision.none(seeing);
@@ -288,7 +288,7 @@ final class UnilateralClose {
     private static boolean showsLoss(Live state, Bytes transaction, Context context) {
         return !state.isLost() && (state.maySignLater() || state instanceof OnChain)
                 && spendsOurs(state.funded().params(), ChainTransaction.parse(transaction))
-                && OnChain.provesLoss(kind(state, context.signer(), transaction));
+                && OnChain.provesLoss(kind(state, context.signer(), transaction), state.funded());
     }
 
     /** Somebody has spent the funding output. */
