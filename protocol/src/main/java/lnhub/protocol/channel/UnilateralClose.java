@@ -83,7 +83,9 @@ final class UnilateralClose {
      * compete with a close that a peer has published and our chain has not seen yet.
      */
     private static boolean isTooEarly(Live state, Link refusing, Context context, String text) {
-        boolean mayBeRevoked = state instanceof Normal && !refusing.acks().latest();
+        // Once we have said channel_ready the channel may have been used, whether or not we know of the peer's.
+        boolean mayBeRevoked = state.mayForwardLater() && state.funded().shortChannelId().isPresent()
+                && !refusing.acks().latest();
         return (mayBeRevoked || TemporaryErrors.tellOfSpend(text)) && refusing.patience().refusal()
                 .filter(refusal -> context.nowMs() - refusal.sinceMs() >= BELIEVED_AFTER_MS).isEmpty();
     }

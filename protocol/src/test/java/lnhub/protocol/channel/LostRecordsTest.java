@@ -94,6 +94,24 @@ class LostRecordsTest {
         peerSpeaks();
     }
 
+    /** The first payments follow the peer's channel_ready at once. */
+    @Test
+    void norWhereTheChannelSeemsNotToBeOpenYet() {
+        pair.pay(pair.alice, 1, AMOUNT);
+        pair.exchange();
+        pair.disconnect();
+        Journal replica = pair.alice.journal.copy(pair.alice.node);
+        while (replica.durable() instanceof Normal) {
+            replica.forgetLast();
+        }
+        behind = new End(pair.alice.node, replica, pair.bob.node);
+        behind.tell(new Command.FundingDeep(pair.scid));
+        assertThat(behind.state()).isInstanceOf(AwaitingReady.class);
+        behind.tell(new Command.Connected(TestNode.FEATURES));
+        assertThat(behind.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);
+        peerSpeaks();
+    }
+
     /** It may have forgotten the channel: then nobody else closes it. */
     @Test
     void aPeerThatSaysNothingButAnErrorIsBelievedAfterADay() {
