@@ -219,7 +219,9 @@ final class BitcoindWalletRpc implements AutoCloseable {
     /** Transactions in no block that spend coins of the wallet, whether or not a mempool has them. */
     Set<Bytes32> unconfirmed(Bytes32 tip) throws InterruptedException {
         Set<Bytes32> found = new HashSet<>();
-        for (JsonNode entry : call("listsinceblock", tip.reversed().toHex()).path("transactions")) {
+        // The last is include_change: what brings a coin back may pay nothing but change, and would have no entry.
+        JsonNode since = call("listsinceblock", tip.reversed().toHex(), 1, true, true, true);
+        for (JsonNode entry : since.path("transactions")) {
             if (entry.path("category").asText().equals("send") && entry.path("confirmations").asInt() == 0
                     && !entry.path("abandoned").asBoolean()) {
                 found.add(Bytes32.fromHex(entry.path("txid").asText()).reversed());

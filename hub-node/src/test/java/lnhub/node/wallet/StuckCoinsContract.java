@@ -6,11 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import fr.acinq.bitcoin.ByteVector;
 import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
+import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
@@ -84,6 +92,34 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         askUntilReplaced(child);
         mine(1, TestMoney.ADDRESS);
         balance(100_000 - 1_098, 0, 0);
+    }
+
+    /**
+     * Fees rise again before a block has what was to bring the coin back. Most coins are change, and so is all that
+     * this transaction pays: bitcoind lists such a one only when it is asked to.
+     */
+    @Test
+    void bringsBackACoinAgainWhoseWayBackHasFallenBehind() throws Exception {
+        deposit(500_000);
+        long coinSat = 100_000 - get(wallet.send(Wallet.UNNAMED, FUNDING, 400_000, 253)).feeSat();
+        mine(1, TestMoney.ADDRESS);
+        Transaction commitment = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        balance(coinSat, 0, 0);
+        FeeInput coin = reserve(PURPOSE, 50_000).getFirst();
+        Transaction child = child(commitment, coin);
+        balance(0, coinSat + 330 - 400, 0);
+        get(wallet.releaseFees(PURPOSE));
+        askUntilReplaced(child);
+        balance(0, coinSat - 1_098, 0);
+        Transaction back = TestMoney.of(get(chain.unconfirmedSpends(Set.of(coin.outPoint()))).getFirst());
+        wallet.close();
+        FeeRates dearer = new FeeRates(new TreeMap<>(Map.of(1, 10_000)), FeeRates.FLOOR_PER_KW);
+        wallet = open((Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> method.getName().equals("feeRates")
+                        ? CompletableFuture.completedFuture(dearer) : method.invoke(chain, arguments)), kept);
+        askUntilReplaced(back);
+        balance(0, coinSat - 4_390, 0);
     }
 
     /** A program has added a coin of the wallet to what it takes from a swap, and its lease is over. */
