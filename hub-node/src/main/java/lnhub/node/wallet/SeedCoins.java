@@ -258,7 +258,9 @@ final class SeedCoins {
         long reserveSat = feeReserve.getAsLong();
         CoinSelection selection = CoinSelection.select(new CoinSelection.Purse(free, payers(free, choice),
                 !choice.coins().isEmpty()), amountSat, script.length(), feeratePerKw, reserveSat);
-        List<Long> partsSat = SplitChange.parts(selection.changeSat(), free.stream()
+        // Blocks take what waits in any order, and a rescan must not have to look past all the others' change.
+        boolean crowded = reservedCoins.scripts().count() > WalletKeys.GAP / 2;
+        List<Long> partsSat = crowded ? List.of() : SplitChange.parts(selection.changeSat(), free.stream()
                 .filter(coin -> !selection.coins().contains(coin)).mapToLong(OwnOutput::amountSat),
                 reserveSat, feeratePerKw);
         PaymentTransaction payment = PaymentTransaction.sign(

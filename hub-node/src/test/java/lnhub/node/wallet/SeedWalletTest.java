@@ -153,6 +153,28 @@ class SeedWalletTest extends SeedWalletFixture {
         assertThat(get(wallet.balance()).confirmedSat()).isEqualTo(9_000_000 - funded.feeSat());
     }
 
+    /** Each of them would split a hundred coins off its change, and blocks take them in any order. */
+    @Test
+    void findsItsChangeAfterManyOpeningsAtOnce() throws Exception {
+        long[] coinsSat = new long[13];
+        Arrays.fill(coinsSat, 10_000_000);
+        deposit(coinsSat);
+        wallet.feeReserve(() -> 5_000_000);
+        List<FundedTransaction> openings = new ArrayList<>();
+        while (openings.size() < coinsSat.length) {
+            openings.add(get(wallet.fund(FUNDING, 1_000_000, 253)));
+        }
+        for (FundedTransaction opening : openings.reversed()) {
+            regtest.submit(opening.signedTx());
+            regtest.generate(1, TestMoney.SCRIPT);
+        }
+        wallet.close();
+        kept.delete();
+        wallet = open();
+        assertThat(get(wallet.balance()).confirmedSat())
+                .isEqualTo(openings.stream().mapToLong(opening -> 9_000_000 - opening.feeSat()).sum());
+    }
+
     @Test
     void paysChangeToNoKeyTwice() throws Exception {
         deposit(500_000, 500_000, 500_000, 500_000);
