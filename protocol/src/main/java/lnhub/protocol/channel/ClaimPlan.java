@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Batching;
@@ -81,16 +82,16 @@ final class ClaimPlan {
 
     /**
      * Where a coin pays for all, who pins one of them in the mempool would keep the others from being taken too. That
-     * one is tried by itself, after them; unless they are not worth what the mempool asks for, and would hold it up.
+     * one is tried by itself, after them; unless they are not worth a coin, and would hold it up.
      */
     private List<Claim> free(PublishedClaim published, List<Claim> claims) {
         if (!isDisplaced(published)) {
             return claims;
         }
         List<List<Claim>> parts = rivals().apart(claims);
-        int nextHeight = context.blockHeight() + 1;
-        List<Claim> free = parts.stream().filter(part -> highest(worthwhile(ClaimBatch.of(part, nextHeight), 1, 0), 1)
-                >= context.feerates().mempoolMinimum()).findFirst().orElse(parts.getFirst());
+        Predicate<ClaimBatch> isWorthACoin = batch -> highest(batch, 1) >= batch.leastWorthACoin(context);
+        List<Claim> free = parts.stream().filter(part -> isWorthACoin.test(
+                worthwhile(ClaimBatch.of(part, context.blockHeight() + 1), 1, 0))).findFirst().orElse(parts.getFirst());
         if (reserved.isEmpty() && !free.contains(claims.getFirst())) {
             draft.effect(new Effect.ReleaseCoins(ClaimBatch.purpose(claims.getFirst().outPoint())));
         }
@@ -120,9 +121,8 @@ final class ClaimPlan {
      * else's transaction is that takes one of them.
      */
     private boolean separate(PublishedClaim published, List<Claim> claims, int nextHeight) {
-        List<Claim> ordered = new ArrayList<>(claims);
-        ordered.sort(Comparator.comparingLong(Claim::amountSat).reversed());
-        ClaimBatch first = ClaimBatch.of(List.of(ordered.removeFirst()), nextHeight);
+        List<Claim> ordered = claims.stream().sorted(Comparator.comparingLong(Claim::amountSat).reversed()).toList();
+        ClaimBatch first = ClaimBatch.of(List.of(ordered.getFirst()), nextHeight);
         long rate = Math.max(first.rate(0, script, context), raised(published, first, 0));
         List<Bytes32> replaces = List.of(published.txid());
         boolean mayBeGone = rivals().hasAny(published.outputs()) || isThrownOut(published);
@@ -131,7 +131,7 @@ final class ClaimPlan {
                 && !(mayBeGone && build(first, List.of(), rate, 0, replaces))) {
             return false;
         }
-        ordered.forEach(claim -> begin(ClaimBatch.of(List.of(claim), nextHeight)));
+        ordered.stream().skip(1).forEach(claim -> begin(ClaimBatch.of(List.of(claim), nextHeight)));
         return true;
     }
 

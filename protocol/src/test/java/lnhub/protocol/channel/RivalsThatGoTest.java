@@ -45,6 +45,11 @@ class RivalsThatGoTest {
 
     /** @param htlcs how many there are */
     private void comeBack(int htlcs) {
+        close(htlcs);
+        sleep();
+    }
+
+    private void close(int htlcs) {
         chained.pair.exchange();
         chained.pair.disconnect();
         for (int i = 0; i < htlcs; i++) {
@@ -53,6 +58,9 @@ class RivalsThatGoTest {
         }
         chained.alice.mute = true;
         chained.bob.tell(new Command.ForceClose("test"));
+    }
+
+    private void sleep() {
         chained.bob.asleepUntil = EXPIRY;
         chained.mine(EXPIRY - ledger.height());
         TestNode alice = chained.alice.end.node;
@@ -100,6 +108,28 @@ class RivalsThatGoTest {
         List<OutPoint> others = all.subList(1, HTLCS + 1);
         chained.mine(1);
         tell(others, show(others, PIN_SAT * 2 / 5));
+        chained.mine(5);
+        requireTaken(others);
+    }
+
+    /**
+     * Fees have risen meanwhile, and the hub hears of the peer's transaction while its wallet still reads the chain.
+     * The mempool would take the small one alone, but no block would.
+     */
+    @Test
+    void whoLeavesAnHtlcThatNoBlockTakesDoesNotGetTheOthersForLittle() {
+        chained.pair.pay(chained.pair.alice, HTLCS + 1, SMALL_SAT * 1000, EXPIRY);
+        close(HTLCS + 1);
+        chained.mine(1);
+        chained.bob.end.node.feeratePerKw = 2 * FULL_PER_KW;
+        ledger.fullBelowPerKw = 2 * FULL_PER_KW;
+        sleep();
+        List<OutPoint> others = all.subList(1, HTLCS + 1);
+        Bytes cheap = show(others, PIN_SAT / 10);
+        chained.bob.walletIsBusy = true;
+        chained.mine(1);
+        tell(others, cheap);
+        chained.bob.walletCatchesUp();
         chained.mine(5);
         requireTaken(others);
     }
