@@ -55,7 +55,7 @@ public final class SeedWallet implements Wallet {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     /** Ends when what was asked for last about coins for fees is done. */
     private CompletionStage<?> feesSettled = ready;
-    /** A request that is repeated waits for the one before: it would hear that it lacks the coins which that has. */
+    /** A request that is repeated waits for the one before: that has the coins, and the network may yet refuse it. */
     private final Map<Bytes32, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
     private Subscription subscription;
 
@@ -265,7 +265,7 @@ public final class SeedWallet implements Wallet {
 
     @Override
     public CompletionStage<Optional<FundedTransaction>> sent(Bytes32 request, Bytes scriptPubkey) {
-        return ready.thenApply(synced -> coins.paid(request, scriptPubkey));
+        return sending.getOrDefault(request, ready).thenApply(over -> coins.paid(request, scriptPubkey));
     }
 
     private CompletionStage<FundedTransaction> pay(Bytes32 request, Bytes script, FundedTransaction payment) {

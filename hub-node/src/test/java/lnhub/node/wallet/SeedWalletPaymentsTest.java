@@ -108,16 +108,18 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         assertThat(get(wallet.reserveForFees(Bytes32.ZEROES, 50_000, 253))).containsExactly(coin);
     }
 
-    /** Whether a coin is spent it says only when the test lets it. */
-    private void openOnASlowChain() {
+    /** This call it answers only when the test lets it. */
+    private void openOnASlowChain(String call) {
         wallet.close();
         Chain slow = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class},
                 (proxy, method, arguments) -> {
-                    if (!method.getName().equals("spendableOutput")) {
+                    if (!method.getName().equals(call)) {
                         return method.invoke(chain, arguments);
                     }
                     asked.complete(null);
-                    return mayAnswer.thenCompose(now -> chain.spendableOutput((OutPoint) arguments[0]));
+                    return mayAnswer.thenCompose(now -> arguments[0] instanceof OutPoint coin
+                            ? chain.spendableOutput(coin).thenApply(Object.class::cast)
+                            : chain.publish((Bytes) arguments[0]).thenApply(Object.class::cast));
                 });
         wallet = SeedWallet.open(slow, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
     }
@@ -126,7 +128,7 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
     @Test
     void aRequestThatIsRepeatedWhileTheFirstIsUnderWayFindsIt() throws Exception {
         deposit(500_000);
-        openOnASlowChain();
+        openOnASlowChain("spendableOutput");
         Bytes32 request = Bytes32.fromHex("a1".repeat(32));
         CompletionStage<FundedTransaction> first = wallet.send(request, TestMoney.SCRIPT, 250_000, 253);
         get(asked);
@@ -135,11 +137,26 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         assertThat(get(first).txid()).isEqualTo(get(again).txid());
     }
 
+    /** Whoever is given its id takes the payment for made. */
+    @Test
+    void aRequestThatIsRepeatedIsNotToldOfAPaymentThatTheNetworkThenRefuses() throws Exception {
+        deposit(500_000);
+        regtest.mempoolMinimum(50_000);
+        openOnASlowChain("publish");
+        Bytes32 request = Bytes32.fromHex("a1".repeat(32));
+        CompletionStage<FundedTransaction> first = wallet.send(request, TestMoney.SCRIPT, 250_000, 253);
+        get(asked);
+        CompletionStage<Optional<FundedTransaction>> again = wallet.sent(request, TestMoney.SCRIPT);
+        mayAnswer.complete(null);
+        assertThatThrownBy(() -> get(first)).hasMessageContaining("nothing was paid");
+        assertThat(get(again)).isEmpty();
+    }
+
     /** A block that comes while the coins are being looked up must not let the payment be made twice. */
     @Test
     void paysOnceWhateverHappensMeanwhile() throws Exception {
         deposit(500_000, 600_000);
-        openOnASlowChain();
+        openOnASlowChain("spendableOutput");
         CompletionStage<FundedTransaction> sending = wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 250_000, 2_500);
         get(asked);
         regtest.generate(2, TestMoney.SCRIPT);
