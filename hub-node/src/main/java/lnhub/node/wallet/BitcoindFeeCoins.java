@@ -39,7 +39,8 @@ final class BitcoindFeeCoins {
         all.removeIf(coin -> !inChain.contains(coin.outPoint()));
         List<FeeInput> free = locks.freeForFees();
         if (!FeeCoins.isEnough(all, free, amountSat, feeratePerKw)) {
-            List<ChainTransaction> waiting = rpc.waiting(await(chain.tip()).hash());
+            Bytes32 tip = await(chain.tip()).hash();
+            List<ChainTransaction> waiting = rpc.waiting(tip);
             List<FeeInput> again = payingFor(purpose, waiting);
             // Those of a claim that was displaced are free.
             again.removeAll(free);
@@ -47,6 +48,9 @@ final class BitcoindFeeCoins {
             reservedCoins.keep(purpose, again);
             all.addAll(again);
             stuck.bringBack(purpose, amountSat, feeratePerKw, rpc.idle(waiting, reservedCoins.all(), stuck::isGivenUp));
+            Set<OutPoint> own = rpc.receiving(tip);
+            stuck.change().hurry(amountSat,
+                    waiting.stream().flatMap(tx -> StuckChange.Change.of(tx, own::contains).stream()).toList());
         }
         List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
         locks.keep(purpose, missing);

@@ -60,7 +60,7 @@ public final class BitcoindWallet implements Wallet {
         this.reservedCoins = new ReservedCoins(state, state.take(), () -> WalletState.Own.NEW);
         this.locks = new BitcoindLocks(reservedCoins, rpc);
         this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong());
-        this.stuck = new StuckCoins(chain, bare -> signFeeInputs(bare, Optional.empty()));
+        this.stuck = new StuckCoins(chain, this::signFeeInputs);
         this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, stuck);
     }
 

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.ChainException;
@@ -218,16 +219,20 @@ final class BitcoindWalletRpc implements AutoCloseable {
 
     /** Transactions in no block that spend coins of the wallet, whether or not a mempool has them. */
     Set<Bytes32> unconfirmed(Bytes32 tip) throws InterruptedException {
-        Set<Bytes32> found = new HashSet<>();
+        return unconfirmed(tip, "send").map(OutPoint::txid).collect(Collectors.toSet());
+    }
+
+    /** What transactions in no block pay to the wallet, spent or not. */
+    Set<OutPoint> receiving(Bytes32 tip) throws InterruptedException {
+        return unconfirmed(tip, "receive").collect(Collectors.toSet());
+    }
+
+    private Stream<OutPoint> unconfirmed(Bytes32 tip, String category) throws InterruptedException {
         // The last is include_change: what brings a coin back may pay nothing but change, and would have no entry.
-        JsonNode since = call("listsinceblock", tip.reversed().toHex(), 1, true, true, true);
-        for (JsonNode entry : since.path("transactions")) {
-            if (entry.path("category").asText().equals("send") && entry.path("confirmations").asInt() == 0
-                    && !entry.path("abandoned").asBoolean()) {
-                found.add(Bytes32.fromHex(entry.path("txid").asText()).reversed());
-            }
-        }
-        return found;
+        return call("listsinceblock", tip.reversed().toHex(), 1, true, true, true).path("transactions").valueStream()
+                .filter(entry -> entry.path("category").asText().equals(category)
+                        && entry.path("confirmations").asInt() == 0 && !entry.path("abandoned").asBoolean())
+                .map(BitcoindWalletRpc::outPoint);
     }
 
     /** The same, whole. Each is fetched once: hundreds of channels that lack coins ask every few seconds. */

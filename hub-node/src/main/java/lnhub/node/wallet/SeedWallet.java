@@ -64,7 +64,7 @@ public final class SeedWallet implements Wallet {
         this.network = network;
         this.coins = coins;
         this.mempool = new SeedMempool(chain, coins);
-        this.stuck = new StuckCoins(chain, bare -> signFeeInputs(bare, Optional.empty()));
+        this.stuck = new StuckCoins(chain, this::signFeeInputs);
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
@@ -40,7 +40,8 @@ final class StuckCoins {
     private static final long WAY_WEIGHT = 750;
 
     private final Chain chain;
-    private final Function<Bytes, CompletionStage<Bytes>> sign;
+    private final BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign;
+    private final StuckChange change;
     /** Since the last block: claims ask every few seconds, and estimates change with blocks. */
     private final Set<Bytes32> judged = ConcurrentHashMap.newKeySet();
     /** Purposes whose coins were given back since then: a claim that has fallen behind does so every few seconds. */
@@ -48,16 +49,23 @@ final class StuckCoins {
     /** What is being brought back since then, by the purpose that lacks it. */
     private final Map<Bytes32, Long> comingSat = new HashMap<>();
 
-    /** @param sign adds the wallet's witnesses */
-    StuckCoins(Chain chain, Function<Bytes, CompletionStage<Bytes>> sign) {
+    /** @param sign adds the wallet's witnesses to a transaction, given its parent where that is in no block */
+    StuckCoins(Chain chain, BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign) {
         this.chain = chain;
         this.sign = sign;
+        this.change = new StuckChange(chain, sign);
     }
 
     synchronized void newBlock() {
         judged.clear();
         givenBack.clear();
         comingSat.clear();
+        change.newBlock();
+    }
+
+    /** What waits in payments and fundings. */
+    StuckChange change() {
+        return change;
     }
 
     void givenBack(Bytes32 purpose) {
@@ -140,7 +148,7 @@ final class StuckCoins {
     }
 
     private CompletionStage<Boolean> publish(ChainTransaction stuck, Bytes replacement) {
-        return sign.apply(replacement).thenCompose(chain::publish).thenApply(answer -> {
+        return sign.apply(replacement, Optional.empty()).thenCompose(chain::publish).thenApply(answer -> {
             if (answer instanceof Published.Rejected rejected) {
                 LOG.warn("a claim lacks coins that wait in transaction {}, and its replacement is refused: {}",
                         stuck.txid().reversed(), rejected.reason());

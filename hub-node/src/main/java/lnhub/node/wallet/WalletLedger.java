@@ -133,6 +133,12 @@ final class WalletLedger {
                 .toList();
     }
 
+    /** Of all that is in no block and spends coins in one. */
+    List<StuckChange.Change> change() {
+        return spentUnconfirmed().values().stream().distinct()
+                .flatMap(txid -> StuckChange.Change.of(entries.get(txid).tx, outputs::containsKey).stream()).toList();
+    }
+
     /** Coins in blocks, but for these, that the claim with this purpose spends while it is in none. */
     List<FeeInput> payingFor(Bytes32 purpose, Set<OutPoint> without) {
         return spentUnconfirmed().entrySet().stream().filter(spend -> !without.contains(spend.getKey())

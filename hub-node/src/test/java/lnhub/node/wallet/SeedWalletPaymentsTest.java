@@ -16,6 +16,7 @@ import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Coin;
 import lnhub.actors.chain.Wallet.FundedTransaction;
+import lnhub.node.Await;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.EmbeddedChainTest;
@@ -87,6 +88,20 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         until(() -> !regtest.unconfirmed().isEmpty());
         regtest.generate(1, TestMoney.SCRIPT);
         balance(750_000 - sent.feeSat(), 0, 0);
+    }
+
+    /** Its change is all of the reserve, and a full mempool has thrown it out. */
+    @Test
+    void aPaymentThatHasFallenBehindDoesNotKeepTheReserveFromAClaim() throws Exception {
+        deposit(5_000_000);
+        wallet.feeReserve(() -> 300_000);
+        Bytes32 txid = get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 100_000, 253)).txid();
+        regtest.mempoolMinimum(5_000);
+        assertThat(get(chain.unmined(txid))).isEmpty();
+        Await.until("coins for a claim", () -> {
+            regtest.generate(1, TestMoney.SCRIPT);
+            return Await.get(wallet.reserveForFees(Bytes32.ZEROES, 5_000, 2_500).handle((coins, no) -> no == null));
+        });
     }
 
     /** Somebody else was quicker, and the mempool forgets the claim without telling: its coin is whole again. */

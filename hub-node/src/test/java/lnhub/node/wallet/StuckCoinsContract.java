@@ -19,10 +19,14 @@ import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.chain.Wallet.FundedTransaction;
+import lnhub.node.Await;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +52,25 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         mine(1, TestMoney.ADDRESS);
         balance(restSat, 0, 0);
         assertThat(amounts(reserve(OTHER_PURPOSE, 20_000))).containsExactly(restSat);
+    }
+
+    /** The only coin has paid somebody at 1 sat/vB, and the next blocks ask for 10. */
+    @Test
+    void paysForAPaymentWhoseChangeAClaimLacks() throws Exception {
+        deposit(500_000);
+        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 100_000, 253));
+        ChainTransaction parent = ChainTransaction.parse(payment.signedTx());
+        Set<OutPoint> change = Set.of(parent.outPoint(1 - payment.outputIndex()));
+        balance(0, 400_000 - payment.feeSat(), 0);
+        assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        ChainTransaction child = Await.value("a child", () -> Await.get(chain.unconfirmedSpends(change)).stream()
+                .findFirst());
+        ClaimRequest.Unconfirmed both = get(chain.unmined(child.txid())).orElseThrow().withAncestors();
+        assertThat(both.feeSat() * 1000 / both.weight()).isBetween(2_480L, 2_520L);
+        mine(1, TestMoney.ADDRESS);
+        balance(400_000 - both.feeSat(), 0, 0);
+        assertThat(get(chain.unspentOutput(parent.outPoint(payment.outputIndex())))).as("the payee's").isPresent();
+        assertThat(amounts(reserve(OTHER_PURPOSE, 20_000))).containsExactly(400_000 - both.feeSat());
     }
 
     /** In the mempool; its first output is for anybody to take. */

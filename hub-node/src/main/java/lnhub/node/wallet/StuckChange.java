@@ -1,0 +1,156 @@
+package lnhub.node.wallet;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import lnhub.actors.StageFailure;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Unmined;
+import lnhub.actors.chain.Unspent;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ChildTransaction;
+import lnhub.protocol.claims.ClaimRequest.Unconfirmed;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The change of a payment or a funding counts for the fee reserve, but pays for no claim before a block has it, and
+ * when fees rise that takes days. So when a claim lacks coins a child pays for the one with the most change. It is
+ * never replaced: its payee counts on it. For all threads.
+ */
+final class StuckChange {
+    private static final Logger LOG = LoggerFactory.getLogger(StuckChange.class);
+    /** Times the claim's own fee, at most: a funding with a hundred outputs is not worth any small HTLC. */
+    private static final int DEAREST = 10;
+
+    private final Chain chain;
+    private final BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign;
+    /** What claims have waited for since the last block, and before it. */
+    private Set<Bytes32> now = new HashSet<>();
+    private Set<Bytes32> before = Set.of();
+    /** What was allowed since the last block: claims ask every few seconds, and estimates change with blocks. */
+    private long allowedSat;
+
+    /** The largest output that a transaction pays to the wallet. */
+    record Change(ChainTransaction parent, int index) {
+        /** Empty too where all outputs are the wallet's: {@link StuckCoins} replaces that. */
+        static Optional<Change> of(ChainTransaction parent, Predicate<OutPoint> own) {
+            List<Change> all = IntStream.range(0, parent.outputs().size()).filter(i -> own.test(parent.outPoint(i)))
+                    .mapToObj(i -> new Change(parent, i)).toList();
+            return all.stream().filter(change -> all.size() < parent.outputs().size()
+                    && FeeCoinSelection.isP2wpkh(change.output().scriptPubkey()))
+                    .max(Comparator.comparingLong(Change::sat));
+        }
+
+        private ChainTransaction.Output output() {
+            return parent.outputs().get(index);
+        }
+
+        private long sat() {
+            return output().amountSat();
+        }
+
+        /** Anything else that spends it is a program's, and must not be replaced. */
+        private boolean isChild(ChainTransaction spend) {
+            return spend.inputs().size() == 1 && spend.outputs().size() == 1
+                    && spend.outputs().getFirst().scriptPubkey().equals(output().scriptPubkey());
+        }
+    }
+
+    /** @param sign adds the wallet's witnesses to a transaction, given its parent */
+    StuckChange(Chain chain, BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign) {
+        this.chain = chain;
+        this.sign = sign;
+    }
+
+    synchronized void newBlock() {
+        before = now;
+        now = new HashSet<>();
+        allowedSat = 0;
+    }
+
+    /**
+     * Nobody waits for it: the claim asks again.
+     *
+     * @param amountSat what the claim wants to pay
+     * @param waiting of transactions that were published and are in no block
+     */
+    synchronized void hurry(long amountSat, List<Change> waiting) {
+        waiting.forEach(change -> now.add(change.parent.txid()));
+        long mostSat = DEAREST * amountSat;
+        if (!waiting.isEmpty() && mostSat > 2 * allowedSat) {
+            allowedSat = mostSat;
+            first(waiting.stream().sorted(Comparator.comparingLong(Change::sat).reversed()).toList().iterator(),
+                    mostSat).exceptionally(this::failed);
+        }
+    }
+
+    private synchronized Void failed(Throwable failure) {
+        LOG.warn("a claim lacks coins that wait as change, and they could not be paid for: {}",
+                StageFailure.cause(failure).getMessage());
+        allowedSat = 0;
+        return null;
+    }
+
+    private CompletionStage<Void> first(Iterator<Change> left, long mostSat) {
+        // Not in this call, which would go as deep as the list is long.
+        return !left.hasNext() ? CompletableFuture.completedStage(null) : comes(left.next(), mostSat)
+                .thenComposeAsync(comes -> comes ? CompletableFuture.completedStage(null) : first(left, mostSat));
+    }
+
+    /** Whether the next block is likely to have it. */
+    private CompletionStage<Boolean> comes(Change change, long mostSat) {
+        return paid(change).thenCompose(paid -> paid.isEmpty() ? CompletableFuture.completedStage(false)
+                : chain.feeRates().thenCompose(rates -> {
+                    Optional<Bytes> child = ChildTransaction.of(change.parent, change.index, paid.get(),
+                            rates.within(1), Math.min(mostSat, change.sat() / 2));
+                    return child.isPresent() ? publish(change, child.get()) : CompletableFuture.completedStage(
+                            paid.get().feeSat() * 1000 >= rates.within(1) * paid.get().weight());
+                }));
+    }
+
+    /** Empty where it is to be left alone. A claim is: it would have to outbid the child when it is raised. */
+    private CompletionStage<Optional<Unconfirmed>> paid(Change change) {
+        ChainTransaction parent = change.parent;
+        List<CompletableFuture<Optional<Unspent>>> inputs = parent.inputs().stream()
+                .map(input -> chain.unspentOutput(input.outPoint()).toCompletableFuture()).toList();
+        return CompletableFuture.allOf(inputs.toArray(CompletableFuture<?>[]::new))
+                .thenCompose(all -> chain.unconfirmedSpends(Set.of(parent.outPoint(change.index))))
+                .thenCombine(chain.unmined(parent.txid()), (spends, waiting) -> {
+                    List<Unspent> coins = inputs.stream().flatMap(input -> input.join().stream())
+                            .filter(coin -> FeeCoinSelection.isP2wpkh(coin.scriptPubkey())).toList();
+                    return coins.size() < inputs.size() || !spends.stream().allMatch(change::isChild)
+                            ? Optional.empty() : waiting.map(Unmined::alone).or(() -> dropped(parent, coins));
+                });
+    }
+
+    /** Only after a block: a payment that the network refuses just now would be made, and its payer told no. */
+    private synchronized Optional<Unconfirmed> dropped(ChainTransaction parent, List<Unspent> coins) {
+        long feeSat = coins.stream().mapToLong(Unspent::amountSat).sum()
+                - parent.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+        return Optional.of(new Unconfirmed(WitnessSigning.parse(parent.raw()).getWeight(), feeSat))
+                .filter(paid -> before.contains(parent.txid()));
+    }
+
+    private CompletionStage<Boolean> publish(Change change, Bytes child) {
+        Bytes parent = change.parent.raw();
+        return sign.apply(child, Optional.of(parent))
+                .thenCompose(signed -> chain.publishPackage(List.of(parent, signed))).thenApply(answer -> {
+                    LOG.info("a claim lacks the change of transaction {}, so a child pays for that: {}",
+                            change.parent.txid().reversed(), answer);
+                    return !(answer instanceof Published.Rejected);
+                });
+    }
+}
