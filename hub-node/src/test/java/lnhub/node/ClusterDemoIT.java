@@ -11,10 +11,12 @@ import lnhub.node.command.Hub;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The demonstration on several processes, the first of which is killed in the middle of the payments. */
 @Tag("proof")
 @Timeout(1_200)
+@Isolated("a process that starves beside another test is taken for dead")
 class ClusterDemoIT {
     private static final String SOME_PAYMENTS = "payments: 40 of 400";
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * One hub on three processes and a real PostgreSQL, between nodes that pay each other all the time. Its processes are
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("proof")
 @Timeout(1800)
+@Isolated("a process that starves beside another test is taken for dead")
 class ClusterIT {
     private static final long SEED = Long.getLong("proof.seed", System.nanoTime());
     private static final int PROCESSES = 3;

@@ -21,10 +21,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** One of a node's processes cannot reach the database any more, though the others can, and can reach it. */
 @Tag("proof")
 @Timeout(500)
+@Isolated("a process that starves beside another test is taken for dead")
 class CutFromDatabaseIT {
     private static final long CAPACITY_SAT = 2_000_000;
     private static final Duration TAKEN_OVER_WITHIN = Duration.ofSeconds(150);

@@ -7,10 +7,12 @@ import lnhub.load.report.DrillReport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A short drill with all that happens by accident. */
 @Tag("proof")
 @Timeout(1_800)
+@Isolated("a process that starves beside another test is taken for dead")
 class DrillIT {
     private static final long SEED = Long.getLong("proof.seed", System.nanoTime());
     /** 15 s without a database, up to 30 s until a connection finds that a channel does not know it, and some more. */
