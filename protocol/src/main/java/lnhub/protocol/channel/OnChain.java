@@ -138,16 +138,18 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     }
 
     /**
-     * The peer may prove that what we publish is revoked while no block has it yet: then it is neither published nor
-     * paid for any more, and the peer is asked to close, as in {@link DataLost}.
+     * The peer may prove that our commitment is revoked: then it is neither published nor paid for any more, also not
+     * after a reorganisation. While no block has a close the peer is asked for one, as in {@link DataLost}.
      */
     private Decision answer(ChannelReestablish theirs, Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        if (facts.spend().isEmpty() && ReestablishNumbers.provesLoss(funded.commitments(), theirs, context.signer())) {
+        if (ReestablishNumbers.provesLoss(funded.commitments(), theirs, context.signer())) {
             if (!lost) {
                 draft.event(new Event.DataLost("the peer has the secret of our commitment: data is lost"));
             }
-            draft.effect(new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())));
+            if (facts.spend().isEmpty()) {
+                draft.effect(new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())));
+            }
         }
         draft.effect(new Effect.Send(Channel.error(funded.params().channelId(), "the channel is closed on chain")));
         return draft.decision();
