@@ -24,6 +24,13 @@ public record AwaitingReady(Funded funded) implements Live {
     }
 
     @Override
+    public Decision decide(Command command, Link link, Context context) {
+        Decision decision = Live.super.decide(command, link, context);
+        return command instanceof Command.PayDebts ? decision.and(Reestablish.askAgain(this, decision.link(), context))
+                : decision;
+    }
+
+    @Override
     public Decision decideHere(Command command, Link link, Context context) {
         return switch (command) {
             case Command.FundingDeep deep when funded.shortChannelId().isEmpty() -> deep(deep, link, context);

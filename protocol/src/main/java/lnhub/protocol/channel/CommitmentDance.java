@@ -188,11 +188,10 @@ final class CommitmentDance {
      * no mempool takes the close we do not see it, so what a new connection does not help is asked for ever less often.
      */
     static Decision waited(Normal state, Link link, Context context) {
-        boolean closes = link.chain().spend().isPresent();
         if (link.isSilent()) {
-            return closes ? Decision.none(link)
-                    : Reestablish.start(state, link, link.features().orElseThrow(), context);
+            return Reestablish.askAgain(state, link, context);
         }
+        boolean closes = link.chain().spend().isPresent();
         Commitments commitments = state.funded().commitments();
         boolean mayNegotiate = link.isUp() && commitments.params().funder()
                 && ShuttingDown.hasNoHtlcsLeft(state.funded(), link);

@@ -128,6 +128,9 @@ public record NegotiatingClose(Funded funded) implements Live {
 
     /** A peer that says nothing may want more. That is not remembered: it may as well have been away. */
     private Decision waited(Link link, Context context) {
+        if (link.isSilent()) {
+            return Reestablish.askAgain(this, link, context);
+        }
         ClosingFees fees = link.closingFees().ticking();
         return fees.ticks() > 0 ? Decision.none(link.with(fees))
                 : offer(Math.max(2 * fees.sentSat(), fees.wantedSat()), link.with(fees), context);

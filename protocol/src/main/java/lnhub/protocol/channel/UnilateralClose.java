@@ -68,7 +68,7 @@ final class UnilateralClose {
 
     /** The connection is the other channels': over it this one is spoken of again when patience is over. */
     static Decision leaveAlone(Live state, Link link) {
-        if (!(state instanceof Normal) || link.features().isEmpty()) {
+        if (!state.maySignLater() || link.features().isEmpty()) {
             return Decision.none(link);
         }
         DecisionDraft draft = Reestablish.dropped(state, link);
@@ -83,9 +83,9 @@ final class UnilateralClose {
      * compete with a close that a peer has published and our chain has not seen yet.
      */
     private static boolean isTooEarly(Live state, Link refusing, Context context, String text) {
-        // Once we have said channel_ready the channel may have been used, whether or not we know of the peer's.
-        boolean mayBeRevoked = state.mayForwardLater() && state.funded().shortChannelId().isPresent()
-                && !refusing.acks().latest();
+        // Once its funding is deep the channel may have been used, whatever we remember of either channel_ready.
+        boolean mayBeDeep = state.funded().shortChannelId().isPresent() || refusing.chainHeight().isEmpty();
+        boolean mayBeRevoked = state.maySignLater() && mayBeDeep && !refusing.acks().latest();
         return (mayBeRevoked || TemporaryErrors.tellOfSpend(text)) && refusing.patience().refusal()
                 .filter(refusal -> context.nowMs() - refusal.sinceMs() >= BELIEVED_AFTER_MS).isEmpty();
     }

@@ -1,0 +1,77 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.function.Predicate;
+import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.wire.ChannelReestablish;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a peer's error does to a channel that is not open yet, or not any more, and may have lost its last records. */
+class ErrorAfterARestartTest {
+    private static final long HOUR_MS = 3_600_000L;
+
+    private final Pair pair = Pair.open();
+
+    /** As it was when this held last. */
+    private End older(End end, Predicate<Live> then) {
+        pair.disconnect();
+        Journal replica = end.journal.copy(end.node);
+        while (!then.test((Live) replica.durable())) {
+            replica.forgetLast();
+        }
+        return new End(end.node, replica, pair.peerOf(end).node);
+    }
+
+    /** Errors do not wait until the chain is looked up, as other messages do. */
+    @Test
+    void itIsNotBelievedBeforeTheChainHasSaidWhetherTheChannelMayHaveBeenUsed() {
+        pair.pay(pair.alice, 1, 1_000_000);
+        pair.exchange();
+        End behind = older(pair.alice, state -> state.funded().shortChannelId().isEmpty());
+        assertThat(behind.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);
+    }
+
+    @Test
+    void itIsBelievedAtOnceWhereTheFundingIsNotDeep() {
+        End waiting = older(pair.alice, state -> state.funded().shortChannelId().isEmpty());
+        waiting.tell(new Command.CaughtUp(waiting.node.height));
+        assertThat(waiting.tell(new Command.PeerError("go")).effects()).anyMatch(Effect.PublishTx.class::isInstance);
+    }
+
+    @Test
+    void itIsNotBelievedWhereAFeeRateMayHaveCrossedOurShutdown() {
+        pair.alice.tell(new Command.Close());
+        pair.deliver(pair.alice);
+        pair.alice.propose(new Update.Fee(pair.alice.commitments().feeratePerKw() + 100));
+        pair.alice.sign();
+        pair.exchange();
+        End behind = older(pair.bob, state ->
+                state instanceof NegotiatingClose && state.funded().commitments().local().number() == 0);
+        assertThat(pair.alice.commitments().secrets().get(0)).as("what revokes it").isPresent();
+        behind.tell(new Command.Connected(TestNode.FEATURES));
+        assertThat(behind.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);
+    }
+
+    /** It says its error only when it is asked, and the connection may last for months. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPeerThatHasForgottenTheChannelIsAskedUntilItIsBelieved(boolean negotiating) {
+        pair.alice.tell(new Command.Close());
+        pair.exchange();
+        End end = older(pair.alice, negotiating ? NegotiatingClose.class::isInstance : AwaitingReady.class::isInstance);
+        end.tell(new Command.FundingDeep(pair.scid));
+        end.tell(new Command.Connected(TestNode.FEATURES));
+        for (int hour = 0; hour < 26; hour++) {
+            if (end.wire.stream().map(End::decode).anyMatch(ChannelReestablish.class::isInstance)) {
+                end.tell(new Command.PeerError("unknown channel"));
+            }
+            end.wire.clear();
+            end.node.nowMs += HOUR_MS;
+            end.tell(new Command.PayDebts());
+        }
+        assertThat(end.state()).isInstanceOf(OnChain.class);
+    }
+}
