@@ -185,7 +185,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             case WatchFunding watch -> watchFunding(watch);
             case WatchOutputs watch -> watchOutputs(watch.ref(), watch.watch());
             case Forget forget -> forget(forget.ref());
-            case Unconfirmed seen -> spenders(seen.transaction(), (ref, output) -> channels.accept(ref,
+            case Unconfirmed seen -> outputs.spentBy(seen.transaction(), (ref, output) -> channels.accept(ref,
                     new Command.OutputSpentUnconfirmed(output, seen.transaction().raw())));
             case Connected connected -> {
                 connected(connected.block());
@@ -287,6 +287,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     /** What was spent before it was watched is looked up; what the channel has seen is compared with the chain once. */
     private void watchOutputs(ChannelRef ref, Effect.WatchOutputs request) {
+        if (fundings.learn(ref, request.funding())) {
+            closed.put(ref, Optional.empty());
+        }
         Set<OutPoint> fresh = new HashSet<>(request.outputs());
         fresh.removeIf(output -> outputs.isWatched(ref, output));
         boolean first = compared.add(ref) | closed.replace(ref, Optional.empty(), Optional.of(fresh));
@@ -357,18 +360,12 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         });
     }
 
-    private void spenders(ChainTransaction transaction, BiConsumer<ChannelRef, OutPoint> told) {
-        for (ChainTransaction.Input input : transaction.inputs()) {
-            outputs.channels(input.outPoint()).forEach(ref -> told.accept(ref, input.outPoint()));
-        }
-    }
-
     // --- blocks ---
 
     private void connected(Block block) {
         view.advance(block.tip());
         for (ChainTransaction transaction : block.transactions()) {
-            spenders(transaction, (ref, output) -> tellSpent(ref, output, transaction, block.tip()));
+            outputs.spentBy(transaction, (ref, output) -> tellSpent(ref, output, transaction, block.tip()));
             fundings.mined(transaction, block);
         }
         fundings.tellDeep(block.height());

@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
 
@@ -41,7 +43,14 @@ final class WatchedOutputs {
         }
     }
 
-    Set<ChannelRef> channels(OutPoint output) {
+    /** Each output that this transaction spends, with each channel that watches it. */
+    void spentBy(ChainTransaction transaction, BiConsumer<ChannelRef, OutPoint> told) {
+        for (ChainTransaction.Input input : transaction.inputs()) {
+            channels(input.outPoint()).forEach(ref -> told.accept(ref, input.outPoint()));
+        }
+    }
+
+    private Set<ChannelRef> channels(OutPoint output) {
         return channels.getOrDefault(output, Set.of());
     }
 }

@@ -64,7 +64,7 @@ abstract class ChainWatcherHarness {
     }
 
     void watchOutputs(OutPoint output, int fromHeight, Map<Integer, Bytes32> seen) {
-        watcher.tell(new ChainWatcher.WatchOutputs(REF, new Effect.WatchOutputs(
+        watcher.tell(new ChainWatcher.WatchOutputs(REF, new Effect.WatchOutputs(funding.outPoint(0),
                 Set.of(output), fromHeight, seen, Set.of())));
     }
 

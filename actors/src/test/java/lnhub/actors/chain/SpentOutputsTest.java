@@ -281,7 +281,7 @@ class SpentOutputsTest extends ChainWatcherHarness {
             chain.add();
         }
         start();
-        watcher.tell(new ChainWatcher.WatchOutputs(REF, new Effect.WatchOutputs(
+        watcher.tell(new ChainWatcher.WatchOutputs(REF, new Effect.WatchOutputs(funding.outPoint(0),
                 Set.of(funding.outPoint(0), close.outPoint(0)), seen.height(), Map.of(seen.height(), seen.hash()),
                 Set.of(funding.outPoint(0)))));
         expectCaughtUp();

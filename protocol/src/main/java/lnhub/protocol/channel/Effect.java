@@ -92,12 +92,13 @@ public sealed interface Effect {
     /**
      * Tell when any of these is spent, also if it was between {@code fromHeight} and now.
      *
+     * @param funding the channel's, which it knows to be spent
      * @param outputs not empty
      * @param seen blocks that were seen, by height: tell if one of them is not in the chain any more
      * @param taken those that were spent in one of these blocks, as the channel knows: it need not be told again
      */
-    record WatchOutputs(Set<OutPoint> outputs, int fromHeight, Map<Integer, Bytes32> seen, Set<OutPoint> taken)
-            implements Unbinding {
+    record WatchOutputs(OutPoint funding, Set<OutPoint> outputs, int fromHeight, Map<Integer, Bytes32> seen,
+            Set<OutPoint> taken) implements Unbinding {
     }
 
     /** Ask the store for the HTLCs that a revoked commitment of the peer's may have had. */

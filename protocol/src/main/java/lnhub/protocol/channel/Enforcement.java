@@ -315,12 +315,14 @@ final class Enforcement {
     /** The funding output is watched on: after a reorganisation another transaction may spend it. */
     private void watch(ChainClaims claims) {
         ChainFacts facts = state.facts();
+        OutPoint funding = state.funded().params().funding();
         Set<OutPoint> outputs = new TreeSet<>();
-        outputs.add(state.funded().params().funding());
+        outputs.add(funding);
         outputs.addAll(claims.watched());
         Set<OutPoint> taken = new TreeSet<>(facts.taken().keySet());
-        taken.add(state.funded().params().funding());
-        draft.effect(new Effect.WatchOutputs(outputs, facts.spend().orElseThrow().height(), facts.blocks(), taken));
+        taken.add(funding);
+        draft.effect(new Effect.WatchOutputs(funding, outputs, facts.spend().orElseThrow().height(), facts.blocks(),
+                taken));
     }
 
     private void end(ChainClaims claims) {
