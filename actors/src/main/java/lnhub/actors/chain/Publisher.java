@@ -46,7 +46,7 @@ public final class Publisher {
                 .thenCompose(answer -> answer));
     }
 
-    /** Whether a block or the mempool has the transaction of this output, spent or not. */
+    /** Whether a block or the mempool has the transaction of this output; not where a block has spent that. */
     public CompletionStage<Boolean> isPublished(OutPoint output) {
         return chain.unconfirmedSpends(Set.of(output)).thenCompose(spends -> chain.spendableOutput(output)
                 .thenApply(unspent -> unspent.isPresent() || !spends.isEmpty()));
