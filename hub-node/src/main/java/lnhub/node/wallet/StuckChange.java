@@ -10,7 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
@@ -62,9 +64,16 @@ final class StuckChange {
             return output().amountSat();
         }
 
-        /** Anything else that spends it is a program's, and must not be replaced. */
-        private boolean isChild(ChainTransaction spend) {
-            return spend.inputs().size() == 1 && spend.outputs().size() == 1
+        /** What the parent and its child spend: together they would replace whatever else does. */
+        private Set<OutPoint> spent() {
+            return Stream.concat(parent.inputs().stream().map(ChainTransaction.Input::outPoint),
+                    Stream.of(parent.outPoint(index))).collect(Collectors.toSet());
+        }
+
+        /** Anything else is a program's, or has taken the parent's place, and must not be replaced. */
+        private boolean isParentOrChild(ChainTransaction spend) {
+            return spend.txid().equals(parent.txid()) || spend.inputSpending(parent.outPoint(index)).isPresent()
+                    && spend.inputs().size() == 1 && spend.outputs().size() == 1
                     && spend.outputs().getFirst().scriptPubkey().equals(output().scriptPubkey());
         }
     }
@@ -127,11 +136,11 @@ final class StuckChange {
         List<CompletableFuture<Optional<Unspent>>> inputs = parent.inputs().stream()
                 .map(input -> chain.unspentOutput(input.outPoint()).toCompletableFuture()).toList();
         return CompletableFuture.allOf(inputs.toArray(CompletableFuture<?>[]::new))
-                .thenCompose(all -> chain.unconfirmedSpends(Set.of(parent.outPoint(change.index))))
+                .thenCompose(all -> chain.unconfirmedSpends(change.spent()))
                 .thenCombine(chain.unmined(parent.txid()), (spends, waiting) -> {
                     List<Unspent> coins = inputs.stream().flatMap(input -> input.join().stream())
                             .filter(coin -> FeeCoinSelection.isP2wpkh(coin.scriptPubkey())).toList();
-                    return coins.size() < inputs.size() || !spends.stream().allMatch(change::isChild)
+                    return coins.size() < inputs.size() || !spends.stream().allMatch(change::isParentOrChild)
                             ? Optional.empty() : waiting.map(Unmined::alone).or(() -> dropped(parent, coins));
                 });
     }

@@ -3,20 +3,26 @@ package lnhub.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import fr.acinq.bitcoin.Transaction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.WalletTakenOver;
+import lnhub.node.Await;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.Recording;
@@ -232,5 +238,30 @@ class BitcoindWalletTest extends WalletLeasesContract {
         wallet = open(chain, kept);
         assertThat(Recording.next(told.transactions).outputs()).anyMatch(output ->
                 output.scriptPubkey().equals(FUNDING) && output.amountSat() == 400_000);
+    }
+
+    /** With a child it would outbid what has taken its place, and pay whom the operator has decided not to. */
+    @Test
+    void aPaymentThatWasReplacedIsNotBroughtBackForItsChange() throws Exception {
+        deposit(500_000);
+        FundedTransaction funding = get(wallet.fund(FUNDING, 300_000, 253));
+        deposit(500_000);
+        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 100_000, 253));
+        Transaction instead = new Transaction(2, inputs(payment).stream().map(TestMoney::input).toList(),
+                List.of(TestMoney.pay(499_500)), 0);
+        assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(instead), Optional.empty()))))
+                .isInstanceOf(Published.Accepted.class);
+        assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        publish(funding.signedTx());
+        rpc.call("generateblock", TestMoney.ADDRESS, JsonNodeFactory.instance.arrayNode());
+        Set<OutPoint> change = Set.of(new OutPoint(payment.txid(), 1 - payment.outputIndex()),
+                new OutPoint(funding.txid(), 1 - funding.outputIndex()));
+        // The smaller change has its turn after the larger.
+        Await.until("a child", () -> {
+            assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+            return !Await.get(chain.unconfirmedSpends(change)).isEmpty();
+        });
+        assertThat(get(chain.unmined(payment.txid()))).isEmpty();
+        assertThat(get(chain.unmined(TestMoney.txid(instead)))).isPresent();
     }
 }
