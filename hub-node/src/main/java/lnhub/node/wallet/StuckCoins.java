@@ -116,7 +116,8 @@ final class StuckCoins {
     }
 
     private CompletionStage<Boolean> replace(ChainTransaction stuck) {
-        return replacement(stuck).thenCompose(better -> better.map(bare -> publish(stuck, bare))
+        // Not under our lock: to sign takes the wallet's, and who holds that may wait for ours.
+        return replacement(stuck).thenComposeAsync(better -> better.map(bare -> publish(stuck, bare))
                 .orElse(CompletableFuture.completedStage(false)));
     }
 
