@@ -71,19 +71,22 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private record Pruned(ChannelRef ref) implements Message {
     }
 
+    /** @param abandoned how many blocks had been abandoned when it began */
+    private record LookUp(ChannelRef ref, Inquiry inquiry, Set<OutPoint> outputs, long abandoned) {
+    }
+
     /**
      * What was looked up for a channel.
      *
-     * @param abandoned how many blocks had been abandoned when the look-up began
      * @param undoneFrom the lowest block the channel has seen that is gone, if one is
      * @param height where the chain was afterwards
      */
-    private record LookedUp(ChannelRef ref, Set<OutPoint> outputs, long abandoned, Optional<Integer> undoneFrom,
-            List<SpendSearch.Found> spends, int height) implements Message {
+    private record LookedUp(LookUp lookUp, Optional<Integer> undoneFrom, List<SpendSearch.Found> spends, int height)
+            implements Message {
     }
 
-    /** They are looked up when the channel asks again. @param abandoned as above */
-    private record NotLookedUp(ChannelRef ref, Set<OutPoint> outputs, long abandoned) implements Message {
+    /** Its outputs are looked up when the channel asks again. */
+    private record NotLookedUp(LookUp lookUp) implements Message {
     }
 
     private final Chain chain;
@@ -97,12 +100,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     /** Of fundings that may never have been there: nobody else waits for them. */
     private final SpendLookups missing;
     private final SpendLookups spent;
-    /** Channels whose seen blocks were compared with the chain since this process started. */
-    private final Set<ChannelRef> compared = new HashSet<>();
-    /** Channels whose outputs were looked up in a chain that we do not know yet up to this height. */
-    private final Map<ChannelRef, Integer> ahead = new HashMap<>();
-    /** They know what has spent their funding, not yet what took the outputs of that; with those being looked up. */
-    private final Map<ChannelRef, Optional<Set<OutPoint>>> closed = new HashMap<>();
+    private final Map<ChannelRef, Inquiry> inquiries = new HashMap<>();
     private long abandoned;
 
     /** @param blind told why nothing of the chain will be heard any more: a node must not go on like that */
@@ -197,8 +195,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             }
             case Placed placed -> fundings.confirmed(placed.ref(), placed.found(), view.tip().height());
             case Pruned pruned -> fundings.pruned(pruned.ref());
-            case LookedUp result -> lookedUp(result);
-            case NotLookedUp failed -> notLookedUp(failed.ref(), failed.outputs(), failed.abandoned());
+            case LookedUp result when isWanted(result.lookUp()) -> lookedUp(result);
+            case NotLookedUp failed when isWanted(failed.lookUp()) -> notLookedUp(failed.lookUp());
+            case LookedUp late -> { }
+            case NotLookedUp late -> { }
         }
     }
 
@@ -206,27 +206,39 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         listeners.remove(ref);
         fundings.forget(ref);
         outputs.unwatch(ref);
-        compared.remove(ref);
-        ahead.remove(ref);
-        closed.remove(ref);
+        inquiries.remove(ref);
+    }
+
+    private boolean isWanted(LookUp lookUp) {
+        return inquiries.get(lookUp.ref()) == lookUp.inquiry();
     }
 
     // --- funding outputs ---
 
     private void watchFunding(WatchFunding request) {
+        ChannelRef ref = request.ref();
         OutPoint funding = request.watch().funding();
-        if (outputs.isWatched(request.ref(), funding)) {
+        if (inquiries.computeIfAbsent(ref, first -> new Inquiry(funding)).knowsClose()) {
+            // Its close is undone, and it has forgotten all that it was told of it.
+            outputs.unwatch(ref);
+            inquiries.put(ref, inquiries.get(ref).anew());
+        }
+        if (outputs.isWatched(ref, funding)) {
             return;
         }
-        fundings.watch(request.ref(), request.watch());
-        outputs.watch(request.ref(), funding);
-        long began = abandoned;
-        tellSelf(request.ref(), Set.of(funding), unspentAt(request).thenCompose(height -> height.isPresent()
-                ? CompletableFuture.completedFuture(new LookedUp(request.ref(), Set.of(funding), began,
-                        Optional.empty(), List.of(), height.getAsInt()))
+        fundings.watch(ref, request.watch());
+        LookUp lookUp = begin(ref, Set.of(funding));
+        tellSelf(lookUp, unspentAt(request).thenCompose(height -> height.isPresent()
+                ? CompletableFuture.completedFuture(
+                        new LookedUp(lookUp, Optional.empty(), List.of(), height.getAsInt()))
                 : spends(request.watch()).thenCompose(spends ->
-                        chain.tip().thenApply(tip -> new LookedUp(request.ref(), Set.of(funding), began,
-                                Optional.empty(), spends, tip.height())))));
+                        chain.tip().thenApply(tip -> new LookedUp(lookUp, Optional.empty(), spends, tip.height())))));
+    }
+
+    private LookUp begin(ChannelRef ref, Set<OutPoint> fresh) {
+        fresh.forEach(output -> outputs.watch(ref, output));
+        inquiries.get(ref).lookingUp();
+        return new LookUp(ref, inquiries.get(ref), fresh, abandoned);
     }
 
     private CompletionStage<List<SpendSearch.Found>> spends(Effect.WatchFunding watch) {
@@ -234,16 +246,15 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 .find(Set.of(watch.funding()), watch.sinceHeight(), Set.of());
     }
 
-    private void tellSelf(ChannelRef ref, Set<OutPoint> looked, CompletionStage<LookedUp> result) {
+    private void tellSelf(LookUp lookUp, CompletionStage<LookedUp> result) {
         ActorRef<Message> self = getContext().getSelf();
-        long began = abandoned;
         result.whenComplete((found, failure) -> {
             if (failure != null) {
                 // Of an outage one line tells, not one for each channel.
                 boolean away = ChainException.is(failure, ChainException.Kind.UNREACHABLE, ChainException.Kind.BUSY);
                 LOG.atLevel(away ? Level.DEBUG : Level.WARN).log("channel {}: {} outputs could not be looked up, it"
-                        + " will ask again: {}", ref, looked.size(), failure.getMessage());
-                self.tell(new NotLookedUp(ref, looked, began));
+                        + " will ask again: {}", lookUp.ref(), lookUp.outputs().size(), failure.getMessage());
+                self.tell(new NotLookedUp(lookUp));
             } else {
                 self.tell(found);
             }
@@ -287,77 +298,60 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     /** What was spent before it was watched is looked up; what the channel has seen is compared with the chain once. */
     private void watchOutputs(ChannelRef ref, Effect.WatchOutputs request) {
-        if (fundings.learn(ref, request.funding())) {
-            closed.put(ref, Optional.empty());
-        }
+        boolean first = inquiries.computeIfAbsent(ref, unknown -> new Inquiry(request.funding())).asksForOutputs();
         Set<OutPoint> fresh = new HashSet<>(request.outputs());
         fresh.removeIf(output -> outputs.isWatched(ref, output));
-        boolean first = compared.add(ref) | closed.replace(ref, Optional.empty(), Optional.of(fresh));
         if (fresh.isEmpty() && !first) {
             return;
         }
-        fresh.forEach(output -> outputs.watch(ref, output));
-        long began = abandoned;
+        LookUp lookUp = begin(ref, fresh);
         CompletionStage<Optional<Integer>> gone = first ? SpendSearch.firstGone(chain, request.seen())
                 : CompletableFuture.completedFuture(Optional.empty());
         // What the channel knows to be taken, in blocks that are still there, needs no search: it may be months old.
         Set<OutPoint> untaken = new HashSet<>(fresh);
         untaken.removeAll(request.taken());
-        tellSelf(ref, fresh, gone.thenCompose(undone -> spent.find(
+        tellSelf(lookUp, gone.thenCompose(undone -> spent.find(
                         first && undone.isEmpty() ? untaken : fresh, request.fromHeight(), request.taken())
                         .thenCompose(spends -> chain.tip().thenApply(tip ->
-                                new LookedUp(ref, fresh, began, undone, spends, tip.height())))));
+                                new LookedUp(lookUp, undone, spends, tip.height())))));
     }
 
     private void lookedUp(LookedUp result) {
-        ChannelRef ref = result.ref();
-        if (result.abandoned() != abandoned) {
+        LookUp lookUp = result.lookUp();
+        ChannelRef ref = lookUp.ref();
+        if (lookUp.abandoned() != abandoned) {
             // What was found may be in a block that is gone, and was told to be gone before it is told at all.
-            notLookedUp(ref, result.outputs(), result.abandoned());
+            notLookedUp(lookUp);
             return;
         }
-        closed.remove(ref, Optional.of(result.outputs()));
-        result.undoneFrom().ifPresent(height -> channels.accept(ref, new Command.BlocksUndone(height)));
-        if (result.spends().isEmpty()) {
-            fundings.tellIfUnconfirmed(ref, result.outputs());
-        }
-        result.spends().forEach(found -> tellSpent(ref, found.output(), found.transaction(), found.block().tip()));
-        mempool.look(result.outputs());
-        if (result.undoneFrom().isPresent()) {
+        lookUp.inquiry().lookedUp(result.height(), result.undoneFrom().isPresent());
+        result.undoneFrom().ifPresent(height -> {
+            channels.accept(ref, new Command.BlocksUndone(height));
             // Another transaction may have spent the funding output, in an earlier block: all is looked up again.
             outputs.unwatch(ref);
-        } else if (!closed.containsKey(ref)) {
-            ahead.merge(ref, result.height(), Math::max);
-            tellCaughtUp(view.tip().height());
+        });
+        if (result.spends().isEmpty()) {
+            fundings.tellIfUnconfirmed(ref, lookUp.outputs());
         }
+        result.spends().forEach(found -> tellSpent(ref, found.output(), found.transaction(), found.block().tip()));
+        mempool.look(lookUp.outputs());
+        tellIfCaughtUp(ref, lookUp.inquiry());
     }
 
-    private void notLookedUp(ChannelRef ref, Set<OutPoint> looked, long began) {
-        outputs.unwatch(ref, looked);
-        closed.replace(ref, Optional.of(looked), Optional.empty());
-        // What has closed it may be undone since: then it asks for its funding alone.
-        if (compared.remove(ref) && began == abandoned) {
-            closed.put(ref, Optional.empty());
-        }
+    private void notLookedUp(LookUp lookUp) {
+        outputs.unwatch(lookUp.ref(), lookUp.outputs());
+        lookUp.inquiry().notLookedUp();
     }
 
-    /** Its outputs may have been taken with preimages: until it has asked for those, it is told of no block. */
     private void tellSpent(ChannelRef ref, OutPoint output, ChainTransaction transaction, Tip block) {
         channels.accept(ref, new Command.OutputSpent(output, transaction.raw(), block.height(), block.hash()));
-        if (fundings.isOf(ref, output)) {
-            closed.put(ref, Optional.empty());
-            ahead.remove(ref);
-        }
+        inquiries.get(ref).toldSpent(output);
     }
 
-    /** What the chain had when it was asked is told once its blocks have come up to there. */
-    private void tellCaughtUp(int height) {
-        List<ChannelRef> there = ahead.entrySet().stream().filter(waiting -> waiting.getValue() <= height)
-                .map(Map.Entry::getKey).toList();
-        there.forEach(ref -> {
-            ahead.remove(ref);
-            channels.accept(ref, new Command.CaughtUp(height));
-        });
+    private void tellIfCaughtUp(ChannelRef ref, Inquiry inquiry) {
+        if (inquiry.catchesUpAt(view.height())) {
+            channels.accept(ref, new Command.CaughtUp(view.height()));
+        }
     }
 
     // --- blocks ---
@@ -370,9 +364,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         }
         fundings.tellDeep(block.height());
         askForFeeRates();
-        listeners.stream().filter(ref -> !closed.containsKey(ref))
+        listeners.stream().filter(ref -> !inquiries.containsKey(ref) || !inquiries.get(ref).holdsBlocksBack())
                 .forEach(ref -> channels.accept(ref, new Command.NewBlock(block.height())));
-        tellCaughtUp(block.height());
+        inquiries.forEach(this::tellIfCaughtUp);
     }
 
     private void askForFeeRates() {
@@ -388,7 +382,6 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     private void disconnected(Block block) {
         abandoned++;
-        closed.keySet().removeIf(ref -> !fundings.isSpentOutside(block, ref));
         view.advance(block.parent());
         fundings.undone(block.height());
         listeners.forEach(ref -> channels.accept(ref, new Command.BlocksUndone(block.height())));

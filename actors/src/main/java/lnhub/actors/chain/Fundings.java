@@ -39,8 +39,6 @@ final class Fundings {
     /** By channel: whoever funds one names the output, and may name another channel's. */
     private final Map<ChannelRef, Watch> watches = new HashMap<>();
     private final Map<Bytes32, Set<ChannelRef>> byTxid = new HashMap<>();
-    /** Also of channels that came when theirs was spent already, and do not ask where it is. */
-    private final Map<ChannelRef, OutPoint> byChannel = new HashMap<>();
 
     Fundings(BiConsumer<ChannelRef, Command> channels) {
         this.channels = channels;
@@ -73,28 +71,11 @@ final class Fundings {
     }
 
     void watch(ChannelRef ref, Effect.WatchFunding wanted) {
-        learn(ref, wanted.funding());
         watches.put(ref, new Watch(wanted, Optional.empty(), false));
         byTxid.computeIfAbsent(wanted.funding().txid(), txid -> new HashSet<>()).add(ref);
     }
 
-    /** @return whether it is the first that is heard of this channel */
-    boolean learn(ChannelRef ref, OutPoint funding) {
-        return byChannel.put(ref, funding) == null;
-    }
-
-    boolean isOf(ChannelRef ref, OutPoint output) {
-        return output.equals(byChannel.get(ref));
-    }
-
-    /** Of a channel whose funding is watched, and spent: whether that stands when this block is undone. */
-    boolean isSpentOutside(Block block, ChannelRef ref) {
-        return watches.containsKey(ref) && block.transactions().stream()
-                .noneMatch(tx -> tx.inputSpending(watches.get(ref).wanted().funding()).isPresent());
-    }
-
     void forget(ChannelRef ref) {
-        byChannel.remove(ref);
         Watch watch = watches.remove(ref);
         if (watch != null) {
             byTxid.computeIfPresent(watch.wanted().funding().txid(), (txid, refs) ->

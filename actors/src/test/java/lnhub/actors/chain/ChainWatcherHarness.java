@@ -68,6 +68,13 @@ abstract class ChainWatcherHarness {
                 Set.of(output), fromHeight, seen, Set.of())));
     }
 
+    /** As a channel asks that has seen its funding spent in this block. */
+    void watchSpent(Block seen, OutPoint output) {
+        OutPoint spent = funding.outPoint(0);
+        watcher.tell(new ChainWatcher.WatchOutputs(REF, new Effect.WatchOutputs(spent, Set.of(spent, output),
+                seen.height(), Map.of(seen.height(), seen.hash()), Set.of(spent))));
+    }
+
     /** The next thing the channel is told that is not a block, nor that there is no funding yet. */
     Command next() {
         while (true) {

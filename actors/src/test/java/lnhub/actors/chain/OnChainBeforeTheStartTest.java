@@ -3,13 +3,10 @@ package lnhub.actors.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import lnhub.protocol.channel.Command;
-import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,12 +14,6 @@ import org.junit.jupiter.api.Test;
  * soon as it has been told of a height: by then it must have been told of every preimage up to there.
  */
 class OnChainBeforeTheStartTest extends ChainWatcherHarness {
-    private void watchSpent(Block seen, OutPoint output) {
-        OutPoint spent = funding.outPoint(0);
-        watcher.tell(new ChainWatcher.WatchOutputs(REF, new Effect.WatchOutputs(spent, Set.of(spent, output),
-                seen.height(), Map.of(seen.height(), seen.hash()), Set.of(spent))));
-    }
-
     @Test
     void noBlockIsToldBeforeItIsKnownWhatTookTheOutputsOfAnotherClose() throws Exception {
         chain.add(funding);
@@ -33,6 +24,7 @@ class OnChainBeforeTheStartTest extends ChainWatcherHarness {
         chain.undo();
         assertThat(next()).isEqualTo(new Command.BlocksUndone(seen.height()));
         watchFunding();
+        expectCaughtUp();
         ChainTransaction other = ScriptedChain.transaction("other", funding.outPoint(0));
         ChainTransaction preimage = ScriptedChain.transaction("preimage", other.outPoint(0));
         Block instead = chain.add(other, preimage);
@@ -42,7 +34,7 @@ class OnChainBeforeTheStartTest extends ChainWatcherHarness {
         watchSpent(instead, other.outPoint(0));
         expectSpent(preimage, instead.height());
         expectCaughtUp();
-        expectNothingBut();
+        expectNothingBut(new Command.FundingDeep(ShortChannelId.of(START + 1, 0, 0)));
     }
 
     /** A new block may have an HTLC transaction of ours, whose output is looked up in no time. */

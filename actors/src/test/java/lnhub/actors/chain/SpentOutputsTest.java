@@ -243,6 +243,7 @@ class SpentOutputsTest extends ChainWatcherHarness {
         gate.complete(null);
         told.expectNoMessage(Duration.ofMillis(200));
         watchFunding();
+        expectCaughtUp();
         expectNothingBut();
     }
 

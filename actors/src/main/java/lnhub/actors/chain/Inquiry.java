@@ -1,0 +1,92 @@
+package lnhub.actors.chain;
+
+import java.util.OptionalInt;
+import lnhub.protocol.transactions.OutPoint;
+
+/**
+ * How far the questions of one channel are answered. Told of a height, a channel on chain fails HTLCs upstream: it must
+ * have been told of every preimage up to there. So it waits while it has a question to ask, or one is being looked up.
+ * Nothing waits for ever by that: each channel repeats its question every few seconds, and asks for its funding again
+ * when its close is undone. For one thread at a time.
+ */
+final class Inquiry {
+    private final OutPoint funding;
+    private boolean wasOnChain;
+    private boolean knowsClose;
+    /** Whether it has to ask: it was told of a close or of blocks that are gone, or a look-up came to nothing. */
+    private boolean mustAsk;
+    private boolean compared;
+    private int lookUps;
+    /** Its outputs were looked up in a chain of this height, and it was not told that yet. */
+    private OptionalInt reached = OptionalInt.empty();
+
+    Inquiry(OutPoint funding) {
+        this.funding = funding;
+    }
+
+    /** Whether its last question was for the outputs of a close. */
+    boolean knowsClose() {
+        return knowsClose;
+    }
+
+    /** What takes the place of this one when the channel knows of no close any more. */
+    Inquiry anew() {
+        Inquiry next = new Inquiry(funding);
+        next.wasOnChain = true;
+        return next;
+    }
+
+    /** @return whether the blocks that it has seen are to be compared with the chain */
+    boolean asksForOutputs() {
+        boolean first = !compared;
+        wasOnChain = true;
+        knowsClose = true;
+        compared = true;
+        return first;
+    }
+
+    void lookingUp() {
+        lookUps++;
+        mustAsk = false;
+    }
+
+    /** @param height where the chain was afterwards @param undone whether blocks that it has seen are gone */
+    void lookedUp(int height, boolean undone) {
+        lookUps--;
+        mustAsk |= undone;
+        reached = OptionalInt.of(Math.max(height, reached.orElse(height)));
+    }
+
+    void notLookedUp() {
+        lookUps--;
+        mustAsk = true;
+        compared = false;
+    }
+
+    /** The outputs of what has spent its funding may have been taken already. */
+    void toldSpent(OutPoint output) {
+        if (output.equals(funding)) {
+            wasOnChain = true;
+            mustAsk = true;
+            compared = false;
+        }
+    }
+
+    /** An open channel has deadlines to keep, whatever becomes of its questions. */
+    boolean holdsBlocksBack() {
+        return wasOnChain && !isAnswered();
+    }
+
+    /** True once for what was looked up: when all is answered, and blocks have come up to where the chain was then. */
+    boolean catchesUpAt(int height) {
+        boolean there = isAnswered() && reached.isPresent() && reached.getAsInt() <= height;
+        if (there) {
+            reached = OptionalInt.empty();
+        }
+        return there;
+    }
+
+    private boolean isAnswered() {
+        return !mustAsk && lookUps == 0;
+    }
+}
