@@ -14,6 +14,7 @@ import lnhub.protocol.wire.FundingSigned;
  * connection ends the channel (BOLT 2, "Message Retransmission").
  */
 public record AwaitingSignature(Funded funded) implements Live {
+    private static final String LOST = "please close this channel: we have lost your first signature";
 
     @Override
     public Live with(Funded funded) {
@@ -42,15 +43,20 @@ public record AwaitingSignature(Funded funded) implements Live {
 
     /**
      * The database may have lost funding_signed: then the channel is paid for, and to forget it costs all. Whatever the
-     * peer or the operator does meanwhile, the chain is asked first.
+     * peer or the operator does meanwhile, the chain is asked first. A funding output that is not there may have been
+     * spent in a block: it was never published only if the watcher has searched the blocks in vain.
      */
     private Decision restarted(Command command, Link link, Context context) {
         return switch (command) {
             case Command.FundingFound found when found.published() -> {
-                String reason = "please close this channel: we have lost your first signature";
-                Decision lost = Reestablish.lost(this, link, reason);
-                yield lost.and(Decision.of(lost.link(), new Effect.Disconnect(reason)));
+                Decision lost = Reestablish.lost(this, link, LOST);
+                yield lost.and(Decision.of(lost.link(), new Effect.Disconnect(LOST)));
             }
+            case Command.FundingFound notThere when link.chainHeight().isEmpty() ->
+                    Decision.of(link, Live.watch(funded));
+            case Command.OutputSpent spent -> lostBefore(spent, link, context);
+            case Command.FundingDeep deep -> lostBefore(deep, link, context);
+            case Command.CaughtUp searched -> findFunding(link);
             // Somebody else publishes it, and does so later where he was told of a signature that is lost now.
             case Command.FundingFound notYet when funded.fundingTx().isEmpty() -> Decision.none(link);
             case Command.FundingFound nowhere -> abandon(link, "restarted before funding_signed");
@@ -62,6 +68,12 @@ public record AwaitingSignature(Funded funded) implements Live {
             case Command.ForceClose close -> findFunding(link);
             default -> Live.super.decide(command, link, context);
         };
+    }
+
+    /** @param news of a block, which shows that the channel was paid for */
+    private Decision lostBefore(Command news, Link link, Context context) {
+        Decision lost = Reestablish.lost(this, link, LOST);
+        return lost.and(new DataLost(funded, LOST).decide(news, lost.link(), context));
     }
 
     private Decision findFunding(Link link) {

@@ -161,6 +161,9 @@ class OpeningTest {
         pair.alice.tell(new Command.PayDebts());
         assertThat(pair.alice.last(Effect.FindFunding.class)).contains(new Effect.FindFunding(pair.funding));
         pair.alice.tell(new Command.FundingFound(false));
+        assertThat(pair.alice.state()).as("before the blocks are searched").isInstanceOf(AwaitingSignature.class);
+        pair.alice.tell(new Command.CaughtUp(pair.alice.node.height));
+        pair.alice.tell(new Command.FundingFound(false));
         assertThat(pair.alice.state()).isInstanceOf(Closed.class);
         assertThat(pair.alice.effects(Effect.ReleaseFunding.class)).hasSize(1);
     }

@@ -139,6 +139,8 @@ class OutsideFundingTest {
         alice.crash();
         alice.tell(new Command.PayDebts());
         alice.tell(new Command.FundingFound(false));
+        alice.tell(new Command.CaughtUp(alice.node.height));
+        alice.tell(new Command.FundingFound(false));
         assertThat(alice.state()).isInstanceOf(AwaitingSignature.class);
         alice.tell(new Command.FundingFound(true));
         assertThat(alice.state()).isInstanceOf(DataLost.class);
