@@ -112,7 +112,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         return switch (command) {
             // Nothing is said unasked: there are peers that part from us for an error, with all their channels.
             case Command.Connected connected -> Decision.none(link);
-            case Command.FromPeer message when message.message() instanceof ChannelReestablish theirs && !isMutual() ->
+            case Command.FromPeer message when message.message() instanceof ChannelReestablish theirs ->
                     answer(theirs, link, context);
             // It has crossed our error. Of all that the peer may still say it alone means something.
             case Command.FromPeer message when message.message() instanceof UpdateFulfillHtlc fulfill ->
@@ -151,7 +151,9 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 draft.effect(new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())));
             }
         }
-        draft.effect(new Effect.Send(Channel.error(funded.params().channelId(), "the channel is closed on chain")));
+        if (!isMutual()) {
+            draft.effect(new Effect.Send(Channel.error(funded.params().channelId(), "the channel is closed on chain")));
+        }
         return draft.decision();
     }
 

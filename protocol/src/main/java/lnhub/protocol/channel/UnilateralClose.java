@@ -288,8 +288,7 @@ final class UnilateralClose {
     }
 
     private static boolean showsLoss(Live state, Bytes transaction, Context context) {
-        return !state.isLost() && (state.maySignLater() || state instanceof OnChain)
-                && spendsOurs(state.funded().params(), ChainTransaction.parse(transaction))
+        return !state.isLost() && spendsOurs(state.funded().params(), ChainTransaction.parse(transaction))
                 && OnChain.provesLoss(kind(state, context.signer(), transaction), state.funded());
     }
 
