@@ -228,7 +228,8 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         }
         fundings.watch(ref, request.watch());
         LookUp lookUp = begin(ref, Set.of(funding));
-        tellSelf(lookUp, unspentAt(request).thenCompose(height -> height.isPresent()
+        int told = view.height();
+        tellSelf(lookUp, unspentAt(request).thenCompose(height -> height.orElse(-1) >= told
                 ? CompletableFuture.completedFuture(
                         new LookedUp(lookUp, Optional.empty(), List.of(), height.getAsInt()))
                 : spends(request.watch()).thenCompose(spends ->

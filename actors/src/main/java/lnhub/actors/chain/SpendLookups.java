@@ -40,7 +40,7 @@ final class SpendLookups {
      * @param known outputs whose spending whoever asks has seen: where its block has been pruned it is left out
      */
     CompletionStage<List<Found>> find(Set<OutPoint> outputs, int lowest, Set<OutPoint> known) {
-        return spent(outputs).thenCompose(spent -> {
+        return notBehind().thenCompose(there -> spent(outputs)).thenCompose(spent -> {
             if (spent.isEmpty()) {
                 return CompletableFuture.completedFuture(List.of());
             }
@@ -52,6 +52,16 @@ final class SpendLookups {
             // What the listener is still to be told comes with its block.
             return question.answer().thenApply(found -> found.stream()
                     .filter(spend -> spend.block().height() <= tip.getAsInt()).toList());
+        });
+    }
+
+    /** After a crash bitcoind lacks its last blocks for a while. Of what they spend nobody would be told again. */
+    private CompletionStage<Void> notBehind() {
+        int told = tip.getAsInt();
+        return chain.tip().thenAccept(top -> {
+            if (top.height() < told) {
+                throw new ChainException(ChainException.Kind.BUSY, "the chain is not at block " + told + " again");
+            }
         });
     }
 

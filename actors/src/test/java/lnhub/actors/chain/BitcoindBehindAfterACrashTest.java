@@ -1,0 +1,42 @@
+package lnhub.actors.chain;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/**
+ * After a crash bitcoind has forgotten its last blocks, and gets them again. Who has been told of them before is not
+ * told again: what is in them is found by a look-up, or never.
+ */
+class BitcoindBehindAfterACrashTest extends ChainWatcherHarness {
+    private static final Duration A_WHILE = Duration.ofMillis(200);
+
+    /** The close may be a revoked commitment. */
+    @Test
+    void aFundingIsNotTakenForUnspent() throws Exception {
+        chain.add(funding);
+        chain.add(close);
+        start();
+        Block forgotten = chain.drop();
+        watchFunding();
+        told.expectNoMessage(A_WHILE);
+        chain.add(close);
+        watchFunding();
+        expectSpent(close, forgotten.height());
+    }
+
+    /** What has taken it may show a preimage. */
+    @Test
+    void norIsAnOutputOfAClose() throws Exception {
+        chain.add(funding);
+        Block seen = chain.add(close);
+        chain.add(claim);
+        start();
+        Block forgotten = chain.drop();
+        watchSpent(seen, close.outPoint(0));
+        told.expectNoMessage(A_WHILE);
+        chain.add(claim);
+        watchSpent(seen, close.outPoint(0));
+        expectSpent(claim, forgotten.height());
+        expectCaughtUp();
+    }
+}
