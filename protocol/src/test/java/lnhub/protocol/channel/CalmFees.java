@@ -19,8 +19,8 @@ final class CalmFees {
 
     static void check(ChainSimulation simulation) {
         boolean calm = switch (simulation.weather) {
-            case FAIR, POOR, SLEEPY -> true;
-            case DEAR, SLOW -> false;
+            case FAIR, POOR, SLEEPY, LAGGING -> true;
+            case DEAR, SLOW, SPENDTHRIFT -> false;
         };
         if (calm) {
             CalmFees fees = new CalmFees(simulation.chain.book);

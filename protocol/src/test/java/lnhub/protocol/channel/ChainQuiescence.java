@@ -75,6 +75,10 @@ final class ChainQuiescence {
                         + chain.book.refusals);
             }
         });
+        if (node.entities.values().stream().noneMatch(entity -> entity.state instanceof OnChain)) {
+            chain.wallet(node.keys).reservedCoin().ifPresent(coin ->
+                    Invariants.fail("no coin stays locked", node + " keeps " + coin + " for nothing"));
+        }
         long earned = node.history.values().stream().mapToLong(ForwardRecord::feeMsat).sum();
         long paid = node.payments.values().stream().filter(payment -> payment.outcome()
                 .filter(Settlement::isFulfilled).isPresent()).mapToLong(payment -> payment.offer.amountMsat()).sum();

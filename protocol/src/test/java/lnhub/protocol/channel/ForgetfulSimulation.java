@@ -24,7 +24,11 @@ final class ForgetfulSimulation extends ChainSimulation {
     private boolean hasForgotten;
 
     ForgetfulSimulation(Schedule schedule, Fault fault) {
-        super(schedule, fault, SimChainFault.NONE, Optional.of(Adversary.NONE));
+        this(schedule, fault, SimChainFault.NONE);
+    }
+
+    ForgetfulSimulation(Schedule schedule, Fault fault, SimChainFault chainFault) {
+        super(schedule, fault, chainFault, Optional.of(Adversary.NONE), Optional.empty());
         this.forgetful = schedule.pick(nodes);
         invariants.forgetful = Optional.of(forgetful.keys);
     }

@@ -34,4 +34,12 @@ class ForgetfulSimulationTest {
         System.out.println("TRUSTED_DATABASE is noticed by schedule " + noticed.get().seed() + ": "
                 + noticed.get().message());
     }
+
+    @Test
+    void whoForgetsItsLossWithTheBlockThatShowedItIsNoticed() {
+        Optional<Seeds.Failure> noticed = Seeds.firstFailure(0, MOST_SCHEDULES, number ->
+                new ForgetfulSimulation(new Schedule(number, false), Fault.NONE, SimChainFault.FORGETS_LOSS).run());
+        assertThat(noticed).as("FORGETS_LOSS within " + MOST_SCHEDULES + " schedules").isPresent();
+        assertThat(noticed.get().message()).contains("never publish a revoked commitment");
+    }
 }

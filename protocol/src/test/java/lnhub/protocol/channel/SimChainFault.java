@@ -26,7 +26,12 @@ enum SimChainFault {
         }
     },
     /** What happened on chain is taken for final at once. */
-    NO_DEPTH,
+    NO_DEPTH {
+        @Override
+        ChannelPolicy policy(ChannelPolicy right) {
+            return Records.with(right, "buriedDepth", 1);
+        }
+    },
     /** Claims are published without a record of them. */
     UNRECORDED_CLAIM {
         @Override
@@ -116,6 +121,64 @@ enum SimChainFault {
             return events.stream().map(event -> event instanceof Event.ClaimPublished(var claim, var replaces)
                     ? new Event.ClaimPublished(Records.with(claim, "height", 0), replaces) : event).toList();
         }
+    },
+    /** A claim goes on paying with a coin that was spent elsewhere. */
+    SPENT_COIN {
+        @Override
+        Optional<Weather> weather() {
+            return Optional.of(Weather.SPENDTHRIFT);
+        }
+    },
+    /** Coins that pay for nothing any more stay locked. */
+    KEEPS_COINS,
+    /** Every fee rate is accepted, whatever that leaves of HTLCs. */
+    ANY_RATE {
+        @Override
+        Optional<ChainSimulation.Adversary> adversary() {
+            return Optional.of(ChainSimulation.Adversary.RAISER);
+        }
+
+        @Override
+        ChannelPolicy policy(ChannelPolicy right) {
+            return Records.with(right, "maxDustExposureMsat", Long.MAX_VALUE / 1_000);
+        }
+    },
+    /** A close is agreed on without a look at what the mempool asks for. */
+    NO_MINIMUM {
+        @Override
+        Optional<Weather> weather() {
+            return Optional.of(Weather.DEAR);
+        }
+
+        @Override
+        int minimum(ChannelState state, int rightPerKw) {
+            return state instanceof OnChain ? rightPerKw : Troubles.LOWEST_PER_KW;
+        }
+    },
+    /** That data is lost is known only while the block that has shown it is in the chain. Harms who has lost some. */
+    FORGETS_LOSS {
+        @Override
+        ChannelState believed(ChannelState state, Command command) {
+            return state instanceof OnChain closed && command instanceof Command.BlocksUndone
+                    ? Records.with(closed, "lost", false) : state;
+        }
+    },
+    /** An HTLC is given up without waiting for the blocks that whoever asks has seen already. */
+    HASTY {
+        @Override
+        Optional<Weather> weather() {
+            return Optional.of(Weather.LAGGING);
+        }
+
+        @Override
+        Optional<ChainSimulation.Adversary> adversary() {
+            return Optional.of(ChainSimulation.Adversary.LATE);
+        }
+
+        @Override
+        Optional<Command> heard(Command command, OutPoint funding) {
+            return Optional.of(ChainFault.HASTY.heard(command));
+        }
     };
 
     private static final long BUDGET_SAT = 100_000;
@@ -137,5 +200,19 @@ enum SimChainFault {
 
     List<Event> recorded(List<Event> events) {
         return events;
+    }
+
+    ChannelPolicy policy(ChannelPolicy right) {
+        return right;
+    }
+
+    /** What a channel takes for the mempool's minimum. */
+    int minimum(ChannelState state, int rightPerKw) {
+        return rightPerKw;
+    }
+
+    /** What a channel takes for its state when it is told this. */
+    ChannelState believed(ChannelState state, Command command) {
+        return state;
     }
 }

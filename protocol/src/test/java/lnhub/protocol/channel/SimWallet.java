@@ -16,8 +16,7 @@ final class SimWallet {
     private final Bytes script;
     private final Ledgerbook book;
     private final Map<Bytes32, List<OutPoint>> reserved = new HashMap<>();
-    /** A mistake: what a claim leaves of a coin is none. */
-    boolean losesChange;
+    SimChainFault fault = SimChainFault.NONE;
 
     SimWallet(Bytes script, Ledgerbook book) {
         this.script = script;
@@ -27,8 +26,11 @@ final class SimWallet {
     /** The same coins as before, unless they are spent, and more while they are not enough and there are any. */
     Optional<Command> reserve(Effect.ReserveCoins wanted) {
         Map<OutPoint, Long> coins = book.unspentSat(script);
-        coins.keySet().removeIf(coin -> losesChange && !book.isPaidOut(coin));
+        coins.keySet().removeIf(coin -> fault == SimChainFault.COIN_FOR_EACH && !book.isPaidOut(coin));
         List<OutPoint> given = reserved.computeIfAbsent(wanted.purpose(), purpose -> new ArrayList<>());
+        if (fault == SimChainFault.SPENT_COIN) {
+            given.forEach(coin -> coins.put(coin, book.paidSat(coin)));
+        }
         given.retainAll(coins.keySet());
         List<OutPoint> free = coins.keySet().stream().sorted()
                 .filter(coin -> reserved.values().stream().noneMatch(taken -> taken.contains(coin))).toList();
@@ -44,6 +46,15 @@ final class SimWallet {
     }
 
     void release(Bytes32 purpose) {
-        reserved.remove(purpose);
+        if (fault != SimChainFault.KEEPS_COINS) {
+            reserved.remove(purpose);
+        }
+    }
+
+    /** One that is kept for a claim, and in no block yet. */
+    Optional<FeeInput> reservedCoin() {
+        Map<OutPoint, Long> coins = book.unspentSat(script);
+        return inputs(reserved.values().stream().flatMap(List::stream).filter(coins::containsKey).sorted().toList(),
+                coins).stream().findFirst();
     }
 }

@@ -10,5 +10,9 @@ enum Weather {
     /** Now and then the mempool is full: it forgets what it has, and takes only what pays a lot. */
     DEAR,
     /** Now and then a block has only some of what is in the mempool: of a package the parent alone, say. */
-    SLOW
+    SLOW,
+    /** Now and then the mempool forgets a claim, and its coin is spent elsewhere. */
+    SPENDTHRIFT,
+    /** The process of a closed channel falls behind the others, and still is when they ask it to give up an HTLC. */
+    LAGGING
 }
