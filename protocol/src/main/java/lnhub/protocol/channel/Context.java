@@ -15,7 +15,8 @@ import lnhub.protocol.units.ChannelRef;
  *
  * @param blockHeight of the best block known
  * @param heightForDeadlines what the chain's height may be by now; above {@code blockHeight} while the chain cannot be
- *     heard. New HTLCs are judged by it, nothing else is: a channel is not closed because a chain is silent
+ *     heard. New HTLCs are judged by it, and none is given up below it; no channel is closed because a chain is
+ *     silent
  * @param followedSince the height from which on blocks were told one by one as they came; after an outage or a start
  *     they come all at once, and say nothing of how long anything has waited in a mempool
  * @param nowMs wall clock, milliseconds since the epoch. No deadline of an HTLC is judged by it

@@ -39,7 +39,7 @@ public record DataLost(Funded funded, String reason) implements Live {
             case Command.FromPeer message -> Decision.none(link);
             // Its answer. For some time connections are the other channels' now.
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
-            case Command.UpstreamExpiring expiring -> giveUp(expiring, link);
+            case Command.UpstreamExpiring expiring -> giveUp(expiring, link, context);
             case Command.PayDebts debts -> {
                 DecisionDraft draft = new DecisionDraft(link);
                 if (link.phase() != Link.Phase.DOWN && link.chain().spend().isEmpty()
@@ -61,8 +61,8 @@ public record DataLost(Funded funded, String reason) implements Live {
      * While the peer does not close, our HTLCs have no end, and the peers that they came from would close too. As with
      * {@link OfferedOutcomes#givenUp}, not before we were told of each block that may have a preimage.
      */
-    private Decision giveUp(Command.UpstreamExpiring expiring, Link link) {
-        return link.chainHeight().orElse(-1) < expiring.height() ? Decision.none(link)
+    private Decision giveUp(Command.UpstreamExpiring expiring, Link link, Context context) {
+        return !link.knowsAllBlocks(expiring.height(), context) ? Decision.none(link)
                 : Decision.of(link, funded.commitments().offered().htlcs().stream()
                         .filter(htlc -> htlc.origin().equals(expiring.origin()))
                         .filter(htlc -> !OfferedOutcomes.isFulfilled(htlc))

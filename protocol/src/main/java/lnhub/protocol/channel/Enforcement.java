@@ -213,11 +213,10 @@ final class Enforcement {
         return draft.decision();
     }
 
-    /** Not before everything has been told that whoever asked knew of: one of those blocks may have the preimage. */
+    /** Not before every block has been told that may have the preimage. */
     Enforcement giveUp() {
-        int told = draft.link().chainHeight().orElse(-1);
         draft.link().chain().expiring().forEach((origin, height) -> {
-            if (height <= told) {
+            if (draft.link().knowsAllBlocks(height, context)) {
                 resolve(OfferedOutcomes.givenUp(state, origin));
             }
         });

@@ -274,6 +274,16 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return chain.height();
     }
 
+    /**
+     * Whether this channel was told of each block that there may be: one of them may have a preimage. After an outage
+     * they come one after the other, and whoever asks at one of them knows no more of the next than we do.
+     *
+     * @param askedAt the height of who asks, whose process may be further on than this one
+     */
+    boolean knowsAllBlocks(int askedAt, Context context) {
+        return chainHeight().orElse(-1) >= Math.max(askedAt, context.heightForDeadlines());
+    }
+
     private Link at(int height) {
         return with(chain.at(OptionalInt.of(height)));
     }
