@@ -249,7 +249,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     private void tellSelf(LookUp lookUp, CompletionStage<LookedUp> result) {
         ActorRef<Message> self = getContext().getSelf();
-        result.whenComplete((found, failure) -> {
+        // A later commitment or a preimage in the mempool must be known before the channel goes on.
+        CompletionStage<LookedUp> all =
+                result.thenCompose(found -> mempool.look(lookUp.outputs()).thenApply(told -> found));
+        all.whenComplete((found, failure) -> {
             if (failure != null) {
                 // Of an outage one line tells, not one for each channel.
                 boolean away = ChainException.is(failure, ChainException.Kind.UNREACHABLE, ChainException.Kind.BUSY);
@@ -335,7 +338,6 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             fundings.tellIfUnconfirmed(ref, lookUp.outputs());
         }
         result.spends().forEach(found -> tellSpent(ref, found.output(), found.transaction(), found.block().tip()));
-        mempool.look(lookUp.outputs());
         tellIfCaughtUp(ref, lookUp.inquiry());
     }
 

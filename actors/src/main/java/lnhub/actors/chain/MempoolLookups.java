@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -27,6 +29,7 @@ final class MempoolLookups {
     private final Consumer<ChainTransaction> found;
     private final Duration pause;
     private Set<OutPoint> next = new HashSet<>();
+    private CompletableFuture<Void> nextTold = new CompletableFuture<>();
     private boolean asking;
     private long askedAgainNanos;
     /** What was there when all were looked up last. */
@@ -63,22 +66,32 @@ final class MempoolLookups {
         spends.stream().filter(spend -> !before.contains(spend.txid())).forEach(found);
     }
 
-    void look(Set<OutPoint> outputs) {
+    /** @return completes when what spends them was told, or cannot be known now: a mempool may load for minutes */
+    CompletionStage<Void> look(Set<OutPoint> outputs) {
+        if (outputs.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletionStage<Void> told;
         synchronized (this) {
             next.addAll(outputs);
-            if (asking || next.isEmpty()) {
-                return;
+            told = nextTold;
+            if (asking) {
+                return told;
             }
             asking = true;
         }
         ask();
+        return told;
     }
 
     private void ask() {
         Set<OutPoint> now;
+        CompletableFuture<Void> told;
         synchronized (this) {
             now = next;
+            told = nextTold;
             next = new HashSet<>();
+            nextTold = new CompletableFuture<>();
             if (now.isEmpty()) {
                 asking = false;
                 return;
@@ -93,6 +106,7 @@ final class MempoolLookups {
                 LOG.warn("what spends {} outputs in the mempool is not known until it is looked up again: {}",
                         now.size(), failure.getMessage());
             }
+            told.complete(null);
             ask();
         });
     }

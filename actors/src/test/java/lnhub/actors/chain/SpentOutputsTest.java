@@ -3,7 +3,6 @@ package lnhub.actors.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -32,16 +31,18 @@ class SpentOutputsTest extends ChainWatcherHarness {
         expectSpent(claim, START + 3);
     }
 
-    /** Whoever was not there when it came must not wait for a block to hear of it. */
+    /**
+     * Once it has caught up a channel closes for a peer's numbers, and fails HTLCs upstream: the mempool may have a
+     * later commitment than it knows, or a preimage.
+     */
     @Test
-    void whatTheMempoolHasAlreadyIsTold() throws Exception {
+    void whatTheMempoolHasAlreadyIsToldBeforeTheChannelMayGoOn() throws Exception {
         chain.add(funding);
         chain.mempool(close);
         start();
         watchFunding();
-        List<Command> told = List.of(next(), next());
-        assertThat(told).contains(new Command.OutputSpentUnconfirmed(funding.outPoint(0), close.raw()));
-        assertThat(told).hasAtLeastOneElementOfType(Command.CaughtUp.class);
+        assertThat(next()).isEqualTo(new Command.OutputSpentUnconfirmed(funding.outPoint(0), close.raw()));
+        expectCaughtUp();
     }
 
     /** Of a large mempool bitcoind tells nothing without ZMQ: a preimage in it may be worth an HTLC. */
