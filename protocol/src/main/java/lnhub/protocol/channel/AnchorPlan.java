@@ -84,6 +84,22 @@ final class AnchorPlan {
         return wanted.stream().map(batch -> inTurn(batch, chain, context)).toList();
     }
 
+    /**
+     * Whether what is due has not offered the estimate yet, by itself or with a child: it lacks a coin. To raise its
+     * fee for these blocks would take the coins of all that wait behind it.
+     */
+    static boolean isUntried(OnChain state, Hearsay chain, Context context) {
+        List<ClaimBatch> wanted = state.claims().isEmpty() ? wanted(state, chain, context) : List.of();
+        return !wanted.isEmpty() && wanted.stream().allMatch(batch -> batch.blocksLeft() < FeePolicy.SECURITY_DELAY
+                && ownPerKw(batch.unconfirmed().feeSat(), batch.unconfirmed().weight())
+                < FeePolicy.feeratePerKw(batch.blocksLeft(), context.feerateWithin(), FeePolicy.HIGHEST_PER_KW));
+    }
+
+    /** A commitment's own fee was rounded down. */
+    private static long ownPerKw(long feeSat, long weight) {
+        return (feeSat + 1) * 1000 / weight;
+    }
+
     /** Our anchors on all commitments in force, and on one in the chain that was revoked. */
     static List<OutPoint> anchors(OnChain state, Signer signer) {
         Commitments commitments = state.funded().commitments();
@@ -163,8 +179,7 @@ final class AnchorPlan {
                 waited, blocksLeft, highest);
         long wantedPerKw = Math.max(dueNowPerKw,
                 chain.haste().map(haste -> Math.min(haste.feeratePerKw(), highest)).orElse(0L));
-        // Its own fee was rounded down.
-        boolean paysEnough = (waiting.feeSat() + 1) * 1000 / weight >= wantedPerKw;
+        boolean paysEnough = ownPerKw(waiting.feeSat(), weight) >= wantedPerKw;
         return paysEnough ? Optional.empty() : waiting.anchor().map(anchor -> new ClaimBatch(List.of(anchor),
                 blocksLeft, budgetSat, new ClaimRequest.Unconfirmed(weight, waiting.feeSat()),
                 Optional.of(waiting.transaction()), wantedPerKw));

@@ -279,7 +279,8 @@ final class Enforcement {
     }
 
     private void payForCommitment(ClaimPlan plan) {
-        draft.link(draft.link().closing(context.blockHeight()));
+        draft.link(draft.link().closing(context.blockHeight(),
+                AnchorPlan.isUntried(state, draft.link().chain(), context)));
         List<ClaimBatch> all = AnchorPlan.wanted(state, draft.link().chain(), context);
         releaseStranded(all);
         for (ClaimBatch wanted : all) {

@@ -324,9 +324,9 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.with(haste));
     }
 
-    /** A commitment waits for a block. */
-    Link closing(int height) {
-        return chain.closing().isPresent() ? this : with(chain.closing(height));
+    /** A commitment waits for a block. @param anew what it has waited so far does not count */
+    Link closing(int height, boolean anew) {
+        return chain.closing().isPresent() && !anew ? this : with(chain.closing(height));
     }
 
     private Link with(Hearsay chain) {
