@@ -37,6 +37,9 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
             .thenComparingLong(Claim::deadline).thenComparingLong(Claim::lockTime)
             .thenComparing(Comparator.comparingLong(Claim::amountSat).reversed());
 
+    /** Of scarce coins, what must leave something leaves at most one part in so many. */
+    private static final int SPARE_SHARE = 10;
+
     /** In blocks: so long at least HTLCs upstream outlive ours once the end of a channel is in a block. */
     private static final int UPSTREAM_LEFT = 60;
 
@@ -146,11 +149,12 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
     }
 
     /** What it asks of the wallet. @param replacedFeeSat of the transaction that it is to take the place of */
-    Effect.ReserveCoins coins(long feeratePerKw, long replacedFeeSat, Bytes script) {
+    Effect.ReserveCoins coins(long feeratePerKw, long replacedFeeSat, Bytes script, OnChain state) {
         long weight = weight(0);
         long feeSat = Math.max(feeratePerKw * weight / 1000 - unconfirmed.feeSat(),
                 replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000);
-        return new Effect.ReserveCoins(purpose(), feeSat + ShutdownScript.dustThresholdSat(script) + 1,
+        long leftSat = precedesHtlcs(state) ? (feeSat + feeratePerKw * COIN_WEIGHT / 1000) / (SPARE_SHARE - 1) : 0;
+        return new Effect.ReserveCoins(purpose(), feeSat + leftSat + ShutdownScript.dustThresholdSat(script) + 1,
                 (int) feeratePerKw);
     }
 
@@ -209,6 +213,20 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
     /** Whether some can be left out, and others are lost by waiting for them. */
     boolean isDivisible() {
         return claims.size() > 1 && claims.getFirst().deadline() != Claim.NO_DEADLINE;
+    }
+
+    /**
+     * What it leaves of its coins at least. Our commitment confirms in vain where nothing is left for its HTLC
+     * transactions, at fees that nobody knows yet. Several claims leave a little, or none of them could take the place
+     * of all when fees rise: a replacement pays more than what it replaces (BIP 125, rule 4).
+     */
+    long leftSat(long coinsSat, OnChain state) {
+        long shareSat = coinsSat / SPARE_SHARE;
+        return precedesHtlcs(state) ? shareSat : claims.size() == 1 ? 0 : Math.min(shareSat, relayFeeSat());
+    }
+
+    private boolean precedesHtlcs(OnChain state) {
+        return parent.isPresent() && parent.equals(state.transaction()) && ClaimWeight.of(state) > 0;
     }
 
     /** What a transaction must pay more than the one that it replaces (BIP 125, rule 4). */

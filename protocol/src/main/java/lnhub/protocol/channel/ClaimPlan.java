@@ -30,8 +30,6 @@ import lnhub.protocol.units.Bytes32;
 final class ClaimPlan {
     /** A replacement is worth its own relay only if it pays noticeably more. */
     private static final int LEAST_RAISE_PERCENT = 10;
-    /** Of scarce coins, several claims together leave at most one part in so many. */
-    private static final int SPARE_SHARE = 10;
 
     private final OnChain state;
     private final DecisionDraft draft;
@@ -247,7 +245,7 @@ final class ClaimPlan {
     }
 
     private void askForCoins(ClaimBatch wanted, long rate, long replacedFeeSat) {
-        asks.add(Map.entry(wanted, wanted.coins(rate, replacedFeeSat, script)));
+        asks.add(Map.entry(wanted, wanted.coins(rate, replacedFeeSat, script, state)));
     }
 
     /** When all is planned: who asks first may get the only coin, whether or not something waits for it already. */
@@ -356,17 +354,13 @@ final class ClaimPlan {
         return given.stream().mapToLong(FeeInput::amountSat).sum() - ShutdownScript.dustThresholdSat(script);
     }
 
-    /**
-     * At most what these coins can pay, where claims do not pay for themselves. Several leave a little, or none of them
-     * could take the place of all when fees rise: a replacement pays more than what it replaces (BIP 125, rule 4).
-     */
+    /** At most what these coins can pay, where claims do not pay for themselves. */
     private long affordable(ClaimBatch wanted, List<FeeInput> given, long rate) {
         if (!wanted.needsCoins()) {
             return rate;
         }
         long mostSat = spendableSat(given);
-        long leftSat = wanted.claims().size() == 1 ? 0 : Math.min(mostSat / SPARE_SHARE, wanted.relayFeeSat());
-        return Math.min(rate, wanted.ratePaidWith(mostSat - leftSat, given.size()));
+        return Math.min(rate, wanted.ratePaidWith(mostSat - wanted.leftSat(mostSat, state), given.size()));
     }
 
     /**
