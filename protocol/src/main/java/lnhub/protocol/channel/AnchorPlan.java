@@ -170,8 +170,11 @@ final class AnchorPlan {
         // may cost is for the operator to say.
         int within = chain.haste().isPresent() ? FeePolicy.RELAXED_TARGET : 1;
         long patientSat = (weight + CHILD_WEIGHT) * context.feerateWithin().applyAsInt(within) / 1000;
-        long worthSat = budgetSat(commitments);
-        long budgetSat = Math.max(blocksLeft < RELAXED_BLOCKS ? worthSat : Math.min(worthSat, patientSat),
+        // So can the balance, always: an HTLC of a few satoshi that is due must not have it spent on haste.
+        long balanceSat = commitments.localMsat() / BALANCE_SHARE / 1000;
+        long dueSat = htlcBudgetSat(commitments);
+        long budgetSat = Math.max(blocksLeft < RELAXED_BLOCKS ? dueSat + Math.min(balanceSat, patientSat)
+                        : Math.min(dueSat + balanceSat, patientSat),
                 chain.haste().map(haste -> haste.budgetSat() - haste.budgetSat() / SPARE_SHARE).orElse(0L));
         long highest = Math.min(budgetSat * 1000 / weight, FeePolicy.HIGHEST_PER_KW);
         int waited = waited(waiting, commitments, chain, context);
@@ -196,23 +199,22 @@ final class AnchorPlan {
     }
 
     /**
-     * Until the first HTLC can be taken by the peer, or must be taken by us before it is due upstream. Also one that
+     * When the first HTLC can be taken by the peer, or must be taken by us before it is due upstream. Also one that
      * the waiting commitment lacks: until that is in a block the peer can publish another, which it has not revoked.
      */
-    private static int blocksLeft(Commitments commitments, int nextHeight) {
-        long left = RELAXED_BLOCKS;
-        for (Htlc.Offered htlc : commitments.offered().htlcs()) {
-            left = Math.min(left, htlc.cltvExpiry() + FeePolicy.SECURITY_DELAY - nextHeight);
-        }
-        for (Htlc.Received htlc : commitments.received().htlcs()) {
-            left = htlc.preimage().isPresent() ? Math.min(left, htlc.cltvExpiry() - nextHeight) : left;
-        }
-        return (int) Math.max(0, left);
+    static Optional<Integer> deadline(Commitments commitments) {
+        return Stream.concat(
+                commitments.offered().htlcs().stream().map(htlc -> htlc.cltvExpiry() + FeePolicy.SECURITY_DELAY),
+                commitments.received().htlcs().stream().filter(htlc -> htlc.preimage().isPresent())
+                        .map(Htlc::cltvExpiry)).min(Long::compare).map(Long::intValue);
     }
 
-    private static long budgetSat(Commitments commitments) {
-        long balanceMsat = commitments.localMsat() / BALANCE_SHARE;
-        long msat = balanceMsat;
+    static int blocksLeft(Commitments commitments, int nextHeight) {
+        return deadline(commitments).map(due -> Math.clamp(due - nextHeight, 0, RELAXED_BLOCKS)).orElse(RELAXED_BLOCKS);
+    }
+
+    private static long htlcBudgetSat(Commitments commitments) {
+        long msat = 0;
         for (Htlc.Offered htlc : commitments.offered().htlcs()) {
             msat += htlc.amountMsat() / 2;
         }
@@ -220,6 +222,6 @@ final class AnchorPlan {
             msat += htlc.preimage().isPresent() ? htlc.amountMsat() / 2 : 0;
         }
         // Whoever opens and ends small channels would have all coins of the wallet pay for them.
-        return msat == balanceMsat ? msat / 1000 : Math.max(LEAST_BUDGET_SAT, msat / 1000);
+        return msat == 0 ? 0 : Math.max(LEAST_BUDGET_SAT, msat / 1000);
     }
 }

@@ -262,7 +262,7 @@ final class ClaimPlan {
     }
 
     private long raised(PublishedClaim published, ClaimBatch wanted, int coins) {
-        return FeePolicy.raisedPerKw(published.feeratePerKw(), context.blocksWaited(published.height()),
+        return FeePolicy.raisedPerKw(published.feeratePerKw(), draft.link().chain().waited(published, context),
                 wanted.blocksLeft(), highest(wanted, coins));
     }
 

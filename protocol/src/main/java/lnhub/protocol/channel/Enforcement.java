@@ -60,7 +60,7 @@ final class Enforcement {
         List<PublishedClaim> before = state.claims();
         List<OutPoint> taken = ChainClaims.takenBy(transaction, spent.output(), state, context.signer());
         taken.forEach(output -> record(new Event.OutputTaken(output, taken(output, spent, transaction))));
-        draft.link(draft.link().withoutRefusals());
+        draft.link(draft.link().with(draft.link().chain().withoutRefusals()));
         releaseFormer(before);
         // More may be kept for it than it has spent: coins that it left out, or got for a replacement.
         state.claims().stream().filter(claim -> claim.txid().equals(transaction.txid())).forEach(this::release);
@@ -250,6 +250,7 @@ final class Enforcement {
 
     /** @param reserved coins that the wallet has just given */
     private ClaimPlan publish(Optional<Command.CoinsReserved> reserved) {
+        draft.link(draft.link().with(draft.link().chain().comparing(state.claims(), context)));
         ClaimPlan plan = new ClaimPlan(state, draft, context, reserved);
         Optional<List<Claim>> open = ChainClaims.of(state, context.signer()).map(ChainClaims::open);
         if (context.walletScript().isEmpty() && open.filter(List::isEmpty).isEmpty()) {

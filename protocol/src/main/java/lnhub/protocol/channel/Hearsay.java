@@ -11,6 +11,7 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 
 /**
  * What a channel has been told of the chain and does not record.
@@ -26,40 +27,68 @@ import lnhub.protocol.units.Bytes;
  * @param closing the height at which a commitment began to wait for a block, as far as this process knows
  * @param refused the first outputs of claims that have had coins in vain, in the order of their turns
  * @param tooDear the first outputs of claims that gave their coins back, each with the rate that its budget paid
+ * @param belowMinimum claims by txid, each with the last height at which it paid less than the mempool asked for
  */
 public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded, Map<Origin, Integer> expiring,
         Rivals rivals, Optional<Command.Hasten> haste, OptionalInt closing, List<OutPoint> refused,
-        Map<OutPoint, Long> tooDear) {
+        Map<OutPoint, Long> tooDear, Map<Bytes32, Integer> belowMinimum) {
     static final Hearsay UNKNOWN = new Hearsay(OptionalInt.empty(), Optional.empty(), false, Map.of(), Rivals.NONE,
-            Optional.empty(), OptionalInt.empty(), List.of(), Map.of());
+            Optional.empty(), OptionalInt.empty(), List.of(), Map.of(), Map.of());
 
     Hearsay at(OptionalInt height) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear, belowMinimum);
     }
 
     Hearsay with(Optional<Seen> spend) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear, belowMinimum);
     }
 
     Hearsay unfunded(boolean unfunded) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear, belowMinimum);
     }
 
     Hearsay with(Map<Origin, Integer> expiring) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear, belowMinimum);
     }
 
     Hearsay with(Rivals rivals) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, tooDear, belowMinimum);
     }
 
     Hearsay with(Command.Hasten wanted) {
         return new Hearsay(height, spend, unfunded, expiring, rivals, Optional.of(wanted), closing, refused,
-                tooDear);
+                tooDear, belowMinimum);
     }
 
     Hearsay closing(int since) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since), refused, tooDear);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since), refused, tooDear,
+                belowMinimum);
+    }
+
+    /** A commitment whose child has room in the mempool again waits anew. @param claims all that are published */
+    Hearsay comparing(List<PublishedClaim> claims, Context context) {
+        Map<Bytes32, Integer> now = new HashMap<>();
+        int roomSince = 0;
+        for (PublishedClaim claim : claims) {
+            if (claim.feeratePerKw() < context.feerates().mempoolMinimum()) {
+                now.put(claim.txid(), context.blockHeight());
+            } else if (belowMinimum.containsKey(claim.txid())) {
+                now.put(claim.txid(), belowMinimum.get(claim.txid()));
+                roomSince = Math.max(roomSince, Math.min(now.get(claim.txid()) + 1, context.blockHeight()));
+            }
+        }
+        OptionalInt since = closing.isEmpty() ? closing : OptionalInt.of(Math.max(closing.getAsInt(), roomSince));
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, since, refused, tooDear, Map.copyOf(now));
+    }
+
+    /**
+     * For how many blocks its fee was found too low. Once the mempool has room for it again, those in which it had
+     * none say nothing: it would leap to its whole budget just when fees have fallen.
+     */
+    int waited(PublishedClaim claim, Context context) {
+        boolean hasRoom = claim.feeratePerKw() >= context.feerates().mempoolMinimum();
+        return context.blocksWaited(hasRoom ? belowMinimum.getOrDefault(claim.txid(), claim.height() - 1) + 1
+                : claim.height());
     }
 
     /** What waits for its turn keeps its place: it may have failed with what the one before it had left. */
@@ -70,14 +99,14 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
     private Hearsay withLast(OutPoint first) {
         return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing,
                 Stream.concat(refused.stream().filter(other -> !other.equals(first)), Stream.of(first)).toList(),
-                tooDear);
+                tooDear, belowMinimum);
     }
 
     Hearsay tooDear(ClaimBatch batch, long paidPerKw) {
         Map<OutPoint, Long> more = new HashMap<>(tooDear);
         more.put(first(batch), paidPerKw);
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, Map.copyOf(more))
-                .refusing(first(batch));
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, Map.copyOf(more),
+                belowMinimum).refusing(first(batch));
     }
 
     /**
@@ -85,7 +114,8 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
      * with a small one: it would wait behind all that expire later, however little they are worth.
      */
     Hearsay withoutRefusals() {
-        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, List.of(), tooDear);
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, List.of(), tooDear,
+                belowMinimum);
     }
 
     /**

@@ -316,10 +316,6 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.asking(batches, context));
     }
 
-    Link withoutRefusals() {
-        return with(chain.withoutRefusals());
-    }
-
     Link hastened(Command.Hasten haste) {
         return with(chain.with(haste));
     }
@@ -329,7 +325,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return chain.closing().isPresent() && !anew ? this : with(chain.closing(height));
     }
 
-    private Link with(Hearsay chain) {
+    Link with(Hearsay chain) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
                 chain, half, patience);
     }
