@@ -14,6 +14,7 @@ import lnhub.actors.NodeApi.Limits;
 import lnhub.actors.NodeApi.PendingChannel;
 import lnhub.actors.NodeApi.PendingHtlc;
 import lnhub.actors.NodeApi.PendingState;
+import lnhub.actors.chain.ChainView;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.protocol.channel.AwaitingReady;
@@ -27,6 +28,7 @@ import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.OnChainBalances;
+import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.claims.FundingSpend;
@@ -109,16 +111,25 @@ final class ChannelQueries {
             case OnChain s -> Optional.of(OnChainBalances.of(s, services.channels().signers().apply(ref))
                     .filter(balances -> !(s.spend().orElse(null) instanceof FundingSpend.MutualClose))
                     .map(balances -> pending(s, PendingState.FORCE_CLOSING, balances))
-                    .orElseGet(() -> pending(s, PendingState.WAITING_CLOSE)));
+                    .orElseGet(() -> pending(s, PendingState.WAITING_CLOSE, waiting(s))));
             case DataLost s -> Optional.of(pending(s, PendingState.WAITING_CLOSE));
         };
     }
 
+    private List<PendingClaim> waiting(OnChain state) {
+        ChainView view = services.chain().view();
+        return PendingClaim.ofCommitment(state, view.height(), view::feerateWithin).stream().toList();
+    }
+
     private static PendingChannel pending(Live state, PendingState kind) {
+        return pending(state, kind, List.of());
+    }
+
+    private static PendingChannel pending(Live state, PendingState kind, List<PendingClaim> claims) {
         Balances balances = Balances.of(state);
         long costsSat = state.funded().params().funder() ? balances.commitFeeSat() + balances.anchorsSat() : 0;
         long limboSat = kind == PendingState.OPENING ? 0 : Math.max(0, balances.localMsat() / 1000 - costsSat);
-        return pending(state, kind, new OnChainBalances(limboSat, 0, 0, List.of(), List.of()));
+        return pending(state, kind, new OnChainBalances(limboSat, 0, 0, List.of(), claims));
     }
 
     private static PendingChannel pending(Live state, PendingState kind, OnChainBalances onChain) {

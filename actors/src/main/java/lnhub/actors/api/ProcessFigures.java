@@ -124,15 +124,19 @@ final class ProcessFigures implements FiguresApi {
     private List<PendingClaim> allPending() {
         Map<ChannelRef, Claims> before = known;
         Map<ChannelRef, Claims> now = new HashMap<>();
+        List<PendingClaim> all = new ArrayList<>();
+        ChainView view = services.chain().view();
         for (NodeChannels.Seen seen : channels.seen()) {
             if (seen.state() instanceof OnChain ended) {
+                PendingClaim.ofCommitment(ended, view.height(), view::feerateWithin).ifPresent(all::add);
                 Claims claims = before.get(seen.ref());
                 now.put(seen.ref(), claims != null && claims.revision() == seen.revision() ? claims
                         : new Claims(seen.revision(), pending(seen.ref(), ended)));
             }
         }
         known = now;
-        return now.values().stream().flatMap(claims -> claims.pending().stream()).toList();
+        now.values().forEach(claims -> all.addAll(claims.pending()));
+        return all;
     }
 
     private List<PendingClaim> pending(ChannelRef ref, OnChain ended) {

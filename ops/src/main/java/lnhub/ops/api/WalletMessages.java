@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import lnhub.actors.NodeApi.PendingChannel;
+import lnhub.actors.NodeApi.PendingState;
 import lnhub.actors.WalletApi;
 import lnhub.actors.WalletApi.Coin;
 import lnhub.actors.WalletApi.Span;
@@ -133,6 +134,7 @@ final class WalletMessages {
 
     static PendingSweepsResponse pendingSweeps(List<PendingChannel> channels) {
         return PendingSweepsResponse.newBuilder().addAllPendingSweeps(channels.stream()
+                .filter(channel -> channel.state() == PendingState.FORCE_CLOSING)
                 .flatMap(channel -> channel.claims().stream()).map(WalletMessages::sweep).toList()).build();
     }
 

@@ -1,8 +1,13 @@
 package lnhub.protocol.channel;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 
 /**
  * An output on chain that is ours to take and that nobody has taken yet, for people to read.
@@ -22,6 +27,30 @@ public record PendingClaim(OutPoint outPoint, long amountSat, int fromHeight, Op
      */
     public boolean awaitsBlock(long leastPerKw) {
         return published.filter(ours -> ours.feeratePerKw() >= leastPerKw).isPresent();
+    }
+
+    /**
+     * The funding output of a channel that is closed by force, while no block has a commitment: our balance and HTLCs
+     * hang on it. Nothing counts as published while one that is due pays too little, and has no child that pays for it.
+     *
+     * @param feerateWithin what confirms within so many blocks
+     */
+    public static Optional<PendingClaim> ofCommitment(OnChain state, int height, IntUnaryOperator feerateWithin) {
+        if (state.facts().spend().isPresent() || state.transaction().isEmpty() || state.lost()) {
+            return Optional.empty();
+        }
+        Commitments commitments = state.funded().commitments();
+        Balances balances = Balances.of(state);
+        OutPoint funding = commitments.params().funding();
+        Bytes raw = state.transaction().orElseThrow();
+        int blocksLeft = AnchorPlan.blocksLeft(commitments, height + 1);
+        boolean lacksChild = commitments.params().format().hasAnchors() && blocksLeft < AnchorPlan.RELAXED_BLOCKS
+                && balances.feeratePerKw() < feerateWithin.applyAsInt(Math.max(1, blocksLeft));
+        Optional<PublishedClaim> published = state.claims().stream().findFirst().or(() -> lacksChild ? Optional.empty()
+                : Optional.of(new PublishedClaim(ChainTransaction.parse(raw).txid(), raw, List.of(funding), List.of(),
+                        balances.commitFeeSat(), balances.feeratePerKw(), 0)));
+        long msat = balances.localMsat() + balances.htlcs().stream().mapToLong(Balances.InFlight::amountMsat).sum();
+        return Optional.of(new PendingClaim(funding, msat / 1000, 0, AnchorPlan.deadline(commitments), published));
     }
 
     static PendingClaim of(Claim claim, OnChain state) {
