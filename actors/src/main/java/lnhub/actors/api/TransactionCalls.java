@@ -15,6 +15,7 @@ import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.persistence.tables.TransactionLabels;
 import lnhub.persistence.tables.WalletTransactions;
+import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.claims.ChainTransaction;
@@ -140,8 +141,11 @@ final class TransactionCalls implements TransactionApi {
     }
 
     private static boolean waitsForABlock(ShownChannel channel) {
-        return channel.state() instanceof OnChain closing && closing.spentBy().isEmpty()
-                && closing.funded().params().format().hasAnchors();
+        return switch (channel.state()) {
+            case OnChain forced -> forced.spentBy().isEmpty() && forced.funded().params().format().hasAnchors();
+            case Closing agreed -> agreed.paysCloseScript();
+            default -> false;
+        };
     }
 
     /** One that pays too little is dropped by the mempool: of somebody else's it is not known any more what it pays. */

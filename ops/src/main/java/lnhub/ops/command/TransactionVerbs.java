@@ -106,7 +106,7 @@ final class TransactionVerbs {
         }
     }
 
-    @Command(name = "bumpforceclosefee", description = "Let a channel that was closed by force confirm sooner.")
+    @Command(name = "bumpforceclosefee", description = "Let the close of a channel confirm sooner, a mutual one too.")
     static final class BumpForceCloseFee extends Verb {
         @Parameters(paramLabel = "TXID:INDEX", description = "the channel's funding output")
         private String channel;

@@ -39,6 +39,7 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
             case Command.Connected connected when link.patience().isRebuffed(context.nowMs()) -> Decision.none(link);
             case Command.NewBlock block when !UnilateralClose.isNeverFunded(this, link, block.height()) ->
                     payForIt(link, context);
+            case Command.Hasten haste -> Decision.of(link.hastened(haste), child(Optional.of(haste), context));
             // What was agreed may pay too little for any mempool: whichever transaction gets into a block ends it.
             case Command.ForceClose close -> UnilateralClose.forceClose(this, link, context, close.reason());
             default -> Live.super.decide(command, link, context);
@@ -48,19 +49,31 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
     /** Fees may have risen since it was agreed. Nothing is at stake but time: it is looked at every few blocks. */
     private Decision payForIt(Link link, Context context) {
         int waited = link.chain().spend().map(seen -> context.blocksWaited(seen.height())).orElse(0);
-        if (waited == 0 || waited % FeePolicy.PATIENCE != 0) {
-            return Decision.none(link);
-        }
+        return waited == 0 || waited % FeePolicy.PATIENCE != 0 ? Decision.none(link)
+                : Decision.of(link, child(link.chain().haste(), context));
+    }
+
+    /** None where the close pays enough by itself, or a child would cost too much. */
+    private Effect.Unbinding[] child(Optional<Command.Hasten> haste, Context context) {
         ChainTransaction close = ChainTransaction.parse(transaction);
         long feeSat = funded.params().capacitySat()
                 - close.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
         int weight = ClosingTransaction.weight(close.outputs().stream()
                 .map(ChainTransaction.Output::scriptPubkey).toArray(Bytes[]::new));
-        return ChildTransaction.of(close, new ClaimRequest.Unconfirmed(weight, feeSat), funded.params().closeScript(),
-                        context.feerateWithin().applyAsInt(FeePolicy.RELAXED_TARGET))
-                .map(child -> Decision.of(link, new Effect.PublishClaimAgain(
-                        new Publication(child, Optional.of(transaction), true))))
-                .orElseGet(() -> Decision.none(link));
+        ClaimRequest.Unconfirmed unconfirmed = new ClaimRequest.Unconfirmed(weight, feeSat);
+        Bytes script = funded.params().closeScript();
+        int dayPerKw = context.feerateWithin().applyAsInt(FeePolicy.RELAXED_TARGET);
+        return haste.flatMap(wanted -> ChildTransaction.hasty(close, unconfirmed, script,
+                        Math.max(wanted.feeratePerKw(), dayPerKw), wanted.budgetSat()))
+                .or(() -> ChildTransaction.of(close, unconfirmed, script, dayPerKw)).stream()
+                .map(child -> new Effect.PublishClaimAgain(new Publication(child, Optional.of(transaction), true)))
+                .toArray(Effect.Unbinding[]::new);
+    }
+
+    /** Whether it has an output to the script that the channel was opened with, which a child could spend. */
+    public boolean paysCloseScript() {
+        return ChainTransaction.parse(transaction).outputs().stream()
+                .anyMatch(output -> output.scriptPubkey().equals(funded.params().closeScript()));
     }
 
     private void watch(DecisionDraft draft) {

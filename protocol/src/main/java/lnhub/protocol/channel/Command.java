@@ -123,7 +123,7 @@ public sealed interface Command {
     }
 
     /**
-     * Pay more for a commitment that waits for a block, as long as this process lives.
+     * Pay more for a commitment or a mutual close that waits for a block, as long as this process lives.
      *
      * @param feeratePerKw for it and for the transaction that pays for it
      * @param budgetSat what that one may cost

@@ -24,9 +24,31 @@ public final class ChildTransaction {
      */
     public static Optional<Bytes> of(
             ChainTransaction parent, ClaimRequest.Unconfirmed unconfirmed, Bytes script, long feeratePerKw) {
-        int index = parent.outputs().stream().map(ChainTransaction.Output::scriptPubkey).toList().indexOf(script);
+        int index = index(parent, script);
         return index < 0 ? Optional.empty() : of(parent, index, unconfirmed, feeratePerKw,
                 parent.outputs().get(index).amountSat() / MOST_SHARE);
+    }
+
+    /** The same for who is in a hurry: where the rate costs more than the budget, that is paid. */
+    public static Optional<Bytes> hasty(ChainTransaction parent, ClaimRequest.Unconfirmed unconfirmed, Bytes script,
+            long feeratePerKw, long budgetSat) {
+        int index = index(parent, script);
+        if (index < 0) {
+            return Optional.empty();
+        }
+        long mostSat = Math.min(budgetSat,
+                parent.outputs().get(index).amountSat() - ShutdownScript.dustThresholdSat(script));
+        long paidPerKw = (mostSat + unconfirmed.feeSat()) * 1000 / (unconfirmed.weight() + weight(script));
+        return of(parent, index, unconfirmed, Math.min(feeratePerKw, paidPerKw), mostSat);
+    }
+
+    private static int index(ChainTransaction parent, Bytes script) {
+        return parent.outputs().stream().map(ChainTransaction.Output::scriptPubkey).toList().indexOf(script);
+    }
+
+    private static long weight(Bytes script) {
+        return TransactionForm.overheadWeight(1, 1) + Claim.INPUT_WEIGHT + FeeInput.P2WPKH_WITNESS_SIZE
+                + TransactionForm.outputWeight(script);
     }
 
     /** The same for a certain output, which is to a P2WPKH of the wallet, and a fee of at most {@code mostSat}. */
@@ -38,7 +60,7 @@ public final class ChildTransaction {
         Bytes script = parent.outputs().get(index).scriptPubkey();
         long amountSat = parent.outputs().get(index).amountSat();
         FeeInput coin = new FeeInput(parent.outPoint(index), amountSat, FeeInput.P2WPKH_WITNESS_SIZE);
-        long weight = TransactionForm.overheadWeight(1, 1) + coin.weight() + TransactionForm.outputWeight(script);
+        long weight = weight(script);
         long feeSat = Math.max(feeratePerKw * (unconfirmed.weight() + weight) / 1000 - unconfirmed.feeSat(),
                 ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000 + 1);
         long restSat = amountSat - feeSat;

@@ -243,6 +243,23 @@ class ClosingFeesTest {
         assertThat(ours.amountSat() - child.outputs().getFirst().amountSat()).as("for both").isBetween(9_000L, 12_000L);
     }
 
+    @Test
+    void anOperatorHasACloseConfirmSoonerForWhatHeAllows() {
+        pair.alice.tell(new Command.Close());
+        pair.exchange();
+        pair.alice.tell(new Command.Hasten(10_000, 50_000));
+        assertThat(childsFeeSat()).as("for both, at that rate").isBetween(9_000L, 12_000L);
+        pair.alice.tell(new Command.Hasten(100_000, 20_000));
+        assertThat(childsFeeSat()).as("the budget").isBetween(19_900L, 20_000L);
+    }
+
+    private long childsFeeSat() {
+        ChainTransaction child = ChainTransaction.parse(
+                pair.alice.last(Effect.PublishClaimAgain.class).orElseThrow().publication().transaction());
+        return ChainTransaction.parse(((Closing) pair.alice.state()).transaction()).outputs()
+                .get(child.inputs().getFirst().outPoint().index()).amountSat() - child.outputs().getFirst().amountSat();
+    }
+
     /** Nobody else can take it, and fees will fall: no third of it is paid to have it sooner. */
     @Test
     void aCloseWaitsUntilASpikeIsOver() {
