@@ -85,14 +85,20 @@ final class AnchorPlan {
     }
 
     /**
-     * Whether what is due has not offered the estimate yet, by itself or with a child: it lacks a coin. To raise its
-     * fee for these blocks would take the coins of all that wait behind it.
+     * Whether what is due does not offer the estimate, by itself or with a child: it lacks a coin, or has a crumb. To
+     * raise its fee for these blocks would take the coins of all that wait behind it.
      */
     static boolean isUntried(OnChain state, Hearsay chain, Context context) {
-        List<ClaimBatch> wanted = state.claims().isEmpty() ? wanted(state, chain, context) : List.of();
+        List<ClaimBatch> wanted = wanted(state, chain, context);
         return !wanted.isEmpty() && wanted.stream().allMatch(batch -> batch.blocksLeft() < FeePolicy.SECURITY_DELAY
-                && ownPerKw(batch.unconfirmed().feeSat(), batch.unconfirmed().weight())
-                < FeePolicy.feeratePerKw(batch.blocksLeft(), context.feerateWithin(), FeePolicy.HIGHEST_PER_KW));
+                && isLeftBelow(batch.estimatePerKw(context), batch.unconfirmed(), state.claims(), context));
+    }
+
+    /** A child of the last block has not had the chance to follow fees that rise; an older one has, and could not. */
+    private static boolean isLeftBelow(long estimatePerKw, ClaimRequest.Unconfirmed commitment,
+            List<PublishedClaim> children, Context context) {
+        return ownPerKw(commitment.feeSat(), commitment.weight()) < estimatePerKw && children.stream()
+                .allMatch(child -> child.isWellBelow(estimatePerKw) && context.blockHeight() - child.height() > 1);
     }
 
     /** A commitment's own fee was rounded down. */

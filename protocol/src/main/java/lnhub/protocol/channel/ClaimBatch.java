@@ -103,6 +103,11 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
         return !waitsForCalm(context.feerateWithin()) && feeratePerKw >= leastWorthACoin(context);
     }
 
+    /** What should confirm it in time, whether or not it can pay that. */
+    long estimatePerKw(Context context) {
+        return FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), FeePolicy.HIGHEST_PER_KW);
+    }
+
     /** What a first transaction with so many coins pays. */
     long rate(int coins, Bytes script, Context context) {
         long highest = highest(coins, script, context);

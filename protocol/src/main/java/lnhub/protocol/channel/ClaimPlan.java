@@ -28,9 +28,6 @@ import lnhub.protocol.units.Bytes32;
  * pay, it pays what there is.
  */
 final class ClaimPlan {
-    /** A replacement is worth its own relay only if it pays noticeably more. */
-    private static final int LEAST_RAISE_PERCENT = 10;
-
     private final OnChain state;
     private final DecisionDraft draft;
     private final Context context;
@@ -231,7 +228,7 @@ final class ClaimPlan {
     }
 
     private boolean raises(PublishedClaim published, long rate) {
-        return isThrownOut(published) || rate * 100 >= published.feeratePerKw() * (100 + LEAST_RAISE_PERCENT);
+        return isThrownOut(published) || published.isWellBelow(rate);
     }
 
     /** Whether the coins that have just come pay for something. */
@@ -261,8 +258,11 @@ final class ClaimPlan {
         return draft.link().chainHeight().orElse(-1) >= context.blockHeight();
     }
 
+    /** What could not follow the estimate, for want of coins, makes up for no steps: the estimate was never tried. */
     private long raised(PublishedClaim published, ClaimBatch wanted, int coins) {
-        return FeePolicy.raisedPerKw(published.feeratePerKw(), draft.link().chain().waited(published, context),
+        int waited = draft.link().chain().waited(published, context);
+        boolean untried = published.isWellBelow(wanted.estimatePerKw(context));
+        return FeePolicy.raisedPerKw(published.feeratePerKw(), untried ? Math.min(waited, 1) : waited,
                 wanted.blocksLeft(), highest(wanted, coins));
     }
 

@@ -18,9 +18,16 @@ import lnhub.protocol.units.Bytes32;
  */
 public record PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins,
         long feeSat, long feeratePerKw, int height) {
+    /** A replacement is worth its own relay only if it pays noticeably more. */
+    private static final int LEAST_RAISE_PERCENT = 10;
 
     /** Whether it spends any of these. */
     boolean spends(OutPoint output) {
         return outputs.contains(output);
+    }
+
+    /** Whether this rate is worth a replacement. */
+    boolean isWellBelow(long otherPerKw) {
+        return otherPerKw * 100 >= feeratePerKw * (100 + LEAST_RAISE_PERCENT);
     }
 }

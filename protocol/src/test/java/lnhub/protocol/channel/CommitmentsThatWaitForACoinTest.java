@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -47,6 +48,32 @@ class CommitmentsThatWaitForACoinTest {
         hub.blocksAsk(PER_KW);
         Pair pair = closedForAnHtlc();
         hub.mineUntil(EXPIRY - 5);
+        hub.earn(1, 300_000);
+        hub.mineUntil(EXPIRY);
+        assertThat(HubWithOneWallet.isClaimed(pair)).isTrue();
+        assertThat(hub.chain.book.feesSat(pair.bob.node)).isLessThan(25_000);
+    }
+
+    /** What the first commitment leaves of the wallet makes a child for another, far below the estimate. */
+    @Test
+    void aChildThatHadOnlyACrumbDoesNotTakeTheDepositOfAll() {
+        hub.earn(1, 14_000);
+        hub.blocksAsk(PER_KW);
+        List<Pair> pairs = Stream.generate(this::closedForAnHtlc).limit(4).toList();
+        hub.mineUntil(EXPIRY - 8);
+        hub.earn(1, 300_000);
+        hub.mineUntil(EXPIRY);
+        assertThat(pairs.stream().filter(HubWithOneWallet::isClaimed).count()).isEqualTo(pairs.size());
+        assertThat(hub.chain.book.feesSat(pairs.getFirst().bob.node)).isLessThan(100_000);
+    }
+
+    @Test
+    void norDoesAnHtlcTransactionThatHadOnlyACrumb() {
+        hub.earn(1, 14_000);
+        hub.blocksAsk(PER_KW);
+        Pair pair = closedForAnHtlc();
+        hub.mineUntil(EXPIRY - 8);
+        assertThat(HubWithOneWallet.state(pair).spentBy()).isPresent();
         hub.earn(1, 300_000);
         hub.mineUntil(EXPIRY);
         assertThat(HubWithOneWallet.isClaimed(pair)).isTrue();
