@@ -166,7 +166,7 @@ final class Forwarding {
         Funded funded = state.funded();
         // What a channel brings in whose funding may never confirm again is not paid on.
         boolean busy = funded.debts().revoked().isFull() || draft.link().chain().unfunded();
-        Tally ours = Tally.of(funded.commitments(), View.LOCAL, List.of());
+        Tally ours = Limits.atHighestFeerate(funded.commitments(), draft.link());
         boolean tooMuchDust = ours.dustMsat() > context.policy().maxDustExposureMsat();
         SmallHtlcs small = new SmallHtlcs(funded.commitments(), context);
         for (Htlc.Received htlc : htlcs) {

@@ -55,6 +55,15 @@ final class Limits {
         return next.feeratePerKw() > commitments.feeratePerKw() && areClaimsTooDear(next, policy);
     }
 
+    /**
+     * The HTLCs of our commitment at the highest rate that any has or will have. A peer that has lowered the rate in
+     * ours need never revoke its own at the higher one.
+     */
+    static Tally atHighestFeerate(Commitments commitments, Link link) {
+        return Tally.of(commitments, View.LOCAL,
+                List.of(new Update.Fee(FeeExposure.highestFeerate(commitments, link.proposed()))));
+    }
+
     /** Why the last of our proposals, an HTLC, cannot be added, if so. */
     static Optional<String> refusal(Update.Add add, Commitments commitments, Link proposing, Context context) {
         ChannelParams params = commitments.params();
