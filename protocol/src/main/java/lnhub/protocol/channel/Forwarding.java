@@ -168,9 +168,11 @@ final class Forwarding {
         boolean busy = funded.debts().revoked().isFull() || draft.link().chain().unfunded();
         Tally ours = Limits.atHighestFeerate(funded.commitments(), draft.link());
         boolean tooMuchDust = ours.dustMsat() > context.policy().maxDustExposureMsat();
+        boolean overpaid = Limits.areClaimsOverpaid(ours, context);
         SmallHtlcs small = new SmallHtlcs(funded.commitments(), context);
         for (Htlc.Received htlc : htlcs) {
-            boolean refused = busy || tooMuchDust && ours.isDust(htlc.amountMsat()) || !small.hasRoomFor(htlc);
+            boolean refused = busy || overpaid || tooMuchDust && ours.isDust(htlc.amountMsat())
+                    || !small.hasRoomFor(htlc);
             switch (judge.apply(htlc, refused)) {
                 case Admission.Forward forward -> {
                     draft.event(new Event.ForwardAssigned(htlc.id(), forward.assignment()));

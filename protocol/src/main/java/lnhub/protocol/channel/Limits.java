@@ -50,6 +50,15 @@ final class Limits {
         return next.claimFeesMsat() > crossingMsat(policy);
     }
 
+    /**
+     * A peer may raise the rate before there are HTLCs. What their transactions pay beyond what the day asks for is
+     * lost for nothing, so no more of them are taken on then.
+     */
+    static boolean areClaimsOverpaid(Tally next, Context context) {
+        double needless = 1 - (double) context.feeratePerKw() / next.feeratePerKw();
+        return next.claimFeesMsat() * needless > crossingMsat(context.policy());
+    }
+
     /** A rate that stays or falls is taken whatever it costs. */
     static boolean raisesClaimsTooFar(Commitments commitments, Tally next, ChannelPolicy policy) {
         return next.feeratePerKw() > commitments.feeratePerKw() && areClaimsTooDear(next, policy);
@@ -140,7 +149,7 @@ final class Limits {
         if (!funder && mayBecomeDust(add, commitments, proposing.proposed(), policy)) {
             return Optional.of("a fee rate that crosses it could turn too much value into dust");
         }
-        if (funder && raisesClaimsTooFar(commitments, next, policy)) {
+        if (funder && raisesClaimsTooFar(commitments, next, policy) || areClaimsOverpaid(next, context)) {
             return Optional.of("its fee rate would take too much of all HTLCs");
         }
         if (next.isDust(add.amountMsat()) && proposing.proposed().stream().anyMatch(Update.Fee.class::isInstance)

@@ -93,6 +93,8 @@ class FeeStormTest {
         Pair pair = Pair.open(CommitmentFormat.STATIC_REMOTE_KEY, 4 * CAPACITY_SAT, 4 * CAPACITY_SAT * 800);
         pair.hold = true;
         pair.checksTransactions = false;
+        pair.alice.node.feeratePerKw = 15_000;
+        pair.bob.node.feeratePerKw = 15_000;
         pair.alice.tell(new Command.ChangeFeerate(15_000));
         pair.exchange();
         for (int i = 0; i < 80; i++) {

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 class RateThatComesBeforeHtlcsTest {
     /** What a node has unless its operator says otherwise. */
     private static final long MOST_DUST_SAT = 500_000;
+    /** More than it costs to take all of them at the day's rate. */
+    private static final long CALM_FEES_SAT = 50_000;
     private static final int HTLCS = 40;
 
     private final ChainedPair chained = ChainedPair.open(CommitmentFormat.STATIC_REMOTE_KEY,
@@ -65,5 +67,49 @@ class RateThatComesBeforeHtlcsTest {
         long paidSat = settleWithoutAlice();
         chained.alice.tell(new Command.ForceClose("with the commitment at the high rate"));
         assertThat(lostSat(paidSat)).isLessThanOrEqualTo(MOST_DUST_SAT);
+    }
+
+    /** Each has an output, and a transaction signed in advance that leaves next to nothing of it. */
+    @Test
+    void claimsOfHerHtlcsDoNotEatThem() {
+        raiseTo(100_000);
+        for (int payment = 1; payment <= HTLCS; payment++) {
+            pair.payUnchecked(pair.alice, payment, 72_000_000);
+            pair.exchange();
+        }
+        long paidSat = settleWithoutAlice();
+        assertThat(lostWithFeesSat(paidSat)).isLessThanOrEqualTo(MOST_DUST_SAT + CALM_FEES_SAT);
+    }
+
+    /** She lets them expire, and whoever has sent them gets all back. */
+    @Test
+    void claimsOfOurHtlcsDoNotEatThem() {
+        raiseTo(50_000);
+        for (int payment = 1; payment <= HTLCS; payment++) {
+            pair.pay(pair.bob, payment, 72_000_000);
+        }
+        pair.exchange();
+        pair.disconnect();
+        assertThat(lostWithFeesSat(0)).isLessThanOrEqualTo(MOST_DUST_SAT + CALM_FEES_SAT);
+    }
+
+    private long lostWithFeesSat(long paidSat) {
+        chained.alice.mute = true;
+        chained.bob.tell(new Command.ForceClose("the peer is away"));
+        return lostSat(paidSat) + chained.book.feesSat(pair.bob.node);
+    }
+
+    @Test
+    void aRateThatTheDayAsksForCostsNoPayment() {
+        pair.alice.node.feeratePerKw = 25_000;
+        pair.bob.node.feeratePerKw = 20_000;
+        raiseTo(25_000);
+        for (int payment = 1; payment <= HTLCS; payment++) {
+            pair.pay(pair.alice, payment, 72_000_000);
+            pair.pay(pair.bob, HTLCS + payment, 72_000_000);
+        }
+        pair.exchange();
+        assertThat(pair.bob.effects(Effect.Deliver.class)).hasSize(HTLCS);
+        assertThat(pair.alice.effects(Effect.Deliver.class)).hasSize(HTLCS);
     }
 }
