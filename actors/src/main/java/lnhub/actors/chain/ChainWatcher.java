@@ -314,8 +314,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         // What the channel knows to be taken, in blocks that are still there, needs no search: it may be months old.
         Set<OutPoint> untaken = new HashSet<>(fresh);
         untaken.removeAll(request.taken());
-        tellSelf(lookUp, gone.thenCompose(undone -> spent.find(
-                        first && undone.isEmpty() ? untaken : fresh, request.fromHeight(), request.taken())
+        // What blocks that are gone have created may be in none: pruned ones must not keep the channel from hearing so.
+        tellSelf(lookUp, gone.thenCompose(undone -> spent.find(first && undone.isEmpty() ? untaken : fresh,
+                                request.fromHeight(), undone.isEmpty() ? request.taken() : fresh)
                         .thenCompose(spends -> chain.tip().thenApply(tip ->
                                 new LookedUp(lookUp, undone, spends, tip.height())))));
     }
