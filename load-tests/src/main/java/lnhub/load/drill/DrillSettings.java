@@ -48,6 +48,14 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
                 "senders=" + (many ? 12 : 6), "receivers=" + (many ? 13 : 6), "idle=" + idlePeers,
                 "channels-each=" + (many ? CHANNELS_EACH : 1), "hub.journal=postgres", "hub.processes=" + nodes,
                 "hub.wired=" + actions.contains(Action.PARTITION),
-                "hub.jvm=\"-Xmx" + (many ? 1024 : 512) + "m -XX:+UseSerialGC\""));
+                "hub.jvm=\"-Xmx" + (many ? 1024 : 512) + "m -XX:+UseSerialGC" + compiler() + "\""));
+    }
+
+    /**
+     * A drill starts JVMs all the time. Where they share cores, their optimising compilers take half of those for
+     * minutes, and what is measured is that.
+     */
+    private String compiler() {
+        return Runtime.getRuntime().availableProcessors() < 2 * nodes ? " -XX:TieredStopAtLevel=1" : "";
     }
 }
