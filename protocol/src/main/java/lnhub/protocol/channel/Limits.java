@@ -229,7 +229,7 @@ final class Limits {
             return Optional.of("the funder cannot pay " + rate);
         }
         return next.dustMsat() > Math.max(before.dustMsat(), context.policy().maxDustExposureMsat())
-                || crossesTooMuch(commitments, link.proposed(), next.feeratePerKw(), context.policy())
+                || crossesTooMuch(commitments, link.proposed(), next.feeratePerKw(), context)
                 || areClaimsTooDear(next, context.policy())
                 ? Optional.of(rate + " turns too much value into dust and fees") : Optional.empty();
     }
@@ -239,9 +239,10 @@ final class Limits {
      * but it may as well have waited for them.
      */
     private static boolean crossesTooMuch(Commitments commitments, List<Update> proposed, int feerate,
-            ChannelPolicy policy) {
-        return raised(commitments, proposed, feerate).dustMsat() > Math.max(
-                Tally.of(commitments, View.REMOTE_NEXT, proposed).dustMsat(), crossingMsat(policy));
+            Context context) {
+        Tally crossed = raised(commitments, proposed, feerate);
+        return areClaimsOverpaid(crossed, context) || crossed.dustMsat() > Math.max(
+                Tally.of(commitments, View.REMOTE_NEXT, proposed).dustMsat(), crossingMsat(context.policy()));
     }
 
     /** No more is on its way than an honest peer may cross; a tenth is left for HTLCs of its own. */

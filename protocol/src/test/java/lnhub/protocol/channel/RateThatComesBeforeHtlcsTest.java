@@ -93,6 +93,23 @@ class RateThatComesBeforeHtlcsTest {
         assertThat(lostWithFeesSat(0)).isLessThanOrEqualTo(MOST_DUST_SAT + CALM_FEES_SAT);
     }
 
+    /** She holds back a revocation until they have gathered, and her rate crosses them all. */
+    @Test
+    void claimsOfOurHtlcsDoNotEatThoseThatTheRateHasCrossed() {
+        // Else she would fail them.
+        pair.alice.node.feeratePerKw = 100_000;
+        pair.hold = true;
+        for (int payment = 1; payment <= HTLCS; payment++) {
+            pair.pay(pair.bob, payment, 72_000_000);
+        }
+        pair.bob.sign();
+        pair.alice.propose(new Update.Fee(100_000));
+        pair.alice.sign();
+        pair.exchange();
+        pair.disconnect();
+        assertThat(lostWithFeesSat(0)).isLessThanOrEqualTo(MOST_DUST_SAT + CALM_FEES_SAT);
+    }
+
     private long lostWithFeesSat(long paidSat) {
         chained.alice.mute = true;
         chained.bob.tell(new Command.ForceClose("the peer is away"));
