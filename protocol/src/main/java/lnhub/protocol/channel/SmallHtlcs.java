@@ -7,16 +7,22 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
 
 /**
  * HTLCs of the peer's that are not worth their claims at today's fees: if the channel ended on chain it would take them
  * back, though we have paid them on. So only as much may be in them as in dust, which is lost likewise. Without anchors
- * the commitment's rate decides what a claim costs, and Limits bounds that.
+ * the commitment's rate decides what a claim costs, and Limits bounds that; but where it is too low for a block, no
+ * HTLC is large enough.
  */
 final class SmallHtlcs {
+    /** Funders leave their rate alone until estimates are a tenth above it. */
+    private static final int LAG_PERCENT = 10;
+
     private final long leastMsat;
     private final long mostMsat;
     /** Each makes our commitment heavier, and that may have to be paid for too. */
@@ -32,7 +38,8 @@ final class SmallHtlcs {
         // That is how long there is for a claim once a silent peer's channel is closed.
         long feeratePerKw = context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY);
         // A claim may cost half of what it takes, see FeePolicy.budgetSat.
-        this.leastMsat = format.hasAnchors() ? 2 * feeratePerKw * format.htlcTxWeight(false) : 0;
+        this.leastMsat = format.hasAnchors() ? 2 * feeratePerKw * format.htlcTxWeight(false)
+                : leastWithoutAnchorsMsat(commitments, context);
         this.outputMsat = format.hasAnchors()
                 ? feeratePerKw * (format.commitmentWeight(1) - format.commitmentWeight(0)) : 0;
         this.dustMsat = commitments.params().local().dustLimitSat() * 1_000;
@@ -51,6 +58,15 @@ final class SmallHtlcs {
             }
         }
         this.payable = payable(commitments, offered, context);
+    }
+
+    /** What a transaction must pay to which nothing can be added, to be in a block before an HTLC has expired. */
+    static int timelyPerKw(Context context) {
+        return (int) (context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) * 100L / (100 + LAG_PERCENT));
+    }
+
+    private static long leastWithoutAnchorsMsat(Commitments commitments, Context context) {
+        return Tally.of(commitments, View.LOCAL, List.of()).feeratePerKw() < timelyPerKw(context) ? Long.MAX_VALUE : 0;
     }
 
     /** For so many claims the wallet has coins, whatever others need. @param offered how many of them are ours */
@@ -103,7 +119,7 @@ final class SmallHtlcs {
     /** Below it an HTLC that we offer is not worth taking back. */
     static long leastOfferedMsat(Commitments commitments, Context context) {
         CommitmentFormat format = commitments.params().format();
-        return !format.hasAnchors() ? 0
+        return !format.hasAnchors() ? leastWithoutAnchorsMsat(commitments, context)
                 : 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) * format.htlcTxWeight(true);
     }
 

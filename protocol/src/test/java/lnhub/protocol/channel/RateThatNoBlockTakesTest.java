@@ -1,0 +1,100 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Without anchors nothing can be added to what the hub's commitment and its HTLC transactions pay. Blocks ask for ten
+ * satoshi per virtual byte, mempools for one, and the funder, Alice, chooses that.
+ */
+class RateThatNoBlockTakesTest {
+    /** What a node has unless its operator says otherwise. */
+    private static final long MOST_DUST_SAT = 500_000;
+    private static final long HTLC_SAT = 4_000_000;
+    private static final int BLOCKS_ASK = 2_500;
+    private static final int EXPIRY = TestNode.HEIGHT + 40;
+
+    private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
+    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.STATIC_REMOTE_KEY, ledger,
+            TestWallet.AMPLE, Records.with(TestNode.shortDelay(), "maxDustExposureMsat", MOST_DUST_SAT * 1000));
+    private final Pair pair = chained.pair;
+
+    @BeforeEach
+    void blocksAreFull() {
+        pair.bob.node.feeratePerKw = BLOCKS_ASK;
+        ledger.fullBelowPerKw = BLOCKS_ASK * 19L / 20;
+        pair.hold = true;
+        changeTo(BLOCKS_ASK);
+    }
+
+    private void changeTo(int feeratePerKw) {
+        pair.alice.propose(new Update.Fee(feeratePerKw));
+        pair.exchange();
+    }
+
+    private void alicePays(long amountSat) {
+        pair.pay(pair.alice, 1, amountSat * 1000, EXPIRY);
+        pair.exchange();
+    }
+
+    /** Bob pays for what he has taken on. She stays away until it has expired, and then pays what blocks ask for. */
+    private long lostSat() {
+        long paidSat = pair.bob.effects(Effect.Deliver.class).stream().mapToLong(Effect.Deliver::amountMsat).sum()
+                / 1000;
+        pair.disconnect();
+        pair.hold = false;
+        pair.settle(pair.bob);
+        chained.bob.tell(new Command.ForceClose("the peer is away"));
+        chained.alice.mute = true;
+        chained.mine(EXPIRY - ledger.height());
+        chained.alice.mute = false;
+        pair.alice.node.feeratePerKw = BLOCKS_ASK;
+        mineTheFirstAlone();
+        chained.mine(10);
+        ledger.fullBelowPerKw = 0;
+        chained.mine(40);
+        return ChainedPair.CAPACITY_SAT / 2 + paidSat - chained.gainedSat(chained.bob);
+    }
+
+    /** Her output of his commitment has no delay: a child of hers brings that into a block, and nothing else. */
+    private void mineTheFirstAlone() {
+        AtomicBoolean full = new AtomicBoolean();
+        ledger.fullBelowPerKw = 0;
+        List<Bytes> mined = ledger.mine(() -> full.getAndSet(true));
+        ledger.fullBelowPerKw = BLOCKS_ASK * 19L / 20;
+        chained.book.mined(ledger.height(), mined);
+        chained.ends().forEach(end -> end.block(ledger.height(), ledger.hash(ledger.height()), mined));
+    }
+
+    @Test
+    void whatCouldNotBeClaimedInTimeIsNotTakenOn() {
+        changeTo(253);
+        alicePays(HTLC_SAT);
+        assertThat(lostSat()).isLessThanOrEqualTo(MOST_DUST_SAT);
+    }
+
+    /** It would be failed upstream, and she could still take it with the preimage. */
+    @Test
+    void whatCouldNotBeTakenBackInTimeIsNotOffered() {
+        changeTo(253);
+        pair.bob.tell(new Command.OfferHtlc(new Offer(new Origin.Forwarded(pair.bob.node.ref(1), 0), 0,
+                HTLC_SAT * 1000, Onions.hash(1), EXPIRY, Onions.build(1, List.of(
+                        Onions.last(pair.alice.node, HTLC_SAT * 1000, EXPIRY, 1))).onion())));
+        assertThat(pair.bob.effects(Effect.TellRefused.class)).hasSize(1);
+    }
+
+    @Test
+    void asMuchAsMayBeDustIsStillTakenOn() {
+        changeTo(253);
+        alicePays(MOST_DUST_SAT);
+        assertThat(pair.bob.effects(Effect.Deliver.class)).hasSize(1);
+    }
+}
