@@ -3,8 +3,11 @@ package lnhub.protocol.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
@@ -187,7 +190,7 @@ final class Limits {
      */
     static Optional<String> fault(Commitments commitments, Link link, Context context) {
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, link.received());
-        return feeFault(commitments, link, next, context).or(() -> isUnpaid(commitments, next, context)
+        return feeFault(commitments, link, next, context).or(() -> isUnpaid(commitments, link, next, context)
                 ? Optional.of("the funder cannot pay for " + next.untrimmed() + " HTLCs")
                 : feedsMiners(commitments, link, next, context.policy())
                         ? Optional.of("feerate_per_kw " + next.feeratePerKw() + " is unreasonably large")
@@ -218,8 +221,9 @@ final class Limits {
             return Optional.empty();
         }
         if (next.feeratePerKw() < before.feeratePerKw()) {
-            return next.feeratePerKw() < lowestFeerate(commitments.params(), before.feeratePerKw(), context)
-                    ? Optional.of("a commitment at " + rate + " would not be relayed") : Optional.empty();
+            return next.feeratePerKw() < lowestFeerate(commitments, link, before.feeratePerKw(), context)
+                    ? Optional.of("a commitment at " + rate + " would not be relayed, or not confirm in time")
+                    : Optional.empty();
         }
         // With anchors a rate costs our HTLCs nothing. The peer need not have known of them, and isUnpaid sees to it
         // that they are paid for well enough.
@@ -267,10 +271,10 @@ final class Limits {
      * a commitment that therefore enters no mempool. A peer may bring that about: as funder it spends what pays for our
      * HTLCs, or lowers the rate so that more of them have outputs; as fundee it adds more than we can pay for.
      */
-    private static boolean isUnpaid(Commitments commitments, Tally next, Context context) {
+    private static boolean isUnpaid(Commitments commitments, Link link, Tally next, Context context) {
         Tally now = Tally.of(commitments, View.LOCAL, List.of());
         long paid = paidFeerate(commitments.params(), next);
-        return paid < Math.min(next.feeratePerKw(), lowestFeerate(commitments.params(), now.feeratePerKw(), context))
+        return paid < Math.min(next.feeratePerKw(), lowestFeerate(commitments, link, now.feeratePerKw(), context))
                 && paid < paidFeerate(commitments.params(), now);
     }
 
@@ -287,11 +291,28 @@ final class Limits {
 
     /**
      * With anchors the rest can be paid when it matters. Without, what no mempool takes is worth nothing; but where
-     * that was so before the decrease, closing would publish just that.
+     * that was so before the decrease, closing would publish just that. And what no block takes in time leaves the
+     * HTLCs to the peer: more of them than {@link SmallHtlcs} would take on at such a rate are claimed at the old one.
      */
-    private static int lowestFeerate(ChannelParams params, int before, Context context) {
-        int lowest = context.policy().minFeeratePerKw();
-        return params.format().hasAnchors() || before < context.feerates().mempoolMinimum() ? lowest
-                : context.feerates().mempoolMinimum();
+    private static int lowestFeerate(Commitments commitments, Link link, int before, Context context) {
+        int relayed = context.feerates().mempoolMinimum();
+        if (commitments.params().format().hasAnchors() || before < relayed) {
+            return context.policy().minFeeratePerKw();
+        }
+        return paidForMsat(commitments, link) > crossingMsat(context.policy())
+                ? Math.max(relayed, SmallHtlcs.timelyPerKw(context)) : relayed;
+    }
+
+    /**
+     * HTLCs for which we answer to somebody else, in the direction that has more of them. Also those that the peer has
+     * just failed: it need never revoke its commitment with them.
+     */
+    private static long paidForMsat(Commitments commitments, Link link) {
+        Commitments all = commitments.proposing(link.proposed(), link.received());
+        Stream<Htlc.Offered> offered = all.offered().htlcs().stream()
+                .filter(htlc -> htlc.origin() instanceof Origin.Forwarded && !View.LOCAL_NEXT.hasPaid(htlc));
+        Stream<Htlc.Received> received = all.received().htlcs().stream()
+                .filter(htlc -> htlc.assignment().isPresent() && View.LOCAL_NEXT.carries(htlc));
+        return Math.max(offered.mapToLong(Htlc::amountMsat).sum(), received.mapToLong(Htlc::amountMsat).sum());
     }
 }

@@ -43,6 +43,10 @@ class FeeStormTest {
         Random random = new Random(seed);
         Pair pair = Pair.open(format, CAPACITY_SAT, (long) (CAPACITY_SAT * 900 * random.nextDouble()));
         pair.checksTransactions = false;
+        if (!format.hasAnchors()) {
+            // A rate that falls below his estimate under large HTLCs does close it, see RateThatNoBlockTakesTest.
+            pair.bob.node.feeratePerKw = LOWEST;
+        }
         for (int step = 0; step < 400; step++) {
             End end = random.nextBoolean() ? pair.alice : pair.bob;
             switch (random.nextInt(16)) {

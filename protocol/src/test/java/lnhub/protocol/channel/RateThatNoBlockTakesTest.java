@@ -97,4 +97,12 @@ class RateThatNoBlockTakesTest {
         alicePays(MOST_DUST_SAT);
         assertThat(pair.bob.effects(Effect.Deliver.class)).hasSize(1);
     }
+
+    @Test
+    void theRateDoesNotFallSoFarUnderWhatWasTakenOn() {
+        alicePays(HTLC_SAT);
+        changeTo(253);
+        assertThat(pair.bob.effects(Effect.Deliver.class)).hasSize(1);
+        assertThat(lostSat()).isLessThanOrEqualTo(MOST_DUST_SAT);
+    }
 }
