@@ -280,10 +280,10 @@ final class Enforcement {
     }
 
     private void payForCommitment(ClaimPlan plan) {
-        draft.link(draft.link().closing(context.blockHeight(),
-                AnchorPlan.isUntried(state, draft.link().chain(), context)));
+        Hearsay before = draft.link().chain();
+        draft.link(draft.link().closing(context.blockHeight(), AnchorPlan.isUntried(state, before, context)));
         List<ClaimBatch> all = AnchorPlan.wanted(state, draft.link().chain(), context);
-        releaseStranded(all);
+        releaseStranded(all, before);
         for (ClaimBatch wanted : all) {
             state.claims().stream().filter(claim -> claim.spends(wanted.claims().getFirst().outPoint())).findFirst()
                     .ifPresentOrElse(published -> plan.improve(published, wanted), () -> plan.begin(wanted));
@@ -293,10 +293,13 @@ final class Enforcement {
     /**
      * Coins may pay for a commitment that no mempool has any more, and that we cannot publish: after a restart the
      * peer's is not known. What takes its place may need them; a block's time is enough to hear of the other.
+     *
+     * @param chain from before the waiting began anew, as it does with each block for what lacks these very coins
      */
-    private void releaseStranded(List<ClaimBatch> wanted) {
-        Hearsay chain = draft.link().chain();
-        if (wanted.isEmpty() || context.blocksWaited(chain.closing().orElseThrow()) == 0) {
+    private void releaseStranded(List<ClaimBatch> wanted, Hearsay chain) {
+        boolean hasHeard = chain.spend().isPresent()
+                || context.blocksWaited(chain.closing().orElse(context.blockHeight())) > 0;
+        if (wanted.isEmpty() || !hasHeard) {
             return;
         }
         Optional<Bytes32> seen = chain.spend().map(spend -> ChainTransaction.parse(spend.transaction()).txid());

@@ -25,6 +25,26 @@ class StrandedCoinTest {
 
     @Test
     void aCoinForACommitmentThatNobodyHasAnyMorePaysForOurs() {
+        payForThePeers();
+        ledger.crash();
+        chained.bob.restart();
+        assertClaimedInTime();
+    }
+
+    /** Too late for the wallet, which frees by itself what nobody has asked for in six blocks. */
+    @Test
+    void alsoWhenFeesHaveRisenDuringAnOutage() {
+        payForThePeers();
+        chained.bob.asleepUntil = Integer.MAX_VALUE;
+        ledger.fullBelowPerKw = 2 * DEAR_PER_KW;
+        chained.bob.end.node.feeratePerKw = 2 * DEAR_PER_KW;
+        chained.mine(EXPIRY - 5 - ledger.height());
+        ledger.crash();
+        chained.bob.startAfterOutage();
+        assertClaimedInTime();
+    }
+
+    private void payForThePeers() {
         chained.payAndPart(1, 4_000_000_000L, EXPIRY);
         ledger.fullBelowPerKw = DEAR_PER_KW;
         chained.bob.end.node.feeratePerKw = DEAR_PER_KW;
@@ -36,8 +56,9 @@ class StrandedCoinTest {
         chained.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         chained.bob.tell(new Command.ForceClose("test"));
         assertThat(chained.bob.keepsCoinsFor()).hasSize(1);
-        ledger.crash();
-        chained.bob.restart();
+    }
+
+    private void assertClaimedInTime() {
         chained.mine(EXPIRY - ledger.height());
         assertThat(((OnChain) chained.bob.end.state()).facts().taken()).as("when the HTLC expires").isNotEmpty();
     }
