@@ -173,8 +173,8 @@ final class AnchorPlan {
         long weight = waiting.weight();
         int blocksLeft = blocksLeft(commitments, context.blockHeight() + 1);
         // What can wait never pays more than the next block costs: it may wait because no mempool takes it. What haste
-        // may cost is for the operator to say.
-        int within = chain.haste().isPresent() ? FeePolicy.RELAXED_TARGET : 1;
+        // may cost is for the operator to say; but what is due pays no less for it.
+        int within = chain.haste().isPresent() && blocksLeft >= RELAXED_BLOCKS ? FeePolicy.RELAXED_TARGET : 1;
         long patientSat = (weight + CHILD_WEIGHT) * context.feerateWithin().applyAsInt(within) / 1000;
         // So can the balance, always: an HTLC of a few satoshi that is due must not have it spent on haste.
         long balanceSat = commitments.localMsat() / BALANCE_SHARE / 1000;
