@@ -258,10 +258,14 @@ final class ClaimPlan {
         return draft.link().chainHeight().orElse(-1) >= context.blockHeight();
     }
 
-    /** What could not follow the estimate, for want of coins, makes up for no steps: the estimate was never tried. */
+    /**
+     * What could not follow the estimate, for want of coins, makes up for no steps: the estimate was never tried. Nor
+     * does what has lost its coins, and with them its place in the mempool.
+     */
     private long raised(PublishedClaim published, ClaimBatch wanted, int coins) {
         int waited = draft.link().chain().waited(published, context);
-        boolean untried = published.isWellBelow(wanted.estimatePerKw(context));
+        boolean untried = published.isWellBelow(wanted.estimatePerKw(context))
+                || reserved.isPresent() && !hasItsCoins(published);
         return FeePolicy.raisedPerKw(published.feeratePerKw(), untried ? Math.min(waited, 1) : waited,
                 wanted.blocksLeft(), highest(wanted, coins));
     }

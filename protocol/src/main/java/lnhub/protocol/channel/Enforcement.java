@@ -191,6 +191,9 @@ final class Enforcement {
      * as good as refused: another may be far lighter, and would never find the coins free.
      */
     Decision reserved(Command.CoinsReserved reserved) {
+        if (hasLostItsChild(reserved)) {
+            draft.link(draft.link().closing(context.blockHeight(), true));
+        }
         if (!publish(Optional.of(reserved)).spendsReserved()) {
             draft.effect(new Effect.ReleaseCoins(reserved.purpose()));
             AnchorPlan.wanted(state, draft.link().chain(), context).stream()
@@ -198,6 +201,20 @@ final class Enforcement {
                     .forEach(batch -> draft.link(draft.link().refusedClaim(batch.claims().getFirst().outPoint())));
         }
         return draft.decision();
+    }
+
+    /**
+     * Without its coins the child of a commitment was in no mempool, and has not waited. Not where a peer may have seen
+     * to that, by keeping it out or with another commitment: it could have the waiting begin anew for ever.
+     */
+    private boolean hasLostItsChild(Command.CoinsReserved reserved) {
+        if (state.facts().spend().isPresent() || state.claims().size() != 1) {
+            return false;
+        }
+        PublishedClaim child = state.claims().getFirst();
+        OutPoint anchor = child.outputs().getFirst();
+        return ClaimBatch.purpose(anchor).equals(reserved.purpose()) && !reserved.coins().containsAll(child.coins())
+                && !draft.link().chain().refused().contains(anchor);
     }
 
     /**
