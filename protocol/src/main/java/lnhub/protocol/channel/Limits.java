@@ -279,7 +279,7 @@ final class Limits {
     }
 
     /** What our commitment really pays. */
-    private static long paidFeerate(ChannelParams params, Tally local) {
+    static long paidFeerate(ChannelParams params, Tally local) {
         long funderSat = (params.funder() ? local.toHolderMsat() : local.toOtherMsat()) / 1000;
         return Math.min(local.feeratePerKw(), (funderSat - params.format().anchorsSat()) * 1000
                 / params.format().commitmentWeight(local.untrimmed()));

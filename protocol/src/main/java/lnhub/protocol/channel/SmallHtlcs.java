@@ -66,7 +66,8 @@ final class SmallHtlcs {
     }
 
     private static long leastWithoutAnchorsMsat(Commitments commitments, Context context) {
-        return Tally.of(commitments, View.LOCAL, List.of()).feeratePerKw() < timelyPerKw(context) ? Long.MAX_VALUE : 0;
+        long paidPerKw = Limits.paidFeerate(commitments.params(), Tally.of(commitments, View.LOCAL, List.of()));
+        return paidPerKw < timelyPerKw(context) ? Long.MAX_VALUE : 0;
     }
 
     /** For so many claims the wallet has coins, whatever others need. @param offered how many of them are ours */

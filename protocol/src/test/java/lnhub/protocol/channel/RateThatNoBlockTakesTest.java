@@ -3,9 +3,12 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,26 +48,33 @@ class RateThatNoBlockTakesTest {
         pair.exchange();
     }
 
-    /** Bob pays for what he has taken on. She stays away until it has expired, and then pays what blocks ask for. */
     private long lostSat() {
-        long paidSat = pair.bob.effects(Effect.Deliver.class).stream().mapToLong(Effect.Deliver::amountMsat).sum()
+        return lostSat(chained.bob, ChainedPair.CAPACITY_SAT / 2);
+    }
+
+    /**
+     * The hub pays for what it has taken on. The peer stays away until that has expired, and then outbids its claims.
+     */
+    private long lostSat(ChainEnd hub, long ownSat) {
+        ChainEnd peer = chained.peerOf(hub);
+        long paidSat = hub.end.effects(Effect.Deliver.class).stream().mapToLong(Effect.Deliver::amountMsat).sum()
                 / 1000;
         pair.disconnect();
         pair.hold = false;
-        pair.settle(pair.bob);
-        chained.bob.tell(new Command.ForceClose("the peer is away"));
-        chained.alice.mute = true;
+        pair.settle(hub.end);
+        hub.tell(new Command.ForceClose("the peer is away"));
+        peer.mute = true;
         chained.mine(EXPIRY - ledger.height());
-        chained.alice.mute = false;
-        pair.alice.node.feeratePerKw = BLOCKS_ASK;
+        peer.mute = false;
+        peer.end.node.feeratePerKw = 2 * BLOCKS_ASK;
         mineTheFirstAlone();
         chained.mine(10);
         ledger.fullBelowPerKw = 0;
         chained.mine(40);
-        return ChainedPair.CAPACITY_SAT / 2 + paidSat - chained.gainedSat(chained.bob);
+        return ownSat + paidSat - chained.gainedSat(hub);
     }
 
-    /** Her output of his commitment has no delay: a child of hers brings that into a block, and nothing else. */
+    /** The peer's output of our commitment has no delay: a child brings that into a block, and nothing else. */
     private void mineTheFirstAlone() {
         AtomicBoolean full = new AtomicBoolean();
         ledger.fullBelowPerKw = 0;
@@ -104,5 +114,45 @@ class RateThatNoBlockTakesTest {
         changeTo(253);
         assertThat(pair.bob.effects(Effect.Deliver.class)).hasSize(1);
         assertThat(lostSat()).isLessThanOrEqualTo(MOST_DUST_SAT);
+    }
+
+    /** Here Alice is the hub, and has little more than her reserve. Bob adds more outputs than that pays for. */
+    @Test
+    void whatCountsIsTheRateThatTheFunderCanPay() {
+        long leftSat = 110_000;
+        pair.alice.node.feeratePerKw = BLOCKS_ASK;
+        pair.hold = false;
+        alicePays(ChainedPair.CAPACITY_SAT / 2 - leftSat);
+        pair.hold = true;
+        pair.pay(pair.bob, 2, HTLC_SAT * 1000, EXPIRY);
+        for (int payment = 3; payment < 300; payment++) {
+            pair.payUnchecked(pair.bob, payment, 2_200_000);
+        }
+        bobSignsWhateverItCosts();
+        bobRevokesWithoutSigning();
+        // Nobody is paid for the small ones.
+        pair.alice.effects.removeIf(effect -> effect instanceof Effect.Deliver small && small.htlcId() > 0);
+        assertThat(lostSat(chained.alice, leftSat)).isLessThanOrEqualTo(MOST_DUST_SAT);
+    }
+
+    private void bobSignsWhateverItCosts() {
+        End bob = pair.bob;
+        Link link = bob.entity.link;
+        deliverAll(bob);
+        pair.alice.receive(CommitmentTransactions.sign(bob.commitments().proposing(link.proposed(), List.of()),
+                bob.node.signer(bob.ref), View.REMOTE_NEXT));
+        bob.entity.commit(Decision.recorded(link.signed(), new Event.CommitmentSent(link.proposed(), Map.of())));
+    }
+
+    private void bobRevokesWithoutSigning() {
+        pair.alice.sign();
+        deliverAll(pair.alice);
+        deliverAll(pair.bob);
+    }
+
+    private void deliverAll(End from) {
+        while (!from.wire.isEmpty()) {
+            pair.deliver(from);
+        }
     }
 }
