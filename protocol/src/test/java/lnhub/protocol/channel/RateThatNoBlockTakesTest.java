@@ -95,10 +95,14 @@ class RateThatNoBlockTakesTest {
     @Test
     void whatCouldNotBeTakenBackInTimeIsNotOffered() {
         changeTo(253);
-        pair.bob.tell(new Command.OfferHtlc(new Offer(new Origin.Forwarded(pair.bob.node.ref(1), 0), 0,
-                HTLC_SAT * 1000, Onions.hash(1), EXPIRY, Onions.build(1, List.of(
-                        Onions.last(pair.alice.node, HTLC_SAT * 1000, EXPIRY, 1))).onion())));
+        forwardOver(pair.bob);
         assertThat(pair.bob.effects(Effect.TellRefused.class)).hasSize(1);
+    }
+
+    private void forwardOver(End hub) {
+        hub.tell(new Command.OfferHtlc(new Offer(new Origin.Forwarded(hub.node.ref(1), 0), 0,
+                HTLC_SAT * 1000, Onions.hash(1), EXPIRY, Onions.build(1, List.of(
+                        Onions.last(pair.peerOf(hub).node, HTLC_SAT * 1000, EXPIRY, 1))).onion())));
     }
 
     @Test
@@ -154,5 +158,36 @@ class RateThatNoBlockTakesTest {
         while (!from.wire.isEmpty()) {
             pair.deliver(from);
         }
+    }
+
+    /** Alice, the hub, has lowered the rate on a calm day. Bob answers only when blocks are full again. */
+    private void aLowerRateIsOnItsWay() {
+        pair.alice.node.feeratePerKw = 253;
+        pair.alice.tell(new Command.PayDebts());
+        pair.alice.sign();
+        assertThat(pair.alice.commitments().fees()).hasSize(1);
+        pair.alice.node.feeratePerKw = BLOCKS_ASK;
+    }
+
+    @Test
+    void aRateOfOursThatThePeerHoldsBackCountsForWhatIsTakenOn() {
+        aLowerRateIsOnItsWay();
+        pair.pay(pair.bob, 1, HTLC_SAT * 1000, EXPIRY);
+        pair.bob.sign();
+        deliverAll(pair.bob);
+        deliverAll(pair.alice);
+        deliverAll(pair.bob);
+        bobRevokesWithoutSigning();
+        pair.bob.sign();
+        deliverAll(pair.bob);
+        assertThat(lostSat(chained.alice, ChainedPair.CAPACITY_SAT / 2)).isLessThanOrEqualTo(MOST_DUST_SAT);
+    }
+
+    @Test
+    void aRateOfOursThatThePeerHoldsBackCountsForWhatIsOffered() {
+        aLowerRateIsOnItsWay();
+        bobRevokesWithoutSigning();
+        forwardOver(pair.alice);
+        assertThat(pair.alice.effects(Effect.TellRefused.class)).hasSize(1);
     }
 }
