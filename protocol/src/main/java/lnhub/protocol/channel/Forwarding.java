@@ -169,7 +169,7 @@ final class Forwarding {
         Tally ours = Limits.atHighestFeerate(funded.commitments(), draft.link());
         boolean tooMuchDust = ours.dustMsat() > context.policy().maxDustExposureMsat();
         boolean overpaid = Limits.areClaimsOverpaid(ours, context);
-        SmallHtlcs small = new SmallHtlcs(funded.commitments(), context);
+        SmallHtlcs small = new SmallHtlcs(funded.commitments(), draft.link(), htlcs, context);
         for (Htlc.Received htlc : htlcs) {
             boolean refused = busy || overpaid || tooMuchDust && ours.isDust(htlc.amountMsat())
                     || !small.hasRoomFor(htlc);

@@ -62,6 +62,11 @@ final class Holding {
                 && !link.isRemoving(htlc.id());
     }
 
+    /** Whether somebody may have paid for it: it was sent on, or is his who decides, or he has given its preimage. */
+    static boolean isTakenOn(Htlc.Received htlc, Link link) {
+        return htlc.assignment().isPresent() || htlc.preimage().isPresent() || isHeld(htlc, link);
+    }
+
     private static Optional<Htlc.Received> held(Live state, Link link, long htlcId) {
         return state.funded().commitments().received().get(htlcId).filter(htlc -> isHeld(htlc, link));
     }

@@ -312,7 +312,7 @@ final class Limits {
         Stream<Htlc.Offered> offered = all.offered().htlcs().stream()
                 .filter(htlc -> htlc.origin() instanceof Origin.Forwarded && !View.LOCAL_NEXT.hasPaid(htlc));
         Stream<Htlc.Received> received = all.received().htlcs().stream()
-                .filter(htlc -> htlc.assignment().isPresent() && View.LOCAL_NEXT.carries(htlc));
+                .filter(htlc -> Holding.isTakenOn(htlc, link) && View.LOCAL_NEXT.carries(htlc));
         return Math.max(offered.mapToLong(Htlc::amountMsat).sum(), received.mapToLong(Htlc::amountMsat).sum());
     }
 }

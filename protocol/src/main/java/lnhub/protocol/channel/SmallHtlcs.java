@@ -33,7 +33,8 @@ final class SmallHtlcs {
     private final long dustMsat;
     private long atStakeMsat;
 
-    SmallHtlcs(Commitments commitments, Context context) {
+    /** @param asked those for which room is looked for now */
+    SmallHtlcs(Commitments commitments, Link link, List<Htlc.Received> asked, Context context) {
         CommitmentFormat format = commitments.params().format();
         // That is how long there is for a claim once a silent peer's channel is closed.
         long feeratePerKw = context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY);
@@ -45,7 +46,7 @@ final class SmallHtlcs {
         this.dustMsat = commitments.params().local().dustLimitSat() * 1_000;
         this.mostMsat = context.policy().maxDustExposureMsat();
         for (Htlc.Received htlc : commitments.received().htlcs()) {
-            if (htlc.assignment().isPresent()) {
+            if (Holding.isTakenOn(htlc, link) && (htlc.assignment().isPresent() || !asked.contains(htlc))) {
                 add(htlc.amountMsat());
             }
         }

@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -189,5 +193,48 @@ class RateThatNoBlockTakesTest {
         bobRevokesWithoutSigning();
         forwardOver(pair.alice);
         assertThat(pair.alice.effects(Effect.TellRefused.class)).hasSize(1);
+    }
+
+    private void aliceSendsWhatBobHolds(long payment, long amountSat) {
+        pair.bob.node.relay = new Relay() {
+            @Override
+            public Choice choose(Htlc.Received htlc, HopPayload.Forward payload, List<ChannelRef> refused, int height) {
+                throw new AssertionError("nothing is let go");
+            }
+
+            @Override
+            public boolean isHolding() {
+                return true;
+            }
+        };
+        pair.offer(pair.alice, payment, amountSat * 1000, EXPIRY, Onions.build(payment, List.of(
+                Onions.between(pair.bob.node, pair.scid, amountSat * 1000, EXPIRY),
+                Onions.last(new TestNode(5), amountSat * 1000, EXPIRY, payment))).onion());
+        pair.exchange();
+    }
+
+    /** Whoever decides on them has bought their preimages, as a swap does. */
+    private long lostOfHeldSat() {
+        List<HeldForward> held = pair.bob.effects(Effect.Hold.class).stream().map(Effect.Hold::forward).toList();
+        held.forEach(htlc -> chained.bob.tell(new Command.EndHeld(htlc.place().htlcId(),
+                new Settlement.Fulfilled(pair.preimage(htlc.paymentHash()).orElseThrow()))));
+        assertThat(held).isNotEmpty();
+        return held.stream().mapToLong(HeldForward::amountInMsat).sum() / 1000 + lostSat();
+    }
+
+    @Test
+    void theRateDoesNotFallSoFarUnderWhatIsHeld() {
+        aliceSendsWhatBobHolds(1, HTLC_SAT);
+        changeTo(253);
+        assertThat(lostOfHeldSat()).isLessThanOrEqualTo(MOST_DUST_SAT);
+    }
+
+    @Test
+    void noMoreIsHeldThanMayBeDust() {
+        changeTo(253);
+        for (int payment = 1; payment <= 8; payment++) {
+            aliceSendsWhatBobHolds(payment, MOST_DUST_SAT);
+        }
+        assertThat(lostOfHeldSat()).isLessThanOrEqualTo(MOST_DUST_SAT);
     }
 }
