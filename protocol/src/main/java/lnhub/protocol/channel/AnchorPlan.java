@@ -94,6 +94,12 @@ final class AnchorPlan {
                 && isLeftBelow(batch.estimatePerKw(context), batch.unconfirmed(), state.claims(), context));
     }
 
+    /** Whether only a child on this anchor offers the estimate: else the commitment has waited without one too. */
+    static boolean dependsOnChild(OutPoint anchor, OnChain state, Hearsay chain, Context context) {
+        return wanted(state, chain, context).stream().anyMatch(batch -> batch.claims().getFirst().outPoint()
+                .equals(anchor) && isLeftBelow(batch.estimatePerKw(context), batch.unconfirmed(), List.of(), context));
+    }
+
     /** A child of the last block has not had the chance to follow fees that rise; an older one has, and could not. */
     private static boolean isLeftBelow(long estimatePerKw, ClaimRequest.Unconfirmed commitment,
             List<PublishedClaim> children, Context context) {

@@ -205,16 +205,18 @@ final class Enforcement {
 
     /**
      * Without its coins the child of a commitment was in no mempool, and has not waited. Not where a peer may have seen
-     * to that, by keeping it out or with another commitment: it could have the waiting begin anew for ever.
+     * to that, by keeping it out or with another commitment: it could have the waiting begin anew for ever. Nor where
+     * the commitment pays the estimate by itself: it would want no other child then, and lose this one with each block.
      */
     private boolean hasLostItsChild(Command.CoinsReserved reserved) {
-        if (state.facts().spend().isPresent() || state.claims().size() != 1) {
+        if (state.claims().size() != 1) {
             return false;
         }
         PublishedClaim child = state.claims().getFirst();
         OutPoint anchor = child.outputs().getFirst();
         return ClaimBatch.purpose(anchor).equals(reserved.purpose()) && !reserved.coins().containsAll(child.coins())
-                && !draft.link().chain().refused().contains(anchor);
+                && !draft.link().chain().refused().contains(anchor)
+                && AnchorPlan.dependsOnChild(anchor, state, draft.link().chain(), context);
     }
 
     /**

@@ -41,6 +41,21 @@ class RevokedRivalTest {
                 .as("what the hub has when the HTLC expires; refused: %s", chained.book.refused()).isNotEmpty();
     }
 
+    /** The coin of a child that was refused has paid for something else, and a restart forgets the refusal. */
+    @Test
+    void isOutbidAlsoWithAnotherCoinAfterARestart() {
+        Bytes revoked = payAndPin(0, 1);
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, revoked));
+        while (!(chained.bob.end.state() instanceof OnChain state) || state.claims().isEmpty()) {
+            chained.mine(1);
+        }
+        chained.bob.pay(state.claims().getFirst().coins().getFirst());
+        chained.bob.restart();
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, revoked));
+        chained.mine(EXPIRY - ledger.height());
+        assertThat(((OnChain) chained.bob.end.state()).facts().taken()).as("when the HTLC expires").isNotEmpty();
+    }
+
     /** Then bitcoind lets no commitment with a child take its place: but it can be brought into a block itself. */
     @Test
     void withSeveralChildrenItIsPaidForAndPunished() {
