@@ -36,8 +36,8 @@ final class AnchorPlan {
     static final int CHILD_WEIGHT = 1_100;
     /** Weights are estimated, and nothing may cost more than an operator allows: one part in so many is kept back. */
     private static final int SPARE_SHARE = 16;
-    /** Of a commitment without HTLCs: two balances and two anchors. */
-    private static final int USUAL_OUTPUTS = 4;
+    /** Outputs of a commitment that are no HTLCs; with anchors there are twice as many. */
+    private static final int BALANCES = 2;
     /** Below it no child of a commitment would relay. */
     private static final long LEAST_BUDGET_SAT = 1_000;
 
@@ -45,8 +45,12 @@ final class AnchorPlan {
     private record Waiting(Optional<Claim> anchor, long weight, long feeSat, Bytes transaction) {
 
         static Waiting of(Commitment inForce, ChannelParams params, View view, Bytes transaction) {
-            return new Waiting(AnchorClaim.of(ChainClaims.channel(params), inForce, view.isLocal()),
-                    params.format().commitmentWeight(inForce.htlcTransactions().size()), inForce.feeSat(), transaction);
+            FundedChannel channel = ChainClaims.channel(params);
+            Optional<Claim> anchor = params.format().hasAnchors() || view.isLocal()
+                    ? AnchorClaim.of(channel, inForce, view.isLocal())
+                    : AnchorClaim.substitute(channel, ChainTransaction.parse(transaction), Optional.empty());
+            return new Waiting(anchor, params.format().commitmentWeight(inForce.htlcTransactions().size()),
+                    inForce.feeSat(), transaction);
         }
     }
 
@@ -56,7 +60,8 @@ final class AnchorPlan {
     /**
      * Empty when what waits has no anchor of ours or pays enough by itself; and before the funding is known to be
      * there: a stranger could have all coins of the wallet reserved for channels that he never funds, and what no
-     * mempool can take has not waited in any.
+     * mempool can take has not waited in any. Without anchors ours cannot outbid the peer's, which is paid for when
+     * something is due.
      *
      * @param chain with what was last in the mempool. Once the peer's commitment has waited for long it may be stuck,
      *     or gone again, and ours is tried as well
@@ -64,8 +69,9 @@ final class AnchorPlan {
     static List<ClaimBatch> wanted(OnChain state, Hearsay chain, Context context) {
         Commitments commitments = state.funded().commitments();
         Optional<Hearsay.Seen> seen = chain.spend();
-        if (state.facts().spend().isPresent() || !commitments.params().format().hasAnchors()
-                || state.funded().shortChannelId().isEmpty()) {
+        boolean mayPay = commitments.params().format().hasAnchors()
+                || blocksLeft(commitments, context.blockHeight() + 1) < RELAXED_BLOCKS;
+        if (state.facts().spend().isPresent() || !mayPay || state.funded().shortChannelId().isEmpty()) {
             return List.of();
         }
         Optional<Waiting> peers = seen.flatMap(spend -> peers(commitments, spend.transaction())
@@ -124,8 +130,14 @@ final class AnchorPlan {
                         AnchorClaim.of(channel, CommitmentTransactions.remote(commitments, remote.nextPoint(),
                                 remote.signedNumber(), View.REMOTE_SIGNED), false),
                         state.facts().spend().flatMap(spend ->
-                                AnchorClaim.of(channel, ChainTransaction.parse(spend.transaction()))))
+                                anchor(channel, ChainTransaction.parse(spend.transaction()), spend.kind())))
                 .flatMap(Optional::stream).map(Claim::outPoint).distinct().toList();
+    }
+
+    private static Optional<Claim> anchor(FundedChannel channel, ChainTransaction commitment, FundingSpend kind) {
+        return channel.format().hasAnchors() ? AnchorClaim.of(channel, commitment)
+                : AnchorClaim.substitute(channel, commitment,
+                        kind instanceof FundingSpend.Revoked revoked ? Optional.of(revoked) : Optional.empty());
     }
 
     /** One that has waited for calm for a day, or must not wait, pays what the next blocks ask for. */
@@ -163,15 +175,16 @@ final class AnchorPlan {
      * no mempool lets ours take its place.
      */
     private static Optional<Waiting> revoked(OnChain state, Bytes transaction, Signer signer) {
-        if (!(UnilateralClose.kind(state, signer, transaction) instanceof FundingSpend.Revoked)) {
+        if (!(UnilateralClose.kind(state, signer, transaction) instanceof FundingSpend.Revoked kind)) {
             return Optional.empty();
         }
         ChannelParams params = state.funded().params();
         ChainTransaction parsed = ChainTransaction.parse(transaction);
         long feeSat = params.capacitySat()
                 - parsed.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
-        return AnchorClaim.of(ChainClaims.channel(params), parsed).map(anchor -> new Waiting(Optional.of(anchor),
-                params.format().commitmentWeight(parsed.outputs().size() - USUAL_OUTPUTS), feeSat, transaction));
+        int htlcs = parsed.outputs().size() - (params.format().hasAnchors() ? 2 * BALANCES : BALANCES);
+        return anchor(ChainClaims.channel(params), parsed, kind).map(anchor ->
+                new Waiting(Optional.of(anchor), params.format().commitmentWeight(htlcs), feeSat, transaction));
     }
 
     private static Optional<ClaimBatch> wanted(Waiting waiting, Commitments commitments, Hearsay chain,

@@ -1,5 +1,6 @@
 package lnhub.protocol.claims;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import lnhub.protocol.transactions.Commitment;
@@ -33,6 +34,19 @@ public final class AnchorClaim {
         Bytes script = Op.p2wsh(CommitmentScripts.anchor(channel.ours().funding()));
         int index = commitment.outputs().stream().map(ChainTransaction.Output::scriptPubkey).toList().indexOf(script);
         return index < 0 ? Optional.empty() : Optional.of(of(channel, commitment.outPoint(index)));
+    }
+
+    /**
+     * Without anchors, what is ours in a commitment of the peer's has no delay and does as well: our balance or, where
+     * we had none in one that is revoked, the peer's.
+     */
+    public static Optional<Claim> substitute(FundedChannel channel, ChainTransaction commitment,
+            Optional<FundingSpend.Revoked> revoked) {
+        return PeerCommitmentClaims.toRemote(channel, commitment, 0).stream().findFirst()
+                .or(() -> revoked.flatMap(kind -> new PenaltyClaims(channel, kind)
+                        .of(commitment, kind.number(), List.of(), 0).claims().stream().findFirst()))
+                .map(ours -> new Claim(Claim.Kind.ANCHOR, ours.outPoint(), ours.amountSat(), ours.scriptCode(),
+                        Claim.REPLACEABLE, 0, 0, Claim.NO_DEADLINE, ours.key(), ours.witness(), Optional.empty()));
     }
 
     private static Claim of(FundedChannel channel, OutPoint anchor) {
