@@ -76,6 +76,12 @@ final class FeeExposure {
         return highest;
     }
 
+    /** Of what is signed. */
+    static int lowestFeerate(Commitments commitments) {
+        return commitments.fees().stream().mapToInt(Commitments.StagedFee::feeratePerKw)
+                .reduce(commitments.feeratePerKw(), Math::min);
+    }
+
     private static Sum sum(Commitments commitments, List<Update> unsigned, int feerate, long dustLimitSat) {
         Sum sum = new Sum(commitments.params(), feerate, dustLimitSat);
         for (Htlc htlc : commitments.offered().htlcs()) {

@@ -66,11 +66,13 @@ final class SmallHtlcs {
         return (int) (context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) * 100L / (100 + LAG_PERCENT));
     }
 
-    /** A lower rate that we have signed enters our own commitment when the peer likes, which may be weeks later. */
+    /**
+     * A lower rate that we have signed enters our own commitment when the peer likes, which may be weeks later. And one
+     * of its own at a lower rate, which it need never revoke, can keep ours out of the mempools.
+     */
     private static long leastWithoutAnchorsMsat(Commitments commitments, Context context) {
         long paidPerKw = Limits.paidFeerate(commitments.params(), Tally.of(commitments, View.LOCAL, List.of()));
-        int comingPerKw = Tally.of(commitments, View.REMOTE_NEXT, List.of()).feeratePerKw();
-        return Math.min(paidPerKw, comingPerKw) < timelyPerKw(context) ? Long.MAX_VALUE : 0;
+        return Math.min(paidPerKw, FeeExposure.lowestFeerate(commitments)) < timelyPerKw(context) ? Long.MAX_VALUE : 0;
     }
 
     /** For so many claims the wallet has coins, whatever others need. @param offered how many of them are ours */

@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.claims.ChainTransaction;
@@ -26,7 +27,7 @@ class RivalWithoutAnchorsTest {
     /** More than a child of her commitment and the claims cost at the day's rate. */
     private static final long FEES_SAT = 100_000;
     private static final int BLOCKS_ASK = 2_500;
-    private static final int CHEAP = 1_000;
+    private static final int CHEAP = 2_000;
     private static final int OUTPUTS = 12;
     private static final int EXPIRY = TestNode.HEIGHT + 40;
 
@@ -50,10 +51,10 @@ class RivalWithoutAnchorsTest {
     }
 
     /** Payments that the payee fails. */
-    private void addOutputs(End from) {
-        for (long payment = 2; payment < 2 + OUTPUTS; payment++) {
+    private void addOutputs(End from, int outputs, int expiry) {
+        for (long payment = 2; payment < 2 + outputs; payment++) {
             pair.failures.put(payment, new FailureMessage.TemporaryNodeFailure());
-            pair.pay(from, payment, 5_000_000);
+            pair.pay(from, payment, 5_000_000, expiry);
         }
         pair.exchange();
     }
@@ -66,7 +67,7 @@ class RivalWithoutAnchorsTest {
     @ValueSource(longs = {0, ChainedPair.CAPACITY_SAT / 2})
     void aRevokedOneKeepsNoHtlcFromBeingClaimed(long hubSat) {
         open(hubSat);
-        addOutputs(pair.alice);
+        addOutputs(pair.alice, OUTPUTS, EXPIRY);
         Bytes revoked = commitmentOf(pair.alice);
         pair.hold = false;
         pair.exchange();
@@ -74,18 +75,35 @@ class RivalWithoutAnchorsTest {
         pair.hold = true;
         pair.pay(pair.alice, 1, HTLC_SAT * 1000, EXPIRY);
         pair.exchange();
-        assertThat(lostSat(revoked, hubSat)).isLessThanOrEqualTo(FEES_SAT);
+        assertThat(paidSat()).isEqualTo(HTLC_SAT);
+        assertThat(lostSat(revoked, List.of(), hubSat)).isLessThanOrEqualTo(FEES_SAT);
     }
 
     /** She risks nothing. Fees rise after he has taken the HTLC on, but his own commitment pays enough for that. */
     @Test
     void norDoesOneThatIsInForce() {
         open(ChainedPair.CAPACITY_SAT / 2);
-        addOutputs(pair.bob);
+        addOutputs(pair.bob, OUTPUTS, EXPIRY);
         pair.bob.node.feeratePerKw = CHEAP;
         payAndRaiseInHisAlone();
         pair.bob.node.feeratePerKw = BLOCKS_ASK;
-        assertThat(lostSat(commitmentOf(pair.alice), ChainedPair.CAPACITY_SAT / 2)).isLessThanOrEqualTo(FEES_SAT);
+        assertThat(paidSat()).isEqualTo(HTLC_SAT);
+        assertThat(lostSat(commitmentOf(pair.alice), List.of(), ChainedPair.CAPACITY_SAT / 2))
+                .isLessThanOrEqualTo(FEES_SAT);
+    }
+
+    /** Nothing of it is his to spend. She adds to its fee with the transaction of a small HTLC that has expired. */
+    @Test
+    void nothingIsTakenOnWhileSuchAOneIsInForce() {
+        open(0);
+        addOutputs(pair.alice, 1, TestNode.HEIGHT + 1);
+        payAndRaiseInHisAlone();
+        Rogue alice = new Rogue(pair.alice.node, pair.alice.ref);
+        alice.keep(pair.alice.ref, pair.alice.state());
+        Rogue.Kept kept = alice.kept().getFirst();
+        List<Bytes> children = alice.claims(kept, TestNode.HEIGHT, TestNode.HEIGHT + 1, chained.book,
+                htlc -> Optional.empty());
+        assertThat(lostSat(kept.transaction(), children, 0)).isLessThanOrEqualTo(FEES_SAT);
     }
 
     /** Just before she revokes she raises the rate, and fails what he has offered. */
@@ -110,15 +128,22 @@ class RivalWithoutAnchorsTest {
         }
     }
 
+    private long paidSat() {
+        return pair.bob.effects(Effect.Deliver.class).stream()
+                .filter(deliver -> deliver.paymentHash().equals(Onions.hash(1))).count() * HTLC_SAT;
+    }
+
     /** The hub pays for what it has taken on, and learns the preimage when she is gone. */
-    private long lostSat(Bytes rival, long hubSat) {
-        assertThat(pair.bob.effects(Effect.Deliver.class)).hasSize(1);
+    private long lostSat(Bytes rival, List<Bytes> children, long hubSat) {
+        long paidSat = paidSat();
         Bytes hubs = commitmentOf(pair.bob);
         pair.disconnect();
         pair.hold = false;
         pair.settle(pair.bob);
         chained.alice.mute = true;
+        chained.mine(1);
         assertThat(ledger.publish(List.of(rival))).isEmpty();
+        children.forEach(child -> assertThat(ledger.publish(List.of(child))).isEmpty());
         chained.bob.tell(new Command.OutputSpentUnconfirmed(pair.funding, rival));
         chained.mine(EXPIRY - ledger.height());
         chained.alice.mute = false;
@@ -127,7 +152,7 @@ class RivalWithoutAnchorsTest {
             assertThat(ledger.publish(List.of(hubs, childOf(hubs)))).isEmpty();
         }
         chained.mine(60);
-        return hubSat + HTLC_SAT - chained.gainedSat(chained.bob) + chained.book.feesSat(pair.bob.node);
+        return hubSat + paidSat - chained.gainedSat(chained.bob) + chained.book.feesSat(pair.bob.node);
     }
 
     /** Her output of his commitment has no delay. */
