@@ -20,17 +20,21 @@ import lnhub.node.sandbox.processes.LocalCluster;
 public final class IdleRun {
     private static final double SECOND = 1e9;
     private static final long PATIENCE_SECONDS = 600;
-    /** What has just happened still costs something: the compiler has its own time. */
-    private static final long SETTLING_SECONDS = 30;
     private static final int MEASURED_SECONDS = 24;
-    private static final int BLOCKS = 12;
 
     private final IdleSettings settings;
+    private final int measuredSeconds;
     private final Consumer<String> progress;
 
     /** @param progress is told what happens, a line at a time */
     public IdleRun(IdleSettings settings, Consumer<String> progress) {
+        this(settings, MEASURED_SECONDS, progress);
+    }
+
+    /** @param measuredSeconds for how long CPU is counted at rest: the shorter, the more the figures are chance */
+    IdleRun(IdleSettings settings, int measuredSeconds, Consumer<String> progress) {
         this.settings = settings;
+        this.measuredSeconds = measuredSeconds;
         this.progress = progress;
     }
 
@@ -98,18 +102,20 @@ public final class IdleRun {
 
     // --- at rest ---
 
-    private static IdleReport.Rest rest(FloodedHub hub) throws IOException, InterruptedException {
-        pause(SETTLING_SECONDS);
+    private IdleReport.Rest rest(FloodedHub hub) throws IOException, InterruptedException {
+        // What has just happened still costs something: the compiler has its own time.
+        pause(measuredSeconds + measuredSeconds / 4);
+        int blocks = measuredSeconds / 2;
         long aliveBytes = hub.hub().aliveBytes();
         double quietMs = spentMs(hub, 0);
-        double withBlocksMs = spentMs(hub, BLOCKS);
-        return new IdleReport.Rest(aliveBytes, quietMs / MEASURED_SECONDS, (withBlocksMs - quietMs) / BLOCKS);
+        double withBlocksMs = spentMs(hub, blocks);
+        return new IdleReport.Rest(aliveBytes, quietMs / measuredSeconds, (withBlocksMs - quietMs) / blocks);
     }
 
     /** @param blocks that come meanwhile, one a second */
-    private static long spentMs(FloodedHub hub, int blocks) throws IOException, InterruptedException {
+    private long spentMs(FloodedHub hub, int blocks) throws IOException, InterruptedException {
         long beganMs = hub.hub().cpuMs();
-        for (int second = 0; second < MEASURED_SECONDS; second++) {
+        for (int second = 0; second < measuredSeconds; second++) {
             if (second < blocks) {
                 hub.hub().coins().mineBlocks(1);
             }

@@ -12,10 +12,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1_800)
 class IdleIT {
     private static final double MOST_KB = 30;
+    /** Nothing is asserted of the CPU at rest. */
+    private static final int MEASURED_SECONDS = 8;
 
     @Test
     void channelsThatNobodyUsesCostLittleAndKeepNobodyWaiting() throws Exception {
-        IdleReport report = new IdleRun(new IdleSettings(1_000, 40, 10_000), System.out::println).run();
+        IdleReport report = new IdleRun(new IdleSettings(1_000, 40, 10_000), MEASURED_SECONDS, System.out::println)
+                .run();
         System.out.println(report.text());
         assertThat(report.wrong()).isEmpty();
         assertThat(report.answers()).isNotEmpty().allSatisfy(answer -> assertThat(answer.ms()).isPositive());
