@@ -79,13 +79,13 @@ final class AnchorPlan {
         boolean stuck = seen.filter(spend ->
                 context.blockHeight() - spend.height() >= FeePolicy.PATIENCE).isPresent();
         List<ClaimBatch> wanted = new ArrayList<>();
-        peers.flatMap(waiting -> wanted(waiting, commitments, chain, context)).ifPresent(wanted::add);
+        peers.flatMap(waiting -> wanted(waiting, state, chain, context)).ifPresent(wanted::add);
         if (peers.isEmpty() || stuck) {
             state.transaction().filter(transaction -> peers.filter(waiting ->
                             waiting.transaction.equals(transaction)).isEmpty())
                     .flatMap(transaction -> ours(commitments, transaction, context)
                             .or(() -> peers(commitments, transaction)))
-                    .flatMap(waiting -> wanted(waiting, commitments, chain, context)).ifPresent(wanted::add);
+                    .flatMap(waiting -> wanted(waiting, state, chain, context)).ifPresent(wanted::add);
         }
         return wanted.stream().map(batch -> inTurn(batch, chain, context)).toList();
     }
@@ -187,8 +187,8 @@ final class AnchorPlan {
                 new Waiting(Optional.of(anchor), params.format().commitmentWeight(htlcs), feeSat, transaction));
     }
 
-    private static Optional<ClaimBatch> wanted(Waiting waiting, Commitments commitments, Hearsay chain,
-            Context context) {
+    private static Optional<ClaimBatch> wanted(Waiting waiting, OnChain state, Hearsay chain, Context context) {
+        Commitments commitments = state.funded().commitments();
         long weight = waiting.weight();
         int blocksLeft = blocksLeft(commitments, context.blockHeight() + 1);
         // What can wait never pays more than the next block costs: it may wait because no mempool takes it. What haste
@@ -205,12 +205,21 @@ final class AnchorPlan {
         int waited = waited(waiting, commitments, chain, context);
         long dueNowPerKw = FeePolicy.raisedPerKw(FeePolicy.feeratePerKw(blocksLeft, context.feerateWithin(), highest),
                 waited, blocksLeft, highest);
-        long wantedPerKw = Math.max(dueNowPerKw,
-                chain.haste().map(haste -> Math.min(haste.feeratePerKw(), highest)).orElse(0L));
+        long hastePerKw = chain.haste().map(haste -> Math.min(haste.feeratePerKw(), highest)).orElse(0L);
+        long wantedPerKw = Math.max(dueNowPerKw, hastePerKw);
         boolean paysEnough = ownPerKw(waiting.feeSat(), weight) >= wantedPerKw;
         return paysEnough ? Optional.empty() : waiting.anchor().map(anchor -> new ClaimBatch(List.of(anchor),
                 blocksLeft, budgetSat, new ClaimRequest.Unconfirmed(weight, waiting.feeSat()),
-                Optional.of(waiting.transaction()), wantedPerKw));
+                Optional.of(waiting.transaction()), isClimbing(anchor, state, context) ? hastePerKw : wantedPerKw));
+    }
+
+    /**
+     * A child of the last block goes on from what it pays, like any claim. To take its steps once more, from an
+     * estimate that has caught up meanwhile, would leave nothing for the HTLC transactions.
+     */
+    private static boolean isClimbing(Claim anchor, OnChain state, Context context) {
+        return state.claims().stream().anyMatch(child -> child.spends(anchor.outPoint())
+                && context.blockHeight() - child.height() <= 1);
     }
 
     /**

@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.Queue;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 
 /** A hub on the simulated chain whose channels end there, and share its coins. It is Bob in each, and alone acts. */
 final class HubWithOneWallet {
@@ -49,6 +51,44 @@ final class HubWithOneWallet {
     void blocksAsk(int perKw) {
         hub.feeratePerKw = perKw;
         chain.ledger.fullBelowPerKw = perKw * 19L / 20;
+    }
+
+    /** Whatever blocks ask. */
+    void estimates(int perKw) {
+        hub.feeratePerKw = perKw;
+    }
+
+    /** It throws out the claims that pay less, and commitments that nothing pays for. */
+    void mempoolAsks(int perKw) {
+        hub.mempoolMinimum = perKw;
+        chain.ledger.spike(perKw);
+        for (Pair pair : pairs) {
+            OnChain state = state(pair);
+            state.claims().stream().filter(claim -> claim.feeratePerKw() < perKw)
+                    .forEach(claim -> chain.ledger.forget(claim.txid()));
+            if (state.funded().commitments().feeratePerKw() < perKw
+                    && state.claims().stream().noneMatch(claim -> chain.ledger.isKnown(claim.txid()))) {
+                state.transaction().map(HubWithOneWallet::txid).ifPresent(chain.ledger::forget);
+            }
+        }
+    }
+
+    /** The process dies, is back before the next block, and looks into the mempool. */
+    void restarts() {
+        hub.followedSince = hub.height;
+        for (Pair pair : pairs) {
+            pair.bob.crash();
+            chain.forget(pair.bob.ref);
+            tell(pair, new Command.PayDebts());
+            OnChain state = state(pair);
+            state.transaction().filter(ours -> state.facts().spend().isEmpty() && chain.ledger.isKnown(txid(ours)))
+                    .map(ours -> new Command.OutputSpentUnconfirmed(state.funded().params().funding(), ours))
+                    .ifPresent(seen -> tell(pair, seen));
+        }
+    }
+
+    private static Bytes32 txid(Bytes transaction) {
+        return ChainTransaction.parse(transaction).txid();
     }
 
     void mineUntil(int height) {
