@@ -236,9 +236,9 @@ final class ClaimPlan {
         return spendsReserved;
     }
 
-    /** Whether coins that have just come are for these claims; without any all are planned. */
+    /** Whether coins that have just come are for these claims, not for a child of theirs; without any all are. */
     private boolean isMeant(ClaimBatch wanted) {
-        return reserved.isEmpty() || reserved.get().purpose().equals(wanted.purpose());
+        return reserved.isEmpty() || wanted.needsCoins() && reserved.get().purpose().equals(wanted.purpose());
     }
 
     private void askForCoins(ClaimBatch wanted, long rate, long replacedFeeSat) {
