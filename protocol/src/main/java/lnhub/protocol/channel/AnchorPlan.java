@@ -125,13 +125,19 @@ final class AnchorPlan {
         Commitments.Remote remote = commitments.remote();
         return Stream.of(AnchorClaim.of(channel, CommitmentTransactions.local(commitments, signer,
                                 commitments.local().number(), View.LOCAL), true),
-                        AnchorClaim.of(channel, CommitmentTransactions.remote(commitments, remote.point(),
-                                remote.number(), View.REMOTE), false),
-                        AnchorClaim.of(channel, CommitmentTransactions.remote(commitments, remote.nextPoint(),
-                                remote.signedNumber(), View.REMOTE_SIGNED), false),
+                        anchor(channel, CommitmentTransactions.remote(commitments, remote.point(),
+                                remote.number(), View.REMOTE)),
+                        anchor(channel, CommitmentTransactions.remote(commitments, remote.nextPoint(),
+                                remote.signedNumber(), View.REMOTE_SIGNED)),
                         state.facts().spend().flatMap(spend ->
                                 anchor(channel, ChainTransaction.parse(spend.transaction()), spend.kind())))
                 .flatMap(Optional::stream).map(Claim::outPoint).distinct().toList();
+    }
+
+    private static Optional<Claim> anchor(FundedChannel channel, Commitment peers) {
+        return channel.format().hasAnchors() ? AnchorClaim.of(channel, peers, false)
+                : AnchorClaim.substitute(channel, ChainTransaction.parse(peers.unsignedTransaction()),
+                        Optional.empty());
     }
 
     private static Optional<Claim> anchor(FundedChannel channel, ChainTransaction commitment, FundingSpend kind) {

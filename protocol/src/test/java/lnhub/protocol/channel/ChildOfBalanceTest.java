@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
@@ -91,5 +92,15 @@ class ChildOfBalanceTest {
         chained.mine(1);
         chained.bob.mute = false;
         assertHeGets(BALANCE_SAT + HTLC_SAT - child.coins().getFirst().amountSat());
+    }
+
+    @Test
+    void aCoinThatHeNeverHeardOfIsFreeWhenHisOwnCommitmentConfirms() {
+        payForHers(BALANCE_SAT, false, true);
+        ledger.forget(ChainTransaction.parse(hers).txid());
+        chained.bob.deafToWallet = false;
+        chained.bob.mute = false;
+        chained.bob.restart();
+        assertHeGets(BALANCE_SAT);
     }
 }
