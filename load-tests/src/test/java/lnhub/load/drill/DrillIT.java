@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A short drill with all that happens by accident. */
+/** A short drill with each action once. */
 @Tag("proof")
 @Timeout(1_800)
 @Isolated("a process that starves beside another test is taken for dead")
@@ -23,8 +23,7 @@ class DrillIT {
     @Test
     void nothingIsLostWhateverHappens() throws Exception {
         System.out.println("proof.seed=" + SEED);
-        List<Action> actions = Action.possible().stream()
-                .filter(action -> action != Action.ROLLING && action != Action.SCALE).toList();
+        List<Action> actions = Action.possible();
         DrillReport report = new Drill(new DrillSettings(3, 0, RATE, 0, actions, SEED), System.out::println).run();
         System.out.println(report.text());
         assertThat(report.held()).as(report.text()).isTrue();
