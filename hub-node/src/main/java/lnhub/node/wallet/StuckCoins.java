@@ -130,8 +130,9 @@ final class StuckCoins {
                 .map(input -> chain.unspentOutput(input.outPoint()).toCompletableFuture()).toList();
         return CompletableFuture.allOf(inputs.toArray(CompletableFuture<?>[]::new)).thenCompose(all -> {
             List<Unspent> confirmed = inputs.stream().flatMap(input -> input.join().stream()).toList();
-            List<Unspent> own = confirmed.stream().filter(input -> FeeCoinSelection.isP2wpkh(input.scriptPubkey()))
-                    .toList();
+            // What a claim takes first is no coin, though our balance without anchors looks like one.
+            List<Unspent> own = inputs.stream().skip(isGivenUp(stuck) ? 1 : 0).flatMap(input -> input.join().stream())
+                    .filter(input -> FeeCoinSelection.isP2wpkh(input.scriptPubkey())).toList();
             List<FeeInput> coins = own.stream().map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat()))
                     .toList();
             boolean isIdle = confirmed.size() == inputs.size() && confirmed.stream().allMatch(input ->

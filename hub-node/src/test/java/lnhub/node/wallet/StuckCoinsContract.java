@@ -223,6 +223,27 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         balance(170_000 - 400 + 100_000 - 1_098, 0, 0);
     }
 
+    /** Without anchors a child spends our balance, which looks like a coin and is none of the wallet's. */
+    @Test
+    void bringsBackTheCoinOfAChildOfOurBalance() throws Exception {
+        deposit(100_000);
+        Transaction own = reward();
+        long balanceSat = own.txOut.getFirst().amount.toLong() - 5_000;
+        Transaction commitment = TestMoney.spend(own, TestMoney.pay(balanceSat));
+        assertThat(publish(TestMoney.raw(commitment))).isInstanceOf(Published.Accepted.class);
+        mine(1, TestMoney.ADDRESS);
+        FeeInput coin = reserve(purpose(commitment), 50_000).getFirst();
+        Transaction child = TestMoney.sign(new Transaction(2,
+                List.of(TestMoney.input(commitment), TestMoney.input(coin.outPoint())),
+                List.of(TestMoney.pay(balanceSat + 100_000 - 400, get(wallet.closingScript()))), 0), commitment);
+        assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(child), Optional.empty()))))
+                .isInstanceOf(Published.Accepted.class);
+        balance(0, balanceSat + 100_000 - 400, 0);
+        get(wallet.releaseFees(purpose(commitment)));
+        askUntilReplaced(child);
+        balance(0, 100_000 - 1_098, 0);
+    }
+
     private static Bytes32 purpose(Transaction parent) {
         return FeeCoins.purpose(ChainTransaction.parse(TestMoney.raw(parent)).outPoint(0));
     }

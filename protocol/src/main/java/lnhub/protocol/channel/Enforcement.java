@@ -263,6 +263,7 @@ final class Enforcement {
             return draft.decision();
         }
         watch(claims.get());
+        releaseLeftBehind(claims.get());
         publish(Optional.empty());
         return draft.decision();
     }
@@ -325,6 +326,16 @@ final class Enforcement {
         state.claims().stream().filter(claim -> seen.filter(claim.outputs().getFirst().txid()::equals).isEmpty()
                         && wanted.stream().noneMatch(batch -> claim.spends(batch.claims().getFirst().outPoint())))
                 .forEach(this::release);
+    }
+
+    /**
+     * Without anchors a block may have left behind our child of either balance. The wallet takes its coins out of the
+     * mempool only while it is told, with each block, that they are not wanted.
+     */
+    private void releaseLeftBehind(ChainClaims claims) {
+        releaseUnheard(claims.open().stream()
+                .filter(claim -> claim.kind() == Claim.Kind.TO_REMOTE || claim.kind() == Claim.Kind.PENALTY_DELAYED)
+                .map(Claim::outPoint).filter(draft.link().chain().rivals().txids()::containsKey).toList());
     }
 
     private void askForRevoked() {

@@ -94,6 +94,17 @@ class ChildOfBalanceTest {
         assertHeGets(BALANCE_SAT + HTLC_SAT - child.coins().getFirst().amountSat());
     }
 
+    /** The wallet takes a coin out of the mempool only from a claim that has given it up since the last block. */
+    @Test
+    void aChildThatIsLeftBehindIsGivenUpWithEachBlock() {
+        payForHers(BALANCE_SAT, false, false);
+        PublishedClaim child = ((OnChain) pair.bob.state()).claims().getFirst();
+        chained.mine(1);
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(child.outputs().getFirst(), child.transaction()));
+        pair.bob.tell(new Command.NewBlock(ledger.height()));
+        assertThat(pair.bob.effects).contains(new Effect.ReleaseCoins(ClaimBatch.purpose(child.outputs().getFirst())));
+    }
+
     @Test
     void aCoinThatHeNeverHeardOfIsFreeWhenHisOwnCommitmentConfirms() {
         payForHers(BALANCE_SAT, false, true);
