@@ -33,6 +33,8 @@ final class SimChain {
     private final Map<TestNode, SimWallet> wallets = new HashMap<>();
     /** Blocks that a channel has not heard of yet. */
     private final Map<ChannelRef, List<Block>> unheard = new HashMap<>();
+    /** Told of a close amid several blocks: as in a hub, those after it wait until its outputs are asked for. */
+    private final Set<ChannelRef> mustAsk = new HashSet<>();
 
     void open(Live channel) {
         ChannelParams params = channel.funded().params();
@@ -65,6 +67,7 @@ final class SimChain {
     void forget(ChannelRef ref) {
         watched.remove(ref);
         unheard.remove(ref);
+        mustAsk.remove(ref);
     }
 
     void mined(ChannelRef ref, int height, List<Bytes> transactions) {
@@ -74,8 +77,15 @@ final class SimChain {
     /** What the blocks that a channel has not heard of yet mean for it. @param lastOnly a mistake */
     List<Command> news(ChannelRef ref, boolean lastOnly) {
         List<Block> blocks = Optional.ofNullable(unheard.remove(ref)).orElse(List.of());
-        return blocks.stream().skip(lastOnly ? Math.max(0, blocks.size() - 1) : 0)
-                .flatMap(block -> news(ref, block.height(), block.transactions()).stream()).toList();
+        List<Command> news = new ArrayList<>();
+        for (Block block : blocks.subList(lastOnly ? Math.max(0, blocks.size() - 1) : 0, blocks.size())) {
+            if (news.stream().anyMatch(told -> told instanceof Command.OutputSpent spent
+                    && book.isFunding(spent.output()))) {
+                mustAsk.add(ref);
+            }
+            news.addAll(news(ref, block.height(), block.transactions()));
+        }
+        return news;
     }
 
     /** The height up to which a channel was told of blocks, or will be by what is on its way. */
@@ -93,7 +103,9 @@ final class SimChain {
                 }
             }
         }
-        news.add(new Command.NewBlock(height));
+        if (!mustAsk.contains(ref)) {
+            news.add(new Command.NewBlock(height));
+        }
         return news;
     }
 
@@ -104,8 +116,8 @@ final class SimChain {
             case Effect.PublishAgain publish -> publish(node, List.of(publish.transaction()));
             case Effect.PublishClaim publish -> publish(node, publish.publication());
             case Effect.PublishClaimAgain publish -> publish(node, publish.publication());
-            case Effect.WatchFunding watch -> watch(ref, Set.of(watch.funding()), Map.of());
-            case Effect.WatchOutputs watch -> watch(ref, watch.outputs(), watch.seen());
+            case Effect.WatchFunding watch -> watch(ref, Set.of(watch.funding()), Map.of(), false);
+            case Effect.WatchOutputs watch -> watch(ref, watch.outputs(), watch.seen(), mustAsk.remove(ref));
             case Effect.ReserveCoins reserve -> wallets.get(node).reserve(reserve).map(List::of).orElse(List.of());
             case Effect.ReleaseCoins release -> {
                 wallets.get(node).release(release.purpose());
@@ -133,7 +145,8 @@ final class SimChain {
         return List.of();
     }
 
-    private List<Command> watch(ChannelRef ref, Set<OutPoint> outputs, Map<Integer, Bytes32> seen) {
+    /** @param heldBack whether blocks have waited for this question */
+    private List<Command> watch(ChannelRef ref, Set<OutPoint> outputs, Map<Integer, Bytes32> seen, boolean heldBack) {
         Set<OutPoint> known = watched.get(ref);
         List<Command> news = new ArrayList<>();
         if (known == null) {
@@ -149,7 +162,7 @@ final class SimChain {
                 news.add(new Command.OutputSpent(output, spend.raw(), spend.height(), ledger.hash(spend.height())));
             }
         });
-        if (known == null) {
+        if (known == null || heldBack) {
             news.add(new Command.CaughtUp(heard(ref)));
         }
         return news;
