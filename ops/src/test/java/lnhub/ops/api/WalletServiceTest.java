@@ -116,7 +116,7 @@ class WalletServiceTest extends ApiFixture {
         assertThat(wallet.listAccounts(ListAccountsRequest.newBuilder().setName("x").build()).getAccountsCount())
                 .isZero();
         var pending = wallet.pendingSweeps(PendingSweepsRequest.getDefaultInstance());
-        assertThat(pending.getPendingSweepsCount()).isEqualTo(9);
+        assertThat(pending.getPendingSweepsCount()).as("of the one whose commitment is in a block").isEqualTo(3);
         assertThat(pending.getPendingSweeps(2)).satisfies(sweep -> {
             assertThat(sweep.getAmountSat()).isEqualTo(7_000);
             assertThat(sweep.getSatPerVbyte()).isEqualTo(2);

@@ -273,7 +273,7 @@ class VerbsTest extends VerbsFixture {
         assertThat(json("listchaintxns", "--max_transactions", "2").path("transactions")).hasSize(2);
         assertThat(json("wallet", "estimatefeerate", "5").path("sat_per_kw").asText()).isEqualTo("500");
         assertThat(json("wallet", "accounts", "list").path("accounts")).hasSize(2);
-        assertThat(json("wallet", "pendingsweeps").path("pending_sweeps")).hasSize(9);
+        assertThat(json("wallet", "pendingsweeps").path("pending_sweeps")).hasSize(3);
         assertThat(json("wallet", "listsweeps").path("transaction_ids").path("transaction_ids")).hasSize(2);
         assertThat(run("wallet", "estimatefeerate", "soon")).isEqualTo(2);
     }
