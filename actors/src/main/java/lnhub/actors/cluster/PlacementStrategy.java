@@ -30,6 +30,7 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
     private final int shards;
     private final Moves moves;
     private final Supplier<Set<Address>> settled;
+    private Map<Set<String>, Placement> placed = Map.of();
     private Set<ActorRef> known = Set.of();
     /** Akka offers no shards to a process that hands over its own, but asks where they belong as if it stayed. */
     private Set<ActorRef> handingOver = Set.of();
@@ -60,19 +61,22 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
             regions = staying;
         }
         return Future.successful(regions.get(
-                Placement.of(regions.keySet(), shards).host(Integer.parseInt(shardId))));
+                placement(regions.keySet()).host(Integer.parseInt(shardId))));
     }
 
     @Override
     public Future<Set<String>> rebalance(Map<ActorRef, IndexedSeq<String>> current, Set<String> inProgress) {
         known = Set.copyOf(current.keySet());
+        if (!inProgress.isEmpty()) {
+            moves.underWay();
+        }
         Map<String, ActorRef> regions = stayingRegions(without(known, handingOver));
         // A process that has just died never says that it has let a shard go. Akka waits a minute for that, and until
         // then the shard is nowhere. What a dead one has hosted is placed anew without being moved.
         boolean allThere = regions.size() == current.size() && cluster.state().getUnreachable().isEmpty();
         SortedSet<Integer> misplaced = allThere && inProgress.isEmpty() ? misplaced(regions, current)
                 : Collections.emptySortedSet();
-        return Future.successful(moves.next(this, misplaced, most(current)).stream().map(String::valueOf)
+        return Future.successful(moves.next(misplaced, most(current)).stream().map(String::valueOf)
                 .collect(Collectors.toSet()));
     }
 
@@ -84,11 +88,19 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
     }
 
     private SortedSet<Integer> misplaced(Map<String, ActorRef> regions, Map<ActorRef, IndexedSeq<String>> current) {
-        Placement placement = Placement.of(regions.keySet(), shards);
+        Placement placement = placement(regions.keySet());
         SortedSet<Integer> misplaced = new TreeSet<>();
         current.forEach((region, hosted) -> CollectionConverters.asJava(hosted).stream().map(Integer::valueOf)
                 .filter(shard -> !regions.get(placement.host(shard)).equals(region)).forEach(misplaced::add));
         return misplaced;
+    }
+
+    /** It is asked for several times a second, and takes hundreds of hashes. */
+    private Placement placement(Set<String> processes) {
+        if (!placed.containsKey(processes)) {
+            placed = Map.of(Set.copyOf(processes), Placement.of(processes, shards));
+        }
+        return placed.get(processes);
     }
 
     private static Set<ActorRef> without(Set<ActorRef> regions, Set<ActorRef> some) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
@@ -57,17 +58,14 @@ class PlacementStrategyTest {
     private final List<ActorSystem<Void>> systems = new ArrayList<>();
 
     private ActorSystem<Void> start() {
-        Config config = TestClusters.config("""
-                akka.loglevel = WARNING
-                akka.cluster.sharding.rebalance-interval = 200 ms
-                """);
+        Config config = TestClusters.config("akka.loglevel = WARNING");
         KryoRegistry registry = KryoRegistry.builder().register(9_000, Where.class, 1)
                 .register(9_001, Here.class, 1).build();
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "placement", ActorSystemSetup.create(
                 BootstrapSetup.create(config), AkkaKryoSerializer.setup(registry)));
         systems.add(system);
         String here = Cluster.get(system).selfMember().address().toString();
-        Moves moves = new Moves();
+        Moves moves = inQuickRounds();
         for (EntityTypeKey<Where> key : List.of(PEER, CHANNEL)) {
             Entity<Where, ShardingEnvelope<Where>> entity = Entity.of(key, one -> answering(here));
             ClusterSharding.get(system).init(PlacedById.place(system, entity, moves));
@@ -75,6 +73,12 @@ class PlacementStrategyTest {
         Cluster.get(system).manager().tell(Join.create(Cluster.get(systems.getFirst()).selfMember().address()));
         Settled.in(system).after(Duration.ZERO);
         return system;
+    }
+
+    /** A round is over whenever it is asked. */
+    private static Moves inQuickRounds() {
+        AtomicLong nanos = new AtomicLong();
+        return new Moves(() -> nanos.addAndGet(Moves.ROUND.toNanos()));
     }
 
     private static Behavior<Where> answering(String here) {
@@ -147,7 +151,7 @@ class PlacementStrategyTest {
             akka.actor.ActorRef other = region(system,
                     Cluster.get(members.getLast().system()).selfMember().address().toString());
             Set<Address> settled = new HashSet<>(Set.of(Cluster.get(system).selfMember().address()));
-            PlacementStrategy strategy = new PlacementStrategy(system, 64, new Moves(), () -> settled);
+            PlacementStrategy strategy = new PlacementStrategy(system, 64, inQuickRounds(), () -> settled);
             var joined = Map.of(here, shardsBelow(64), other, shards());
             assertThat(moves(strategy, joined)).as("to one that still starts").isEmpty();
             assertThat(allocated(strategy, joined)).as("nor does it get what is nowhere").containsOnly(here);
