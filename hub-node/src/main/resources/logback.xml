@@ -1,8 +1,8 @@
 <configuration>
+  <turboFilter class="lnhub.node.command.OutageFilter"/>
   <!-- Standard error: what a command answers goes to standard output. -->
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <filter class="lnhub.node.command.OutageFilter"/>
     <encoder>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} %msg%n</pattern>
     </encoder>

@@ -1,29 +1,71 @@
 package lnhub.node.command;
 
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.core.filter.Filter;
+import akka.pattern.CircuitBreakerOpenException;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import lnhub.node.membership.Membership;
+import org.slf4j.Marker;
 
 /**
- * Keeps out of the log what only follows from a database that is away: every channel that wants to write or to wake up
- * would say so with a stack trace, again and again. {@link Membership} says it once. Named in logback.xml.
+ * Keeps out of the log what only follows from a database that is away: every channel that writes or wakes up would say
+ * so with a stack trace, again and again. {@link Membership} says when it goes and when it is back. That may miss an
+ * outage of a moment, so the first who meets one has a line. Named in logback.xml.
  */
-public final class OutageFilter extends Filter<ILoggingEvent> {
-    @Override
-    public FilterReply decide(ILoggingEvent event) {
-        for (IThrowableProxy why = event.getThrowableProxy(); why != null; why = why.getCause()) {
-            if (isOutage(why.getClassName(), String.valueOf(why.getMessage()))) {
-                return FilterReply.DENY;
-            }
-        }
-        return FilterReply.NEUTRAL;
+public final class OutageFilter extends TurboFilter {
+    /** What fails so soon after another is of the same outage. */
+    static final Duration SAME_OUTAGE = Duration.ofMinutes(1);
+
+    private final LongSupplier nanos;
+    private final AtomicLong failedAt;
+
+    public OutageFilter() {
+        this(System::nanoTime);
     }
 
-    /** A pool that is merely exhausted has connections. The journal's circuit breaker opens after ten failures. */
-    private static boolean isOutage(String type, String text) {
-        return type.equals("java.sql.SQLTransientConnectionException") && text.contains("(total=0,")
-                || type.startsWith("akka.pattern.CircuitBreakerOpenException");
+    OutageFilter(LongSupplier nanos) {
+        this.nanos = nanos;
+        this.failedAt = new AtomicLong(nanos.getAsLong() - SAME_OUTAGE.toNanos());
+    }
+
+    @Override
+    public FilterReply decide(Marker marker, Logger logger, Level level, String format, Object[] arguments,
+            Throwable thrown) {
+        Throwable why = arguments != null && arguments.length > 0
+                && arguments[arguments.length - 1] instanceof Throwable last ? last : thrown;
+        while (why != null && !isOutage(why)) {
+            why = why.getCause();
+        }
+        if (why == null || !level.isGreaterOrEqual(Level.WARN)) {
+            return FilterReply.NEUTRAL;
+        }
+        long now = nanos.getAsLong();
+        if (now - failedAt.getAndSet(now) >= SAME_OUTAGE.toNanos()) {
+            logger.getLoggerContext().getLogger(OutageFilter.class).warn("the database was lost amid some work, "
+                    + "which is done again when it is back: {}", String.valueOf(why.getMessage()).lines()
+                    .findFirst().orElse(""));
+        }
+        return FilterReply.DENY;
+    }
+
+    private static boolean isOutage(Throwable why) {
+        String text = String.valueOf(why.getMessage());
+        return switch (why) {
+            // A pool that is merely exhausted has connections.
+            case SQLTransientConnectionException pool -> text.contains("(total=0,");
+            // The connection has broken, or the server ends or starts (PostgreSQL, "Error Codes").
+            case SQLException sql -> String.valueOf(sql.getSQLState()).matches("08...|57P0[123]");
+            // The journal's, after ten failures.
+            case CircuitBreakerOpenException open -> true;
+            case TimeoutException late -> text.startsWith("Circuit Breaker");
+            default -> false;
+        };
     }
 }

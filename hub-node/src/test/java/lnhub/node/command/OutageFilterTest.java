@@ -3,23 +3,40 @@ package lnhub.node.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.pattern.CircuitBreakerOpenException;
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.LoggingEvent;
-import ch.qos.logback.core.spi.FilterReply;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 import scala.concurrent.duration.Duration;
 
 /** What follows from an outage of the database is not told by each who meets it; everything else is. */
 class OutageFilterTest {
-    private static FilterReply decide(Throwable why) {
-        return new OutageFilter().decide(new LoggingEvent("", (Logger) LoggerFactory.getLogger("channel"), Level.ERROR,
-                "failed to persist", why, null));
+    private final LoggerContext logs = new LoggerContext();
+    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    private long nanos;
+
+    OutageFilterTest() {
+        logs.setMDCAdapter(new LogbackMDCAdapter());
+        logs.addTurboFilter(new OutageFilter(() -> nanos));
+        lines.start();
+        logs.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(lines);
+    }
+
+    /** As the last of the arguments, or by itself. */
+    private boolean isTold(Throwable why) {
+        lines.list.clear();
+        logs.getLogger("channel").error("failed to persist", why);
+        logs.getLogger("channel").warn("{} could not be stored", 2, why);
+        List<ILoggingEvent> told = lines.list.stream().filter(line -> line.getLoggerName().equals("channel")).toList();
+        assertThat(told.size()).isIn(0, 2);
+        return !told.isEmpty();
     }
 
     private static SQLException failure(HikariDataSource pool) {
@@ -45,11 +62,28 @@ class OutageFilterTest {
         try (HikariDataSource away = pool("jdbc:h2:tcp://127.0.0.1:1/none", false);
                 HikariDataSource busy = pool("jdbc:h2:mem:busy", true); Connection taken = busy.getConnection()) {
             assertThat(taken.isValid(0)).isTrue();
-            assertThat(decide(new IllegalStateException(failure(away)))).isEqualTo(FilterReply.DENY);
-            assertThat(decide(new IllegalStateException(failure(busy)))).isEqualTo(FilterReply.NEUTRAL);
+            assertThat(isTold(new IllegalStateException(failure(away)))).isFalse();
+            assertThat(isTold(new IllegalStateException(failure(busy)))).isTrue();
         }
-        assertThat(decide(new SQLException("disk full"))).isEqualTo(FilterReply.NEUTRAL);
-        assertThat(decide(null)).isEqualTo(FilterReply.NEUTRAL);
-        assertThat(decide(new CircuitBreakerOpenException(Duration.Zero(), "open"))).isEqualTo(FilterReply.DENY);
+        assertThat(isTold(new SQLException("disk full"))).isTrue();
+        assertThat(isTold(null)).isTrue();
+        assertThat(isTold(new CircuitBreakerOpenException(Duration.Zero(), "open"))).isFalse();
+    }
+
+    @Test
+    void allThatWasUnderWayWhenItWentIsOneLine() {
+        for (String state : List.of("08006", "57P01", "08003")) {
+            logs.getLogger("channel").error("failed to persist",
+                    new IllegalStateException(new SQLException("an I/O error\nwith details", state)));
+            nanos += OutageFilter.SAME_OUTAGE.toNanos() / 2;
+        }
+        assertThat(lines.list).singleElement().satisfies(line -> {
+            assertThat(line.getFormattedMessage()).startsWith("the database was lost").endsWith("an I/O error");
+            assertThat(line.getThrowableProxy()).isNull();
+        });
+        nanos += OutageFilter.SAME_OUTAGE.toNanos();
+        logs.getLogger("channel").error("failed to persist", new SQLException("broken pipe", "08006"));
+        assertThat(lines.list).as("another outage").hasSize(2);
+        assertThat(isTold(new SQLException("duplicate key", "23505"))).isTrue();
     }
 }

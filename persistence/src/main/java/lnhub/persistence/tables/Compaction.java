@@ -41,7 +41,7 @@ public final class Compaction implements AutoCloseable {
         } catch (SQLException | RuntimeException | LinkageError failed) {
             // Whatever it was, another version of H2 too: a task that lets an exception out never runs again.
             if (!failing) {
-                LOG.warn("the database was not compacted, and grows until it is: {}", failed.toString());
+                LOG.warn("the database was not compacted, and grows until it is", failed);
             }
             failing = true;
         }

@@ -23,16 +23,21 @@ final class Sql {
 
     /** All of it or nothing. */
     static <T> T transaction(DataSource dataSource, Work<T> work) throws SQLException {
-        try (Connection connection = dataSource.getConnection()) {
+        try (Connection connection = dataSource.getConnection(); Open _ = new Open(connection)) {
             connection.setAutoCommit(false);
-            try {
-                T result = work.in(connection);
-                connection.commit();
-                return result;
-            } catch (SQLException | RuntimeException e) {
+            T result = work.in(connection);
+            connection.commit();
+            connection.setAutoCommit(true);
+            return result;
+        }
+    }
+
+    /** A transaction. Where the connection has broken, to end it fails too, and that must not hide why. */
+    private record Open(Connection connection) implements AutoCloseable {
+        @Override
+        public void close() throws SQLException {
+            if (!connection.getAutoCommit()) {
                 connection.rollback();
-                throw e;
-            } finally {
                 connection.setAutoCommit(true);
             }
         }
