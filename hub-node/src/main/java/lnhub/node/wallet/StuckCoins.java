@@ -43,11 +43,15 @@ final class StuckCoins {
     private final BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign;
     private final StuckChange change;
     /** Since the last block: claims ask every few seconds, and estimates change with blocks. */
-    private final Set<Bytes32> judged = ConcurrentHashMap.newKeySet();
+    private final Set<Case> judged = ConcurrentHashMap.newKeySet();
     /** Purposes whose coins were given back since then: a claim that has fallen behind does so every few seconds. */
     private final Set<Bytes32> givenBack = ConcurrentHashMap.newKeySet();
     /** What is being brought back since then, by the purpose that lacks it. */
     private final Map<Bytes32, Long> comingSat = new HashMap<>();
+
+    /** After a block a claim may lack coins before another has said again that it does not want its own. */
+    private record Case(Bytes32 txid, boolean givenUp) {
+    }
 
     /** @param sign adds the wallet's witnesses to a transaction, given its parent where that is in no block */
     StuckCoins(Chain chain, BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign) {
@@ -86,11 +90,12 @@ final class StuckCoins {
      */
     synchronized void bringBack(Bytes32 purpose, long amountSat, int feeratePerKw, List<ChainTransaction> idle) {
         for (ChainTransaction stuck : idle.stream().sorted(LARGEST_FIRST).toList()) {
-            if (comingSat.getOrDefault(purpose, 0L) < amountSat && judged.add(stuck.txid())) {
+            Case now = new Case(stuck.txid(), isGivenUp(stuck));
+            if (comingSat.getOrDefault(purpose, 0L) < amountSat && judged.add(now)) {
                 long leftSat = Math.max(0, sumSat(stuck) - WAY_WEIGHT * feeratePerKw / 1000);
                 comingSat.merge(purpose, leftSat, Long::sum);
                 // Not in this call, which would go as deep as the list is long.
-                replace(stuck).thenAcceptAsync(replaced -> {
+                replace(stuck, now.givenUp()).thenAcceptAsync(replaced -> {
                     if (!replaced) {
                         staysAway(purpose, leftSat);
                         bringBack(purpose, amountSat, feeratePerKw, idle);
@@ -99,7 +104,7 @@ final class StuckCoins {
                     LOG.warn("a claim lacks coins that wait in transaction {}, which could not be replaced: {}",
                             stuck.txid().reversed(), StageFailure.cause(failure).getMessage());
                     staysAway(purpose, leftSat);
-                    judged.remove(stuck.txid());
+                    judged.remove(now);
                     return null;
                 });
             }
@@ -115,9 +120,9 @@ final class StuckCoins {
                 .mapToLong(ChainTransaction.Output::amountSat).sum();
     }
 
-    private CompletionStage<Boolean> replace(ChainTransaction stuck) {
+    private CompletionStage<Boolean> replace(ChainTransaction stuck, boolean givenUp) {
         // Not under our lock: to sign takes the wallet's, and who holds that may wait for ours.
-        return replacement(stuck).thenComposeAsync(better -> better.map(bare -> publish(stuck, bare))
+        return replacement(stuck, givenUp).thenComposeAsync(better -> better.map(bare -> publish(stuck, bare))
                 .orElse(CompletableFuture.completedStage(false)));
     }
 
@@ -125,20 +130,20 @@ final class StuckCoins {
      * Unless it is given up, none while it still pays for something: for an input that is in no block yet. Nor where
      * more than an anchor would be left behind: that is a program's transaction, and brings money in.
      */
-    private CompletionStage<Optional<Bytes>> replacement(ChainTransaction stuck) {
+    private CompletionStage<Optional<Bytes>> replacement(ChainTransaction stuck, boolean givenUp) {
         List<CompletableFuture<Optional<Unspent>>> inputs = stuck.inputs().stream()
                 .map(input -> chain.unspentOutput(input.outPoint()).toCompletableFuture()).toList();
         return CompletableFuture.allOf(inputs.toArray(CompletableFuture<?>[]::new)).thenCompose(all -> {
             List<Unspent> confirmed = inputs.stream().flatMap(input -> input.join().stream()).toList();
             // What a claim takes first is no coin, though our balance without anchors looks like one.
-            List<Unspent> own = inputs.stream().skip(isGivenUp(stuck) ? 1 : 0).flatMap(input -> input.join().stream())
+            List<Unspent> own = inputs.stream().skip(givenUp ? 1 : 0).flatMap(input -> input.join().stream())
                     .filter(input -> FeeCoinSelection.isP2wpkh(input.scriptPubkey())).toList();
             List<FeeInput> coins = own.stream().map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat()))
                     .toList();
             boolean isIdle = confirmed.size() == inputs.size() && confirmed.stream().allMatch(input ->
                     FeeCoinSelection.isP2wpkh(input.scriptPubkey()) || input.amountSat() <= Trimming.ANCHOR_SAT);
             return chain.unmined(stuck.txid()).thenCombine(chain.feeRates(), (waiting, rates) -> waiting
-                    .filter(paid -> !own.isEmpty() && (isIdle || isGivenUp(stuck)) && isBehind(paid, rates.within(1)))
+                    .filter(paid -> !own.isEmpty() && (isIdle || givenUp) && isBehind(paid, rates.within(1)))
                     .flatMap(paid -> ReturnTransaction.of(coins, paid.alone().feeSat(), own.getFirst().scriptPubkey(),
                             rates.within(1))));
         });

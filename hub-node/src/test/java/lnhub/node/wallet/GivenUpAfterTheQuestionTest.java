@@ -1,0 +1,73 @@
+package lnhub.node.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import fr.acinq.bitcoin.Transaction;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.FeeRates;
+import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Unmined;
+import lnhub.actors.chain.Unspent;
+import lnhub.node.bitcoind.TestMoney;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ClaimRequest.Unconfirmed;
+import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Test;
+
+/**
+ * In a storm the child of a commitment that can wait has fallen behind, and its channel says so with each look. After a
+ * block the channel whose HTLC is due may be the first to look.
+ */
+class GivenUpAfterTheQuestionTest {
+    private static final OutPoint ANCHOR = new OutPoint(Bytes32.fromHex("a1".repeat(32)), 0);
+    private static final OutPoint COIN = new OutPoint(Bytes32.fromHex("c1".repeat(32)), 0);
+    private static final Unconfirmed BEHIND = new Unconfirmed(700, 400);
+
+    private final BlockingQueue<Bytes> published = new LinkedBlockingQueue<>();
+
+    /** No block has the commitment. */
+    private Object answer(String method, Object[] arguments) {
+        return switch (method) {
+            case "unspentOutput" -> Optional.of(new Unspent(COIN, 300_000, TestMoney.SCRIPT, 1, 1))
+                    .filter(coin -> coin.outPoint().equals(arguments[0]));
+            case "unmined" -> Optional.of(new Unmined(BEHIND, BEHIND));
+            case "feeRates" -> new FeeRates(new TreeMap<>(Map.of(1, 10_000)), FeeRates.FLOOR_PER_KW);
+            case "publish" -> {
+                published.add((Bytes) arguments[0]);
+                yield new Published.Accepted();
+            }
+            default -> throw new UnsupportedOperationException(method);
+        };
+    }
+
+    @Test
+    void theCoinComesBackInTheSameBlock() throws InterruptedException {
+        Chain chain = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> CompletableFuture.completedFuture(answer(method.getName(), arguments)));
+        StuckCoins stuck = new StuckCoins(chain, (bare, parent) -> CompletableFuture.completedFuture(bare));
+        List<ChainTransaction> idle = List.of(ChainTransaction.parse(TestMoney.raw(new Transaction(2,
+                List.of(TestMoney.input(ANCHOR), TestMoney.input(COIN)), List.of(TestMoney.pay(299_930)), 0))));
+        stuck.bringBack(Bytes32.ZEROES, 20_000, 10_000, idle);
+        stuck.givenBack(FeeCoins.purpose(ANCHOR));
+        Bytes back = null;
+        for (int look = 0; look < 3_000 && back == null; look++) {
+            stuck.bringBack(Bytes32.ZEROES, 20_000, 10_000, idle);
+            back = published.poll(10, TimeUnit.MILLISECONDS);
+        }
+        assertThat(back).as("what brings the coin back").isNotNull();
+        assertThat(ChainTransaction.parse(back).inputs()).extracting(ChainTransaction.Input::outPoint)
+                .containsExactly(COIN);
+    }
+}
