@@ -152,6 +152,10 @@ final class Limits {
         if (!funder && mayBecomeDust(add, commitments, proposing.proposed(), policy)) {
             return Optional.of("a fee rate that crosses it could turn too much value into dust");
         }
+        if (crowdedFeerate(commitments.params(), next) < Math.min(next.feeratePerKw(), SmallHtlcs.timelyPerKw(context))
+                && paidForMsat(commitments, proposing) > crossingMsat(policy)) {
+            return Optional.of("too little would be left to pay for a commitment with all that is in flight");
+        }
         if (funder && raisesClaimsTooFar(commitments, next, policy) || areClaimsOverpaid(next, context)) {
             return Optional.of("its fee rate would take too much of all HTLCs");
         }
@@ -283,6 +287,15 @@ final class Limits {
         long funderSat = (params.funder() ? local.toHolderMsat() : local.toOtherMsat()) / 1000;
         return Math.min(local.feeratePerKw(), (funderSat - params.format().anchorsSat()) * 1000
                 / params.format().commitmentWeight(local.untrimmed()));
+    }
+
+    /**
+     * What the peer's commitment pays at least where we are the funder and have no anchor on it. The peer can fill all
+     * its slots while HTLCs of ours are on their way: our commitment lacks those and is paid for, so it is taken.
+     */
+    static long crowdedFeerate(ChannelParams params, Tally remote) {
+        return !params.funder() || params.format().hasAnchors() ? Long.MAX_VALUE : remote.toOtherMsat()
+                / params.format().commitmentWeight(remote.otherHtlcs() + params.local().maxAcceptedHtlcs());
     }
 
     private static long highestDustMsat(ChannelParams params) {

@@ -40,7 +40,7 @@ final class SmallHtlcs {
         long feeratePerKw = context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY);
         // A claim may cost half of what it takes, see FeePolicy.budgetSat.
         this.leastMsat = format.hasAnchors() ? 2 * feeratePerKw * format.htlcTxWeight(false)
-                : leastWithoutAnchorsMsat(commitments, context);
+                : leastWithoutAnchorsMsat(commitments, link.proposed(), context);
         this.outputMsat = format.hasAnchors()
                 ? feeratePerKw * (format.commitmentWeight(1) - format.commitmentWeight(0)) : 0;
         this.dustMsat = commitments.params().local().dustLimitSat() * 1_000;
@@ -70,8 +70,10 @@ final class SmallHtlcs {
      * A lower rate that we have signed enters our own commitment when the peer likes, which may be weeks later. And one
      * of its own at a lower rate, which it need never revoke, can keep ours out of the mempools.
      */
-    private static long leastWithoutAnchorsMsat(Commitments commitments, Context context) {
-        long paidPerKw = Limits.paidFeerate(commitments.params(), Tally.of(commitments, View.LOCAL, List.of()));
+    private static long leastWithoutAnchorsMsat(Commitments commitments, List<Update> proposed, Context context) {
+        long paidPerKw = Math.min(
+                Limits.paidFeerate(commitments.params(), Tally.of(commitments, View.LOCAL, List.of())),
+                Limits.crowdedFeerate(commitments.params(), Tally.of(commitments, View.REMOTE_NEXT, proposed)));
         return Math.min(paidPerKw, FeeExposure.lowestFeerate(commitments)) < timelyPerKw(context) ? Long.MAX_VALUE : 0;
     }
 
@@ -125,7 +127,7 @@ final class SmallHtlcs {
     /** Below it an HTLC that we offer is not worth taking back. */
     static long leastOfferedMsat(Commitments commitments, Context context) {
         CommitmentFormat format = commitments.params().format();
-        return !format.hasAnchors() ? leastWithoutAnchorsMsat(commitments, context)
+        return !format.hasAnchors() ? leastWithoutAnchorsMsat(commitments, List.of(), context)
                 : 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) * format.htlcTxWeight(true);
     }
 

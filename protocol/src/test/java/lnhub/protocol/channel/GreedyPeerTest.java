@@ -158,6 +158,8 @@ class GreedyPeerTest {
     void aFunderKeepsWhatOurHtlcsCost() {
         Pair pair = open(CommitmentFormat.STATIC_REMOTE_KEY, Pair.CAPACITY_SAT, 600_000_000, FEERATE);
         pair.bob.node.mempoolMinimum = MEMPOOL_MINIMUM;
+        // A hub would not take on so many with so little to pay for them.
+        pair.alice.node.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", Pair.CAPACITY_SAT * 1000);
         for (int payment = 1; payment <= 50; payment++) {
             pair.pay(pair.bob, payment, 10_000_000);
         }
