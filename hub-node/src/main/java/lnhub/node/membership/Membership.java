@@ -134,11 +134,9 @@ public final class Membership implements AutoCloseable {
             // database has heard of them: it may have only just come back.
             List<Address> now = akka.cluster.Cluster.get(system).state().members().size() > 1 ? asked
                     : whomToJoin(cluster.selfMember().address(), Duration.ofNanos(System.nanoTime() - began));
-            if (!now.equals(asked)) {
+            boolean founds = now.equals(List.of(cluster.selfMember().address()));
+            if (!now.equals(asked) && (!founds || processes.found(id, DEAD))) {
                 asked = now;
-                if (now.equals(List.of(cluster.selfMember().address()))) {
-                    processes.found(id, DEAD);
-                }
                 tell(cluster, now);
             }
             if (System.nanoTime() - began > JOIN_WITHIN.toNanos()) {

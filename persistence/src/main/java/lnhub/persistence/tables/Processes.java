@@ -55,11 +55,16 @@ public final class Processes {
         });
     }
 
-    /** This process founds the node's cluster, without those that have been silent for so long. */
-    public void found(String id, Duration silent) throws SQLException {
-        inTurn(connection -> {
+    /**
+     * This process founds the node's cluster, without those that have been silent for so long.
+     *
+     * @return false when it must not: a member, or one that started before it, has been heard of after all
+     */
+    public boolean found(String id, Duration silent) throws SQLException {
+        return inTurn(connection -> {
             strikeOff(connection, id, silent, "");
-            return null;
+            List<Row> left = all(connection);
+            return left.stream().noneMatch(Row::isMember) && left.stream().limit(1).anyMatch(row -> row.id.equals(id));
         });
     }
 
