@@ -33,8 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class Membership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
     private static final Duration HEARTBEAT = Duration.ofSeconds(2);
-    /** Five heartbeats were missed: it has died, or the database was away. */
-    private static final Duration DEAD = Duration.ofSeconds(10);
+    private static final Duration DEAD = Processes.DEAD;
     /** After an outage of the database whoever is alive is heard of again within this. */
     private static final Duration DOUBT = Duration.ofSeconds(5);
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);

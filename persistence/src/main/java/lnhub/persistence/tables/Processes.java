@@ -15,6 +15,8 @@ import javax.sql.DataSource;
 public final class Processes {
     /** Any number; processes that start at once take turns on it. */
     private static final long START_LOCK = 0x6c6e687563L;
+    /** Five heartbeats were missed: it has died, or the database was away. */
+    public static final Duration DEAD = Duration.ofSeconds(10);
 
     /** Not yet, or already a member of the node's cluster; a deaf one has not heard of the chain for long. */
     public enum Stage { STARTING, MEMBER, DEAF }
@@ -44,9 +46,11 @@ public final class Processes {
      *
      * @param past the process that this one comes after, which has ended for certain; empty if there is none
      * @return all processes that are left, this one too, in the order in which they started
+     * @throws IllegalStateException when a newer build has changed the tables since this one looked at them
      */
     public List<Row> start(String id, String past, String address, Duration silent) throws SQLException {
         return inTurn(connection -> {
+            Schema.current(connection);
             delete(connection, past);
             Sql.update(connection, "INSERT INTO hub_process (id, address, stage, started_at, heard_at) "
                     + "VALUES (?, ?, ?, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)", id, address, Stage.STARTING.name());
@@ -66,6 +70,20 @@ public final class Processes {
             List<Row> left = all(connection);
             return left.stream().noneMatch(Row::isMember) && left.stream().limit(1).anyMatch(row -> row.id.equals(id));
         });
+    }
+
+    /**
+     * Until the transaction ends no process runs or starts: those that are silent are struck off.
+     *
+     * @throws IllegalStateException when one runs
+     */
+    static void requireNone(Connection connection) throws SQLException {
+        Dialect.of(connection).takeTurn(connection, START_LOCK);
+        strikeOff(connection, "", DEAD, "");
+        if (!Sql.query(connection, "SELECT 1 FROM hub_process", row -> true).isEmpty()) {
+            throw new IllegalStateException("an older build runs this node, or did within the last " + DEAD.toSeconds()
+                    + " s, and could not go on with this one's tables: stop all its processes, then start this one");
+        }
     }
 
     /**

@@ -25,6 +25,9 @@ public final class Schema {
     /** The version this build writes. */
     public static final int VERSION = MIGRATIONS.size();
 
+    /** From this version on the processes that run are listed. */
+    private static final int WITH_PROCESSES = MIGRATIONS.indexOf("007-process.sql") + 1;
+
     /** Any number; two nodes that start at once take turns on it. */
     private static final long MIGRATION_LOCK = 0x6c6e687562L;
 
@@ -34,7 +37,7 @@ public final class Schema {
     /**
      * Safe to call at every start and by several nodes at once.
      *
-     * @throws IllegalStateException when a newer build has already changed the tables
+     * @throws IllegalStateException when a newer build has already changed the tables, or an older one runs on them
      */
     public static void migrate(DataSource dataSource) throws SQLException {
         migrate(dataSource, VERSION);
@@ -67,9 +70,8 @@ public final class Schema {
                     + "applied TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP NOT NULL)");
         }
         int current = current(connection);
-        if (current > VERSION) {
-            throw new IllegalStateException("the database has schema version " + current + ", this build knows up to "
-                    + VERSION + ": a newer build has used it; run that one");
+        if (current >= WITH_PROCESSES && current < version) {
+            Processes.requireNone(connection);
         }
         for (int next = current + 1; next <= version; next++) {
             apply(connection, dialect, next);
@@ -94,11 +96,17 @@ public final class Schema {
         }
     }
 
-    private static int current(Connection connection) throws SQLException {
+    /** @throws IllegalStateException when it is a newer build's */
+    static int current(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT COALESCE(MAX(version), 0) FROM hub_schema")) {
             row.next();
-            return row.getInt(1);
+            int current = row.getInt(1);
+            if (current > VERSION) {
+                throw new IllegalStateException("the database has schema version " + current
+                        + ", this build knows up to " + VERSION + ": a newer build has used it; run that one");
+            }
+            return current;
         }
     }
 

@@ -1,0 +1,78 @@
+package lnhub.persistence.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import lnhub.persistence.journal.TestDatabase;
+import lnhub.persistence.tables.Processes.Stage;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** An older build could not start again on newer tables, nor read the channels that a newer one has written. */
+class UpdateBesideOlderBuildTest {
+    private static final Duration DEAD = Duration.ofSeconds(10);
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void theTablesStayWhileAnOlderBuildRuns(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
+            Processes processes = olderBuild(tables);
+            assertThatThrownBy(() -> Schema.migrate(tables)).hasMessageContaining("an older build runs this node");
+            assertThat(version(tables)).isEqualTo(Schema.VERSION - 1);
+            assertThat(processes.heard("older", Stage.MEMBER)).as("whether it goes on").isTrue();
+            processes.gone("older");
+            Schema.migrate(tables);
+            assertThat(version(tables)).isEqualTo(Schema.VERSION);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void oneThatWasFrozenDuringTheUpdateEnds(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
+            Processes processes = olderBuild(tables);
+            execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '60' SECOND");
+            Schema.migrate(tables);
+            assertThat(processes.heard("older", Stage.MEMBER)).as("whether it goes on").isFalse();
+        }
+    }
+
+    /** Between its look at the tables and its row it waits for bitcoind. */
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void oneThatWasStillStartingIsNotListed(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
+            Schema.migrate(tables);
+            execute(tables, "INSERT INTO hub_schema (version, name) VALUES (99, 'future')");
+            assertThatThrownBy(() -> new Processes(tables).start("older", "", "akka://hub@10.0.0.1:25520", DEAD))
+                    .hasMessageContaining("a newer build has used it");
+        }
+    }
+
+    private static Processes olderBuild(HikariDataSource tables) throws SQLException {
+        Schema.migrate(tables, Schema.VERSION - 1);
+        Processes processes = new Processes(tables);
+        processes.start("older", "", "akka://hub@10.0.0.1:25520", DEAD);
+        processes.heard("older", Stage.MEMBER);
+        return processes;
+    }
+
+    private static int version(HikariDataSource tables) throws SQLException {
+        return Sql.query(tables, "SELECT MAX(version) FROM hub_schema", row -> row.getInt(1)).getFirst();
+    }
+
+    private static void execute(HikariDataSource tables, String sql) throws SQLException {
+        try (Connection connection = tables.getConnection()) {
+            Sql.update(connection, sql);
+        }
+    }
+}
