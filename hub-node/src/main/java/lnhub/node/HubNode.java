@@ -135,8 +135,8 @@ public final class HubNode implements RunningNode {
 
         system = ActorSystem.create("hub", ActorSystemSetup.create(BootstrapSetup.create(journal),
                 AkkaKryoSerializer.setup(NodeRegistry.create())));
-        Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system),
-                new NodeWallet(config, folder, seed, chain, tables, this::walletChanged).setup(this::outOfDate)));
+        Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
+                tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
         own(this::stopActors);
         system.registerOnTermination(() -> stop(config.cluster().enabled() ? CUT_OFF : ACTORS_ENDED));
         if (config.cluster().enabled()) {

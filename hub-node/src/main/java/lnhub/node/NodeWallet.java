@@ -29,6 +29,7 @@ final class NodeWallet {
     private final NodeSeed seed;
     private final Chain chain;
     private final DataSource tables;
+    private final DatabaseWalletStore.Place place;
     private final Consumer<Bytes32> changed;
 
     /**
@@ -36,13 +37,14 @@ final class NodeWallet {
      * @param changed told which transactions were written down anew
      */
     NodeWallet(NodeConfig config, DataFolder folder, NodeSeed seed, Chain chain, DataSource tables,
-            Consumer<Bytes32> changed) {
+            DatabaseWalletStore.Place place, Consumer<Bytes32> changed) {
         this.config = config;
         this.network = Networks.of(config.network());
         this.folder = folder;
         this.seed = seed;
         this.chain = chain;
         this.tables = tables;
+        this.place = place;
         this.changed = changed;
     }
 
@@ -67,6 +69,6 @@ final class NodeWallet {
     }
 
     private DatabaseWalletStore store(String name, String formerFile, Runnable takenOver) {
-        return new DatabaseWalletStore(tables, name, folder.path().resolve(formerFile), takenOver);
+        return new DatabaseWalletStore(tables, name, folder.path().resolve(formerFile), place, takenOver);
     }
 }

@@ -151,6 +151,11 @@ public final class Membership implements AutoCloseable {
         }
     }
 
+    /** @return false when others go on without this process */
+    public boolean isListed() throws SQLException {
+        return processes.all().stream().anyMatch(row -> row.id().equals(id));
+    }
+
     private static void tell(Cluster cluster, List<Address> whom) {
         if (whom.equals(List.of(cluster.selfMember().address()))) {
             cluster.manager().tell(Join.create(whom.getFirst()));

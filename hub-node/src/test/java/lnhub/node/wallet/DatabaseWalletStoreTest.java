@@ -48,7 +48,8 @@ class DatabaseWalletStoreTest {
     }
 
     private WalletState state(Bytes account) {
-        return new WalletState(new DatabaseWalletStore(tables, "seed", file(), takenOver::incrementAndGet), account);
+        return new WalletState(
+                new DatabaseWalletStore(tables, "seed", file(), () -> true, takenOver::incrementAndGet), account);
     }
 
     private static WalletState.Content next(int external) {

@@ -77,7 +77,7 @@ class WalletTakeoverTest {
 
     private SeedWallet open(Runnable takenOver) {
         return SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
-                new DatabaseWalletStore(tables, "seed", directory.resolve("wallet.dat"), takenOver));
+                new DatabaseWalletStore(tables, "seed", directory.resolve("wallet.dat"), () -> true, takenOver));
     }
 
     @AfterEach
