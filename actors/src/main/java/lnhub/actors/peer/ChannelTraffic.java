@@ -25,6 +25,11 @@ final class ChannelTraffic {
     private static final int MAX_OF_STRANGERS = 32;
     /** For each of these a message counts once more: a channel may sleep, and 4,096 long ones would fill our memory. */
     private static final int LONG_KILOBYTES = 4;
+    /**
+     * Once in so many times quiet channels are asked, too. One that seems so may have said something that was lost, or
+     * have left this connection for an older one of which it heard late.
+     */
+    private static final int ALL_EVERY = 10;
 
     private static final class Counts {
         private Optional<ActorRef<ChannelCommand>> channel = Optional.empty();
@@ -36,8 +41,7 @@ final class ChannelTraffic {
         private long received;
         /** What had been received when the peer warned last. */
         private long warned;
-        /** What had gone to and fro when the channel was asked last, and when it last agreed. */
-        private long asked;
+        /** What had gone to and fro when the channel last agreed. */
         private long agreed;
 
         private long traffic() {
@@ -49,6 +53,7 @@ final class ChannelTraffic {
     private final BooleanSupplier hasOpenChannel;
     private int limit = MAX_OF_STRANGERS;
     private long unconsumed;
+    private long rounds;
     /** Of the message that was heard last, a part of one too; and where it ended. */
     private int kilobytes;
     private long heardBytes;
@@ -131,9 +136,9 @@ final class ChannelTraffic {
 
     /** Asks the channels that have said or heard something since they last agreed whether they count the same. */
     void count(BiConsumer<ChannelRef, Long> ask) {
+        boolean all = ++rounds % ALL_EVERY == 0;
         channels.forEach((ref, counts) -> {
-            if (counts.traffic() != counts.agreed) {
-                counts.asked = counts.traffic();
+            if (all || counts.traffic() != counts.agreed) {
                 ask.accept(ref, counts.sent);
             }
         });
@@ -146,7 +151,7 @@ final class ChannelTraffic {
         if (counts == null) {
             return true;
         }
-        counts.agreed = counts.asked;
+        counts.agreed = counted.sent() + counted.consumed();
         return counts.received == counted.sent();
     }
 

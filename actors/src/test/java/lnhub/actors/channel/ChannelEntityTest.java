@@ -124,6 +124,18 @@ class ChannelEntityTest extends ChannelEntityFixture {
         assertThat(connection.receiveMessage(SOON)).isInstanceOf(ConnectionCommand.Close.class);
     }
 
+    /** The peer's entity has moved, and the last words of the one before come late. */
+    @Test
+    void aConnectionThatLateNewsOfAnOlderOneHasDisplacedIsTold() {
+        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
+        connect(connection);
+        caughtUp();
+        assertThat(sent(connection)).isInstanceOf(ChannelReestablish.class);
+        connect(kit.createTestProbe());
+        channel.tell(new ChannelCommand.Count(connection.ref(), 0));
+        assertThat(connection.receiveMessage(SOON)).isInstanceOf(ConnectionCommand.Close.class);
+    }
+
     /** What comes by it may have a discount. */
     @Test
     void theRelayIsAskedForThisChannel() {
