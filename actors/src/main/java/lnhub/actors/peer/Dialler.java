@@ -112,7 +112,7 @@ final class Dialler {
         }
         if (answered.isPresent()) {
             answered = Optional.empty();
-            refuse(any -> true, "the connection ended before init was exchanged");
+            refuse(connect -> !underWay.contains(connect.address()), "the connection ended before init was exchanged");
         }
         if (state.channels().isEmpty()) {
             return;
@@ -157,6 +157,11 @@ final class Dialler {
         if (!isAnswered && !underWay.contains(connect.address())) {
             dial(connect.address());
         }
+    }
+
+    /** The entity ends, and the next one knows nothing of who waits. */
+    void end() {
+        refuse(any -> true, "this node was interrupted while it dialled; try again");
     }
 
     /** Whether somebody may still answer, or say init: operators wait to hear of that. */

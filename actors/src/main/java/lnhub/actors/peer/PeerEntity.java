@@ -233,6 +233,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         current.ifPresent(connected -> connected.connection().tell(
                 new ConnectionCommand.Close("the peer's entity restarts")));
         unrecorded.end();
+        dialler.end();
         current = Optional.empty();
     }
 

@@ -150,6 +150,20 @@ class DiallerTest {
         assertThat(busy.dialled).hasSize(1);
     }
 
+    @Test
+    void whoeverWaitsForAnotherAddressIsNotToldThatThisOneHasHungUp() {
+        Away hangingUp = new Away(Optional.of(TestConnection.of(PEER, HERE.port(), false, 0)));
+        TestProbe<PeerCommand.Answer> first = kit.createTestProbe();
+        TestProbe<PeerCommand.Answer> second = kit.createTestProbe();
+        hangingUp.peer.tell(new PeerCommand.Connect(HERE, first.ref()));
+        hangingUp.settle();
+        hangingUp.peer.tell(new PeerCommand.Connect(new PeerCommand.Address("198.51.100.1", 9735), second.ref()));
+        hangingUp.peer.tell(new PeerCommand.Reconnect());
+        hangingUp.settle();
+        first.expectMessageClass(PeerCommand.Answer.Failure.class);
+        second.expectNoMessage(Duration.ZERO);
+    }
+
     private void pass(List<Away> all) {
         for (int i = 0; i < STEPS; i++) {
             all.forEach(Away::settle);

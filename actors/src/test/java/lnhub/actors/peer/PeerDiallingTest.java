@@ -106,6 +106,17 @@ class PeerDiallingTest extends PeerFixture {
         dialled.expectNoMessage(Duration.ofSeconds(1));
     }
 
+    /** Its shard moves, or it had asked to be ended just before. The next one knows nothing of who waits. */
+    @Test
+    void whoeverWantsAConnectionHearsThatTheEntityEnds() {
+        answer = Optional.of(new FakeSocket(PEER, new ConcurrentLinkedQueue<>(), () -> 0));
+        TestProbe<PeerCommand.Answer> operator = kit.createTestProbe();
+        peer.tell(new PeerCommand.Connect(new PeerCommand.Address("127.0.0.1", 9001), operator.ref()));
+        dialled.receiveMessage(SOON);
+        kit.stop(peer);
+        operator.expectMessageClass(PeerCommand.Answer.Failure.class);
+    }
+
     /** An lnd whose database is busy: without a channel nothing but the operator's wish keeps the entity awake. */
     @Test
     void whoeverWantsAConnectionHearsOfItHoweverLateInitComes() {
