@@ -1,6 +1,7 @@
 package lnhub.actors.peer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import lnhub.protocol.units.Bytes;
 
 /** A peer's text as far as it can be shown (BOLT 1: check before printing). */
@@ -11,8 +12,12 @@ final class PeerText {
     }
 
     static String of(Bytes data) {
-        String text = new String(data.unsafeArray(), StandardCharsets.US_ASCII);
-        String shown = text.replaceAll("[^\\x20-\\x7e]", "?");
-        return shown.length() <= LONGEST ? shown : shown.substring(0, LONGEST);
+        byte[] shown = Arrays.copyOf(data.unsafeArray(), Math.min(data.length(), LONGEST));
+        for (int i = 0; i < shown.length; i++) {
+            if (shown[i] < ' ' || shown[i] > '~') {
+                shown[i] = '?';
+            }
+        }
+        return new String(shown, StandardCharsets.US_ASCII);
     }
 }
