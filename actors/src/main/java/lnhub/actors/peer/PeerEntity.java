@@ -36,7 +36,6 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ErrorMessage;
-import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.OpenChannel;
 
 /**
@@ -60,6 +59,9 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private final Consumer<ActorRef<PeerCommand>> passivate;
     private final MissedChannels missed;
     private final BegunChannels unrecorded;
+    /** Channels hear of both under no connection's credit, and write for each connection: they must keep up. */
+    private final Allowance comings = new Allowance(30);
+    private final Allowance errors = new Allowance(1_000);
     private Optional<PeerCommand.Connected> current = Optional.empty();
     /** The connection before: what it says while it is being closed may come late. */
     private Optional<ActorRef<ConnectionCommand>> replaced = Optional.empty();
@@ -138,7 +140,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case PeerCommand.Opening open -> opening(state, open);
             case PeerCommand.Judged judged -> judged(state, judged);
             case PeerCommand.Unrouted unrouted -> unrouted(state, unrouted);
-            case PeerCommand.Failed failed -> failed(state, failed);
+            case PeerCommand.Failed failed when errors.take() -> failed(state, failed);
+            case PeerCommand.Failed tooMany -> { }
             case PeerCommand.Connect connect -> dialler.connect(connect, current.isPresent());
             case PeerCommand.Disconnect end -> disconnect(state, end);
             case PeerCommand.Dialled dialled -> dialler.dialled(dialled, current.isPresent());
@@ -172,6 +175,10 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             return Effect().none();
         }
         if (replaced.equals(Optional.of(connected.connection()))) {
+            return Effect().none();
+        }
+        if (!comings.take()) {
+            connected.connection().tell(new ConnectionCommand.Close("it connects too often"));
             return Effect().none();
         }
         current.ifPresent(old -> {
@@ -304,8 +311,9 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         if (isCurrent(request.connection())) {
             int begun = opening.size() + preparing + services.openings().unconfirmed(nodeId);
             if (begun >= services.maxOpening() || state.channels().size() >= services.maxChannels()) {
-                refuse(request.message(), "you have begun " + begun + " channels lately and " + state.channels().size()
-                        + " are open; allowed are " + services.maxOpening() + " and " + services.maxChannels());
+                refuse(request.message().temporaryChannelId(), "you have begun " + begun + " channels lately and "
+                        + state.channels().size() + " are open; allowed are " + services.maxOpening() + " and "
+                        + services.maxChannels());
                 return;
             }
             preparing++;
@@ -323,10 +331,10 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             return;
         }
         switch (judged.verdict()) {
-            case Verdict.Refused refused -> refuse(message, refused.reason());
+            case Verdict.Refused refused -> refuse(id, refused.reason());
             case Verdict.Accepted twice when opening.containsKey(id) || state.channel(id).isPresent() ->
-                    refuse(message, "temporary_channel_id is in use");
-            case Verdict.Accepted late when !services.openings().admits(nodeId) -> refuse(message, Openings.NO_PLACE);
+                    refuse(id, "temporary_channel_id is in use");
+            case Verdict.Accepted late when !services.openings().admits(nodeId) -> refuse(id, Openings.NO_PLACE);
             case Verdict.Accepted accepted -> {
                 ChannelRef ref = newRef();
                 start(id, ref, Optional.empty());
@@ -334,10 +342,6 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
                         accepted.closeScript().orElseThrow(), accepted.terms())));
             }
         }
-    }
-
-    private void refuse(OpenChannel message, String reason) {
-        send(error(message.temporaryChannelId(), reason));
     }
 
     /** A channel we never had, or that has ended: the peer should know (BOLT 1, "The error and warning Messages"). */
@@ -350,13 +354,13 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         if (ref.isPresent()) {
             channel(ref.get(), unrouted.forChannel());
         } else if (!missed.mayCome(unrouted) && unrouted.message().type() <= LAST_CHANNEL_MESSAGE) {
-            send(error(id, "unknown channel"));
+            refuse(id, "unknown channel");
         }
     }
 
     private void unknown(Bytes32 channelId) {
         if (missed.isUnknown(channelId)) {
-            send(error(channelId, "unknown channel"));
+            refuse(channelId, "unknown channel");
         }
     }
 
@@ -387,11 +391,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         entities.channel(ref).tell(message);
     }
 
-    private void send(Message message) {
-        current.ifPresent(connected -> connected.connection().tell(new ConnectionCommand.Send(message)));
-    }
-
-    private static ErrorMessage error(Bytes32 channelId, String reason) {
-        return new ErrorMessage(channelId, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII)));
+    private void refuse(Bytes32 channelId, String reason) {
+        ErrorMessage error = new ErrorMessage(channelId, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII)));
+        current.ifPresent(connected -> connected.connection().tell(new ConnectionCommand.Send(error)));
     }
 }
