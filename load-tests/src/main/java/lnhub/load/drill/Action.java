@@ -73,7 +73,7 @@ public enum Action {
         void happen(Stage stage) throws IOException, InterruptedException {
             stage.note("a process is added");
             stage.cluster().grow();
-            stage.awaitRecovery();
+            stage.awaitSettled();
             stage.note("it is taken away again");
             stage.cluster().shrink();
         }
