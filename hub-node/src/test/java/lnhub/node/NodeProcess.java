@@ -103,7 +103,7 @@ final class NodeProcess implements AutoCloseable {
     /** At once, but for the first one, which may leave its classes for the next ones. */
     @Override
     public void close() {
-        if (HubProcess.classArchive().filter(archive -> !Files.exists(archive)).isPresent()) {
+        if (HubProcess.lacksClassArchive()) {
             process.destroy();
             awaitEnd();
         } else if (process.isAlive()) {

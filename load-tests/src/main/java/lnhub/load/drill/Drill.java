@@ -43,6 +43,7 @@ public final class Drill {
         try (flood; FloodedHub hub = FloodedHub.open(settings.flood(), folder, flood)) {
             progress.accept("warming up");
             flood.warmUp();
+            hub.settleIn();
             Stage stage = new Stage(hub, gaps, settings.seed(), progress);
             Reckoning reckoning = new Reckoning(hub, flood);
             DrillReport report = reckoning.report(settings, perform(hub, stage), stage);
@@ -58,7 +59,6 @@ public final class Drill {
     }
 
     private List<DrillReport.Act> perform(FloodedHub hub, Stage stage) throws IOException, InterruptedException {
-        hub.crowd().expectBreaks();
         List<DrillReport.Act> acts = new ArrayList<>();
         try (Surroundings _ = hub.surroundings(flood.measurements());
                 ExecutorService thread = Executors.newSingleThreadExecutor()) {

@@ -17,6 +17,7 @@ import lnhub.protocol.crypto.NodeSeed;
 /** A hub with channels to peers that are played, ready for their payments. */
 public final class FloodedHub implements AutoCloseable {
     private static final long FEES_SAT = 1_000;
+    private static final long SETTLED_IN_SECONDS = 600;
     private static final long PATIENCE_SECONDS = 60;
     private static final int CHANNELS_A_SECOND = 20;
 
@@ -100,6 +101,15 @@ public final class FloodedHub implements AutoCloseable {
             new Await(PATIENCE_SECONDS + channels.size() / CHANNELS_A_SECOND).until("idle channels to wake up",
                     () -> channels.stream().allMatch(SyntheticChannel::isUp));
         }
+    }
+
+    /** As a hub that has been stopped before, after it had done all that it does: it starts in half the time then. */
+    public void settleIn() throws IOException, InterruptedException {
+        crowd.expectBreaks();
+        hub.cluster().orElseThrow().archiveClasses();
+        List<SyntheticChannel> busy = payers().stream().flatMap(peer -> peer.channels().stream()).toList();
+        new Await(SETTLED_IN_SECONDS).until("the hub to settle, and the busy channels",
+                () -> hub.isSettled() && busy.stream().allMatch(SyntheticChannel::isUp));
     }
 
     public HubUnderTest hub() {

@@ -46,7 +46,7 @@ public final class IdleRun {
         try (Flood flood = new Flood(settings.flood(), channel -> { });
                 FloodedHub hub = FloodedHub.open(settings.flood(), folder, flood, false)) {
             flood.warmUp();
-            settleIn(hub);
+            hub.settleIn();
             flood.warmUp();
             IdleReport report = measure(hub);
             held = report.wrong().isEmpty();
@@ -58,14 +58,6 @@ public final class IdleRun {
                 progress.accept("the hub's data and logs are kept in " + folder);
             }
         }
-    }
-
-    /** As a hub that has been stopped before, after it had done all that it does. */
-    private static void settleIn(FloodedHub hub) throws IOException, InterruptedException {
-        hub.crowd().expectBreaks();
-        hub.hub().cluster().orElseThrow().archiveClasses();
-        List<SyntheticChannel> busy = channels(hub.payers());
-        new Await(PATIENCE_SECONDS).until("the busy channels", () -> busy.stream().allMatch(SyntheticChannel::isUp));
     }
 
     private IdleReport measure(FloodedHub hub) throws IOException, InterruptedException {

@@ -1,7 +1,6 @@
 package lnhub.node.sandbox.processes;
 
 import com.typesafe.config.ConfigUtil;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,17 +88,15 @@ public final class HubProcess implements AutoCloseable {
 
     /**
      * Where the first JVM that ends in an orderly way leaves the classes that it has loaded: the next ones start in
-     * half the time. The JVM sees by itself when they do not fit any more, and does without them where there are none.
+     * half the time. The JVM does without them where there are none, or they do not fit: run-java removes those.
      */
     public static Optional<Path> classArchive() {
         return Optional.ofNullable(System.getProperty("hub.class-archive")).map(Path::of);
     }
 
-    /** Whether the next JVM that ends in an orderly way makes one, since there is none that fits. */
-    static boolean lacksClassArchive() {
-        File first = new File(classPath().split(File.pathSeparator)[0]).getAbsoluteFile();
-        return classArchive().filter(archive ->
-                archive.toFile().lastModified() < first.getParentFile().lastModified()).isPresent();
+    /** Whether the next JVM that ends in an orderly way makes one, since there is none. */
+    public static boolean lacksClassArchive() {
+        return classArchive().filter(Files::notExists).isPresent();
     }
 
     private static String classPath() {
