@@ -82,6 +82,10 @@ class TidyingUpIT {
     }
 
     private static String run(HubNode node, String... arguments) {
+        return run(0, node, arguments);
+    }
+
+    private static String run(int expectedStatus, HubNode node, String... arguments) {
         StringWriter out = new StringWriter();
         CommandLine hub = new CommandLine(new Root());
         Verbs.all().forEach(hub::addSubcommand);
@@ -90,8 +94,32 @@ class TidyingUpIT {
                 node.dataFolder().toString()));
         int status = hub.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(out, true))
                 .execute(all.toArray(String[]::new));
-        assertThat(status).as(out.toString()).isZero();
+        assertThat(status).as(out.toString()).isEqualTo(expectedStatus);
         return out.toString();
+    }
+
+    private static String newAddress(HubNode node) {
+        try (NodeClient client = HubBetween.client(node)) {
+            return client.lightning().newAddress(NewAddressRequest.getDefaultInstance()).getAddress();
+        }
+    }
+
+    /** Whoever was answered with the first payment would believe that the second was made. */
+    @Test
+    void aRequestIdIsForOnePayment(@TempDir Path folder) throws Exception {
+        try (TestNetwork network = new TestNetwork(folder)) {
+            HubNode alice = network.start("alice");
+            network.fund(alice, 1);
+            String one = newAddress(alice);
+            String other = newAddress(alice);
+            String paid = run(alice, "sendcoins", one, "100000", "--request-id", "rent");
+            assertThat(run(alice, "sendcoins", one, "100000", "--request-id", "rent", "--sat_per_vbyte", "30"))
+                    .isEqualTo(paid);
+            assertThat(List.of(run(1, alice, "sendcoins", one, "100001", "--request-id", "rent"),
+                    run(1, alice, "sendcoins", one, "--sweepall", "--request-id", "rent"),
+                    run(1, alice, "sendcoins", other, "100000", "--request-id", "rent"))).allSatisfy(refusal ->
+                    assertThat(refusal).contains("used for another payment", "pays 100000 sat to " + one));
+        }
     }
 
     @Test

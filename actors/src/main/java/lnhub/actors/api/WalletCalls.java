@@ -1,6 +1,5 @@
 package lnhub.actors.api;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +11,8 @@ import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
-import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -50,7 +49,8 @@ final class WalletCalls {
     CompletionStage<Bytes32> send(SendCoins request) {
         Bytes script = Refusals.read("address", request.address(), services.chain().wallet()::scriptOf);
         boolean named = !request.requestId().isEmpty();
-        Bytes32 name = name(named ? request.requestId() : UUID.randomUUID().toString());
+        Bytes32 name = PaymentName.of(named ? request.requestId() : UUID.randomUUID().toString(),
+                script.toHex() + " " + (request.all() ? "all" : request.amountSat()));
         CompletionStage<Optional<Wallet.FundedTransaction>> before = services.chain().wallet().sent(name, script);
         return (named ? certain(request, before) : before.exceptionallyCompose(WalletCalls::notAsked))
                 .thenCompose(first -> first.isPresent() ? CompletableFuture.completedFuture(first.get().txid())
@@ -61,10 +61,6 @@ final class WalletCalls {
         return CompletableFuture.failedFuture(StageFailure.cause(failure) instanceof ChainException silent
                 ? Refusals.unavailable("nothing was paid, since the wallet does not answer: " + silent.getMessage())
                 : Refusals.ofWallet(StageFailure.cause(failure)));
-    }
-
-    private static Bytes32 name(String requestId) {
-        return Hashes.sha256(requestId.getBytes(StandardCharsets.UTF_8));
     }
 
     private CompletionStage<Bytes32> pay(SendCoins request, Bytes32 name, Bytes script) {

@@ -71,8 +71,8 @@ public interface Wallet extends AutoCloseable {
      * Pays. The answer comes once the wallet keeps the payment, over restarts too: if the chain does not answer then,
      * it is published again until a block has it.
      *
-     * @param request names the payment. Whoever does not know what became of it asks again with the same: then it
-     *                answers with what was paid first, without its bytes, whatever else is asked for now
+     * @param request a {@link PaymentName}. Whoever does not know what became of it asks again with the same: then it
+     *                answers as {@link #sent} does, whatever else is asked for now
      * @param coins   as for {@link #fund}
      */
     CompletionStage<FundedTransaction> send(
@@ -86,7 +86,7 @@ public interface Wallet extends AutoCloseable {
 
     /**
      * What {@link #send} has paid for that request, without its bytes. Fails with {@link IllegalArgumentException} when
-     * it was paid to somebody else.
+     * its id was used for another payment, and says for which.
      */
     CompletionStage<Optional<FundedTransaction>> sent(Bytes32 request, Bytes scriptPubkey);
 

@@ -277,7 +277,7 @@ public final class BitcoindWallet implements Wallet {
     public CompletionStage<FundedTransaction> send(
             Bytes32 request, Bytes scriptPubkey, long amountSat, int feeratePerKw, CoinChoice coins) {
         return turn.run(() -> {
-            Optional<FundedTransaction> first = reservedCoins.paid(request, scriptPubkey);
+            Optional<FundedTransaction> first = reservedCoins.paid(request, scriptPubkey, addresses);
             if (first.isPresent()) {
                 return first.get();
             }
@@ -319,7 +319,7 @@ public final class BitcoindWallet implements Wallet {
 
     @Override
     public CompletionStage<Optional<FundedTransaction>> sent(Bytes32 request, Bytes scriptPubkey) {
-        return turn.run(() -> reservedCoins.paid(request, scriptPubkey));
+        return turn.run(() -> reservedCoins.paid(request, scriptPubkey, addresses));
     }
 
     @Override

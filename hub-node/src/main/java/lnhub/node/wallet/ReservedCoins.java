@@ -12,10 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.wallet.WalletState.Funded;
@@ -52,7 +54,8 @@ final class ReservedCoins {
     private final Supplier<WalletState.Own> own;
     private final Map<Bytes32, Funded> funded = new LinkedHashMap<>();
     private final Map<Bytes32, List<FeeInput>> fees = new LinkedHashMap<>();
-    private final Map<Bytes32, Paid> paid = new LinkedHashMap<>();
+    /** By {@link PaymentName#id}. */
+    private final Map<Bytes, Paid> paid = new LinkedHashMap<>();
     private final LeasedCoins leased;
     /** The height at which a coin kept for fees was first missed in the chain; a restart counts again. */
     private final Map<OutPoint, Integer> missedSince = new HashMap<>();
@@ -75,7 +78,7 @@ final class ReservedCoins {
         this.clock = clock;
         content.funded().forEach(entry -> funded.put(entry.tx().txid(), entry));
         content.fees().forEach((purpose, coins) -> fees.put(purpose, List.copyOf(coins)));
-        content.paid().forEach(entry -> paid.put(entry.request(), entry));
+        content.paid().forEach(entry -> paid.put(PaymentName.id(entry.request()), entry));
         this.leased = new LeasedCoins(clock, content.leases(), this::save);
     }
 
@@ -170,12 +173,14 @@ final class ReservedCoins {
         Bytes32 txid = entry.tx().txid();
         Funded before = funded.put(txid, entry);
         Optional<Bytes32> request = entry.payment().filter(name -> !name.equals(Wallet.UNNAMED));
-        request.ifPresent(name -> paid.put(name, new Paid(name,
-                entry.tx().outputs().get(entry.funded().outputIndex()).scriptPubkey(), txid,
-                entry.funded().outputIndex(), entry.funded().feeSat())));
+        request.ifPresent(name -> {
+            ChainTransaction.Output output = entry.tx().outputs().get(entry.funded().outputIndex());
+            paid.put(PaymentName.id(name), new Paid(name, output.scriptPubkey(), OptionalLong.of(output.amountSat()),
+                    txid, entry.funded().outputIndex(), entry.funded().feeSat()));
+        });
         saveOr(() -> {
             funded.remove(txid);
-            request.ifPresent(paid::remove);
+            request.map(PaymentName::id).ifPresent(paid::remove);
             if (before != null) {
                 funded.put(txid, before);
             }
@@ -188,26 +193,28 @@ final class ReservedCoins {
     /**
      * What was paid for this request, if anything was.
      *
-     * @throws IllegalArgumentException when it was paid to somebody else
+     * @throws IllegalArgumentException when its id was used for another payment
      */
-    Optional<FundedTransaction> paid(Bytes32 request, Bytes script) {
-        Optional<Paid> before = Optional.ofNullable(paid.get(request));
-        if (before.filter(payment -> !payment.script().equals(script)).isPresent()) {
-            throw new IllegalArgumentException("the same request was a payment to somebody else, by transaction "
-                    + before.get().txid().reversed());
-        }
-        return before.map(payment -> new FundedTransaction(
-                Bytes.EMPTY, payment.txid(), payment.outputIndex(), payment.feeSat()));
+    Optional<FundedTransaction> paid(Bytes32 request, Bytes script, Addresses addresses) {
+        return Optional.ofNullable(paid.get(PaymentName.id(request))).map(first -> {
+            if (!first.script().equals(script) || first.amountSat().isPresent() && !first.request().equals(request)) {
+                throw new IllegalArgumentException("nothing more was paid: this request id was used for another"
+                        + " payment, transaction " + first.txid().reversed() + ", whose output " + first.outputIndex()
+                        + " pays " + (first.amountSat().isPresent() ? first.amountSat().getAsLong() + " sat " : "")
+                        + "to " + addresses.address(first.script()).orElseGet(first.script()::toHex));
+            }
+            return new FundedTransaction(Bytes.EMPTY, first.txid(), first.outputIndex(), first.feeSat());
+        });
     }
 
     /** @return what was known of it */
     Optional<Funded> remove(Bytes32 txid) {
         Funded entry = funded.remove(txid);
         if (entry != null) {
-            Optional<Paid> payment = entry.payment().map(paid::remove);
+            Optional<Paid> payment = entry.payment().map(PaymentName::id).map(paid::remove);
             saveOr(() -> {
                 funded.put(txid, entry);
-                payment.ifPresent(made -> paid.put(made.request(), made));
+                payment.ifPresent(made -> paid.put(PaymentName.id(made.request()), made));
             });
         }
         return Optional.ofNullable(entry);

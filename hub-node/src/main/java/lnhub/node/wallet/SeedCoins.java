@@ -274,15 +274,8 @@ final class SeedCoins {
     /**
      * From now on it is published until it is seen. Not before its coins have been looked up: they would be found
      * spent, by itself, and the payment would be made again with others.
-     *
-     * @return what was paid for the same request meanwhile, if anything was; then this one is forgotten
      */
-    synchronized Optional<FundedTransaction> willPublish(Bytes32 request, Bytes script, FundedTransaction payment) {
-        Optional<FundedTransaction> first = reservedCoins.paid(request, script);
-        if (first.isPresent()) {
-            reservedCoins.remove(payment.txid());
-            return first;
-        }
+    synchronized void willPublish(Bytes32 request, FundedTransaction payment) {
         WalletState.Funded entry = reservedCoins.funded(payment.txid()).orElseThrow(
                 () -> new IllegalStateException("the payment was released before it was published"));
         try {
@@ -292,11 +285,10 @@ final class SeedCoins {
             reservedCoins.removeIf(known -> known.equals(entry));
             throw notKept;
         }
-        return Optional.empty();
     }
 
-    synchronized Optional<FundedTransaction> paid(Bytes32 request, Bytes script) {
-        return reservedCoins.paid(request, script);
+    synchronized Optional<FundedTransaction> paid(Bytes32 request, Bytes script, Addresses addresses) {
+        return reservedCoins.paid(request, script, addresses);
     }
 
     /** Our own payments that are in no block: a mempool that had them may have thrown them out, or be lost. */

@@ -19,6 +19,7 @@ import lnhub.actors.chain.Block;
 import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
+import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Unspent;
@@ -56,7 +57,7 @@ public final class SeedWallet implements Wallet {
     /** Ends when what was asked for last about coins for fees is done. */
     private CompletionStage<?> feesSettled = ready;
     /** A request that is repeated waits for the one before: that has the coins, and the network may yet refuse it. */
-    private final Map<Bytes32, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
+    private final Map<Bytes, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
     private Subscription subscription;
 
     private SeedWallet(Chain chain, BitcoinNetwork network, SeedCoins coins) {
@@ -251,28 +252,30 @@ public final class SeedWallet implements Wallet {
     @Override
     public CompletionStage<FundedTransaction> send(
             Bytes32 request, Bytes scriptPubkey, long amountSat, int feeratePerKw, CoinChoice choice) {
+        return once(request, scriptPubkey, () -> fund(scriptPubkey, amountSat, feeratePerKw, choice)
+                .thenCompose(payment -> publish(request, payment)));
+    }
+
+    private CompletionStage<FundedTransaction> once(
+            Bytes32 request, Bytes script, Supplier<CompletionStage<FundedTransaction>> payment) {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        CompletionStage<Void> turn = Objects.requireNonNullElse(sending.put(request, over), ready);
-        return turn.thenCompose(now -> coins.paid(request, scriptPubkey)
-                .<CompletionStage<FundedTransaction>>map(CompletableFuture::completedFuture)
-                .orElseGet(() -> fund(scriptPubkey, amountSat, feeratePerKw, choice)
-                        .thenCompose(payment -> pay(request, scriptPubkey, payment))))
+        CompletionStage<Void> turn = Objects.requireNonNullElse(sending.put(PaymentName.id(request), over), ready);
+        return turn.thenCompose(now -> coins.paid(request, script, new Addresses(network))
+                .<CompletionStage<FundedTransaction>>map(CompletableFuture::completedFuture).orElseGet(payment))
                 .whenComplete((paid, failure) -> {
-                    sending.remove(request, over);
+                    sending.remove(PaymentName.id(request), over);
                     over.complete(null);
                 });
     }
 
     @Override
     public CompletionStage<Optional<FundedTransaction>> sent(Bytes32 request, Bytes scriptPubkey) {
-        return sending.getOrDefault(request, ready).thenApply(over -> coins.paid(request, scriptPubkey));
+        return sending.getOrDefault(PaymentName.id(request), ready)
+                .thenApply(over -> coins.paid(request, scriptPubkey, new Addresses(network)));
     }
 
-    private CompletionStage<FundedTransaction> pay(Bytes32 request, Bytes script, FundedTransaction payment) {
-        Optional<FundedTransaction> first = coins.willPublish(request, script, payment);
-        if (first.isPresent()) {
-            return CompletableFuture.completedFuture(first.get());
-        }
+    private CompletionStage<FundedTransaction> publish(Bytes32 request, FundedTransaction payment) {
+        coins.willPublish(request, payment);
         // Who is not told what became of it looks for it among the wallet's transactions, before he pays again.
         coins.see(ChainTransaction.parse(payment.signedTx()));
         return chain.publish(payment.signedTx()).handle((published, silence) -> {
@@ -379,7 +382,7 @@ public final class SeedWallet implements Wallet {
     public CompletionStage<Void> pay(Bytes32 name, FundedTransaction transaction) {
         return ready.thenCompose(synced -> coins.isPaying(transaction.txid())
                 ? CompletableFuture.completedFuture(null)
-                : keep(name, transaction).thenCompose(kept -> pay(UNNAMED, Bytes.EMPTY, transaction))
+                : keep(name, transaction).thenCompose(kept -> publish(UNNAMED, transaction))
                         .thenAccept(paid -> { }));
     }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Wallet;
@@ -47,8 +48,12 @@ final class WalletState {
         }
     }
 
-    /** What came of a request to pay, long after its transaction needs no care any more. */
-    record Paid(Bytes32 request, Bytes script, Bytes32 txid, int outputIndex, long feeSat) {
+    /**
+     * What came of a request to pay, long after its transaction needs no care any more.
+     *
+     * @param amountSat of that output; not known of a release before, whose requests had nothing but an id in them
+     */
+    record Paid(Bytes32 request, Bytes script, OptionalLong amountSat, Bytes32 txid, int outputIndex, long feeSat) {
     }
 
     /** An unspent output of ours in a block. */
@@ -163,6 +168,7 @@ final class WalletState {
         for (JsonNode entry : json.path("paid")) {
             paid.add(new Paid(Bytes32.fromHex(entry.path("request").asText()),
                     Bytes.fromHex(entry.path("script").asText()),
+                    entry.has("amountSat") ? OptionalLong.of(entry.path("amountSat").asLong()) : OptionalLong.empty(),
                     Bytes32.fromHex(entry.path("txid").asText()).reversed(), index(entry, "index"),
                     entry.path("feeSat").asLong()));
         }
@@ -239,9 +245,12 @@ final class WalletState {
             entry.payment.ifPresent(request -> object.put("request", request.toHex()));
         });
         ArrayNode paid = json.putArray("paid");
-        content.paid.forEach(entry -> paid.addObject().put("request", entry.request.toHex())
-                .put("script", entry.script.toHex()).put("txid", entry.txid.reversed().toHex())
-                .put("index", entry.outputIndex).put("feeSat", entry.feeSat));
+        content.paid.forEach(entry -> {
+            ObjectNode object = paid.addObject().put("request", entry.request.toHex())
+                    .put("script", entry.script.toHex()).put("txid", entry.txid.reversed().toHex())
+                    .put("index", entry.outputIndex).put("feeSat", entry.feeSat);
+            entry.amountSat.ifPresent(sat -> object.put("amountSat", sat));
+        });
         ArrayNode fees = json.putArray("fees");
         content.fees.forEach((purpose, coins) -> {
             ArrayNode array = fees.addObject().put("purpose", purpose.toHex()).putArray("coins");

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import lnhub.actors.chain.PaymentName;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +31,21 @@ class ReservedCoinsTest {
     void open() {
         WalletState state = new WalletState(kept.store(), Bytes.fromHex("aa"));
         reservedCoins = new ReservedCoins(state, state.take(), () -> WalletState.Own.NEW, () -> now);
+    }
+
+    /** An update may come between a payment whose answer was lost and its repetition. */
+    @Test
+    void whatAReleaseBeforeHasPaidIsFoundByItsId() {
+        Bytes32 txid = Bytes32.fromHex("03".repeat(32));
+        Bytes script = Bytes.fromHex("0014" + "c1".repeat(20));
+        kept.put(kept.text().replace("\"paid\":[]", """
+                "paid":[{"request":"%s","script":"%s","txid":"%s","index":1,"feeSat":9}]""".formatted(
+                Hashes.sha256("rent".getBytes(StandardCharsets.UTF_8)).toHex(), script.toHex(), txid.toHex())));
+        open();
+        reservedCoins.save();
+        open();
+        assertThat(reservedCoins.paid(PaymentName.of("rent", "May"), script, new Addresses(BitcoinNetwork.REGTEST)))
+                .hasValueSatisfying(first -> assertThat(first.txid()).isEqualTo(txid));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Coin;
@@ -166,6 +167,17 @@ abstract class WalletContract extends StuckCoinsContract {
         assertThatThrownBy(() -> get(wallet.send(PURPOSE, TestMoney.SCRIPT, 250_000, 253)))
                 .hasCauseInstanceOf(IllegalArgumentException.class).hasMessageContaining(first.txid().reversed() + "");
         assertThat(get(wallet.send(OTHER_PURPOSE, FUNDING, 250_000, 253)).txid()).isNotEqualTo(first.txid());
+    }
+
+    @Test
+    void anIdThatIsUsedForSomethingElseIsRefused() throws Exception {
+        deposit(1_000_000, 1_000_000);
+        CompletionStage<FundedTransaction> first = wallet.send(PaymentName.of("rent", "May"), FUNDING, 250_000, 253);
+        CompletionStage<FundedTransaction> other = wallet.send(PaymentName.of("rent", "June"), FUNDING, 260_000, 253);
+        assertThatThrownBy(() -> get(other)).hasCauseInstanceOf(IllegalArgumentException.class);
+        restart();
+        assertThatThrownBy(() -> get(wallet.sent(PaymentName.of("rent", "June"), FUNDING)))
+                .hasMessageContainingAll(get(first).txid().reversed() + "", "pays 250000 sat to bcrt1");
     }
 
     /** As when the mempool's minimum has risen since the last block. */
