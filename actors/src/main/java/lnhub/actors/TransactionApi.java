@@ -58,8 +58,9 @@ public interface TransactionApi {
      * @param amountsSat         by address
      * @param feeratePerKw       in satoshi per 1000 weight units; empty: as the chain estimates
      * @param leastConfirmations of the coins that pay
+     * @param requestId          the caller's name for this payment, so that repeating it finds the first; may be empty
      */
-    record SendMany(Map<String, Long> amountsSat, OptionalInt feeratePerKw, int leastConfirmations) {
+    record SendMany(Map<String, Long> amountsSat, OptionalInt feeratePerKw, int leastConfirmations, String requestId) {
     }
 
     /** The rest is as in {@link SendMany}. */

@@ -119,6 +119,13 @@ class TidyingUpIT {
                     run(1, alice, "sendcoins", one, "--sweepall", "--request-id", "rent"),
                     run(1, alice, "sendcoins", other, "100000", "--request-id", "rent"))).allSatisfy(refusal ->
                     assertThat(refusal).contains("used for another payment", "pays 100000 sat to " + one));
+            network.fund(alice, 1);
+            String wages = "{\"%s\": %d, \"%s\": %d}";
+            paid = run(alice, "sendmany", wages.formatted(one, 7_000, other, 8_000), "--request-id", "wages");
+            assertThat(run(alice, "sendmany", wages.formatted(other, 8_000, one, 7_000), "--request-id", "wages"))
+                    .isEqualTo(paid);
+            assertThat(run(1, alice, "sendmany", wages.formatted(one, 8_000, other, 7_000), "--request-id", "wages"))
+                    .contains("used for another payment");
         }
     }
 

@@ -1,24 +1,29 @@
 package lnhub.actors.api;
 
-import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.NodeApi.Refused;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import lnhub.actors.PsbtApi;
 import lnhub.actors.PsbtApi.Fund;
 import lnhub.actors.PsbtApi.Funded;
 import lnhub.actors.PsbtApi.LeasedCoin;
 import lnhub.actors.PsbtApi.Template;
-import lnhub.actors.StageFailure;
 import lnhub.actors.TransactionApi.SendMany;
 import lnhub.actors.TransactionApi.SendOutputs;
-import lnhub.actors.chain.ChainException;
+import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -29,6 +34,8 @@ import lnhub.protocol.units.Bytes32;
 final class JointPayment {
     private final ApiServices services;
     private final PsbtApi psbts;
+    /** A request that is repeated waits for the one before: that has the coins, and may yet pay with them. */
+    private final Map<Bytes32, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
 
     JointPayment(ApiServices services, PsbtApi psbts) {
         this.services = services;
@@ -36,51 +43,100 @@ final class JointPayment {
     }
 
     CompletionStage<Bytes32> send(SendMany request) {
-        return send(new Template.Payments(List.of(), request.amountsSat()), request.feeratePerKw(),
+        List<Output> outputs = request.amountsSat().entrySet().stream().map(payment -> new Output(payment.getValue(),
+                Refusals.read("address", payment.getKey(), wallet()::scriptOf)))
+                .sorted(Comparator.comparing(Output::scriptPubkey).thenComparing(Output::amountSat)).toList();
+        Bytes script = first(outputs);
+        Function<Bytes32, CompletionStage<Bytes32>> payment = name -> send(request.requestId(), name,
+                new Template.Payments(List.of(), request.amountsSat()), script, request.feeratePerKw(),
                 request.leastConfirmations()).thenApply(Wallet.FundedTransaction::txid);
+        if (request.requestId().isEmpty()) {
+            return payment.apply(unnamed());
+        }
+        Bytes32 name = PaymentName.of(request.requestId(), outputs.stream()
+                .map(output -> output.scriptPubkey().toHex() + " " + output.amountSat())
+                .collect(Collectors.joining(" ")));
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        return Objects.requireNonNullElse(sending.put(name, over), CompletableFuture.completedFuture(null))
+                .thenCompose(before -> once(request.requestId(), name, script, () -> payment.apply(name)))
+                .whenComplete((txid, failure) -> {
+                    sending.remove(name, over);
+                    over.complete(null);
+                });
+    }
+
+    /** Another process may be at the same request: what was paid for it only the wallet knows, also afterwards. */
+    private CompletionStage<Bytes32> once(
+            String requestId, Bytes32 name, Bytes script, Supplier<CompletionStage<Bytes32>> payment) {
+        return sentOr(requestId, name, script, () -> {
+            CompletionStage<Bytes32> tried =
+                    WalletCalls.certain(requestId, endLeases(name)).thenCompose(free -> payment.get());
+            return tried.handle((txid, failure) -> null)
+                    .thenCompose(over -> sentOr(requestId, name, script, () -> tried));
+        });
+    }
+
+    private CompletionStage<Bytes32> sentOr(
+            String requestId, Bytes32 name, Bytes script, Supplier<CompletionStage<Bytes32>> otherwise) {
+        return WalletCalls.certain(requestId, wallet().sent(name, script)).thenCompose(first ->
+                first.isPresent() ? CompletableFuture.completedFuture(first.get().txid()) : otherwise.get());
+    }
+
+    /** A process that died at the same request may have leased the only coins. */
+    private CompletionStage<Void> endLeases(Bytes32 name) {
+        return wallet().leases().thenCompose(leases -> wallet().endLease(name,
+                leases.stream().filter(lease -> lease.name().equals(name)).map(Wallet.Lease::coin).toList()));
     }
 
     CompletionStage<Bytes> send(SendOutputs request) {
         Refusals.check(request.outputs().stream().noneMatch(output -> output.scriptPubkey().isEmpty()),
                 "an output has no script: anybody could take it");
         Bytes psbt = PsbtTemplate.paying(request.outputs()).encode();
-        return send(new Template.Whole(psbt), request.feeratePerKw(), request.leastConfirmations())
-                .thenApply(Wallet.FundedTransaction::signedTx);
+        return send("", unnamed(), new Template.Whole(psbt), first(request.outputs()), request.feeratePerKw(),
+                request.leastConfirmations()).thenApply(Wallet.FundedTransaction::signedTx);
     }
 
-    private CompletionStage<Wallet.FundedTransaction> send(
-            Template payments, OptionalInt chosen, int leastConfirmations) {
+    private static Bytes first(List<Output> outputs) {
+        Refusals.check(!outputs.isEmpty(), "there is nobody to pay");
+        return outputs.getFirst().scriptPubkey();
+    }
+
+    private static Bytes32 unnamed() {
+        return PaymentName.of(UUID.randomUUID().toString(), "");
+    }
+
+    private Wallet wallet() {
+        return services.chain().wallet();
+    }
+
+    /** @param script of the payment that the wallet remembers it by */
+    private CompletionStage<Wallet.FundedTransaction> send(String requestId, Bytes32 name, Template payments,
+            Bytes script, OptionalInt chosen, int leastConfirmations) {
         ChosenFeerate.checkKnown(chosen, services.chain().view());
         int feerate = chosen.orElseGet(services.chain().view()::feeratePerKw);
-        Bytes32 name = Hashes.sha256(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
         return psbts.fund(new Fund(payments, feerate, leastConfirmations, 0, name, PsbtApi.USUAL_LEASE_S))
-                .thenCompose(funded -> psbts.finalise(funded.psbt())
-                        .thenCompose(signed -> pay(name, transaction(signed.transaction(), funded)))
-                        .exceptionallyCompose(failure -> free(name, funded, StageFailure.cause(failure))));
+                .thenCompose(funded -> thenFree(name, funded, psbts.finalise(funded.psbt()).thenCompose(signed ->
+                        pay(requestId, name, transaction(signed.transaction(), script, funded)))));
     }
 
-    /** The payments come first, and the change last. */
-    private static Wallet.FundedTransaction transaction(Bytes signed, Funded funded) {
+    private static Wallet.FundedTransaction transaction(Bytes signed, Bytes script, Funded funded) {
         ChainTransaction tx = ChainTransaction.parse(signed);
         long feeSat = funded.leased().stream().mapToLong(LeasedCoin::amountSat).sum()
-                - tx.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
-        return new Wallet.FundedTransaction(signed, tx.txid(), 0, feeSat);
+                - tx.outputs().stream().mapToLong(Output::amountSat).sum();
+        return new Wallet.FundedTransaction(signed, tx.txid(),
+                tx.outputs().stream().map(Output::scriptPubkey).toList().indexOf(script), feeSat);
     }
 
-    /** Clients repeat by themselves what is unavailable: of a payment that may have been made nobody is told that. */
-    private CompletionStage<Wallet.FundedTransaction> pay(Bytes32 name, Wallet.FundedTransaction payment) {
-        return services.chain().wallet().pay(name, payment).thenApply(paid -> payment)
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        StageFailure.cause(failure) instanceof ChainException unknown
-                                ? new Refused(Refused.Code.DEADLINE_EXCEEDED, "whether the payment was made is not"
-                                        + " known (" + unknown.getMessage() + "): look for transaction "
-                                        + payment.txid().reversed() + " before you pay again")
-                                : Refusals.ofWallet(StageFailure.cause(failure))));
+    private CompletionStage<Wallet.FundedTransaction> pay(
+            String requestId, Bytes32 name, Wallet.FundedTransaction payment) {
+        return WalletCalls.certain(requestId, "look for transaction " + payment.txid().reversed(),
+                wallet().pay(name, payment).thenApply(paid -> payment));
     }
 
-    /** Coins of a payment that the wallet has after all stay promised to that. */
-    private CompletionStage<Wallet.FundedTransaction> free(Bytes32 name, Funded funded, Throwable failure) {
-        return services.chain().wallet().endLease(name, funded.leased().stream().map(LeasedCoin::outPoint).toList())
-                .handle((done, late) -> failure).thenCompose(CompletableFuture::failedFuture);
+    /** Coins of a payment that the wallet has stay promised to that. */
+    private <T> CompletionStage<T> thenFree(Bytes32 name, Funded funded, CompletionStage<T> payment) {
+        List<OutPoint> coins = funded.leased().stream().map(LeasedCoin::outPoint).toList();
+        return payment.handle((paid, failure) -> null).thenCompose(over -> wallet().endLease(name, coins))
+                .handle((done, late) -> null).thenCompose(free -> payment);
     }
 }

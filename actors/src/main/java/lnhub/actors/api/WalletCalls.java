@@ -52,7 +52,7 @@ final class WalletCalls {
         Bytes32 name = PaymentName.of(named ? request.requestId() : UUID.randomUUID().toString(),
                 script.toHex() + " " + (request.all() ? "all" : request.amountSat()));
         CompletionStage<Optional<Wallet.FundedTransaction>> before = services.chain().wallet().sent(name, script);
-        return (named ? certain(request, before) : before.exceptionallyCompose(WalletCalls::notAsked))
+        return (named ? certain(request.requestId(), before) : before.exceptionallyCompose(WalletCalls::notAsked))
                 .thenCompose(first -> first.isPresent() ? CompletableFuture.completedFuture(first.get().txid())
                         : pay(request, name, script));
     }
@@ -69,23 +69,29 @@ final class WalletCalls {
         Refusals.within("the fee rate in sat per 1000 weight units", feerate, FeeRates.FLOOR_PER_KW,
                 MAX_FEERATE_PER_KW);
         if (request.all()) {
-            return Refusals.ofWallet(services.chain().wallet().balance()).thenCompose(balance -> certain(request,
+            return Refusals.ofWallet(services.chain().wallet().balance()).thenCompose(balance -> certain(
+                    request.requestId(),
                     sendAll(name, script, Math.max(LEAST_SAT, balance.confirmedSat()), feerate, request.coins())));
         }
         Refusals.within("the amount in satoshi", request.amountSat(), 1, MAX_MONEY_SAT);
-        return certain(request, services.chain().wallet().send(
+        return certain(request.requestId(), services.chain().wallet().send(
                 name, script, request.amountSat(), feerate, request.coins()).thenApply(Wallet.FundedTransaction::txid));
     }
 
     /** Clients repeat by themselves what is unavailable: of a payment that may have been made nobody is told that. */
-    private static <T> CompletionStage<T> certain(SendCoins request, CompletionStage<T> payment) {
+    static <T> CompletionStage<T> certain(String requestId, CompletionStage<T> payment) {
+        return certain(requestId, "look at the wallet", payment);
+    }
+
+    /** @param look what is left to do for who has named no request */
+    static <T> CompletionStage<T> certain(String requestId, String look, CompletionStage<T> payment) {
         return payment.exceptionallyCompose(failure -> {
             Throwable cause = StageFailure.cause(failure);
             return CompletableFuture.failedFuture(cause instanceof ChainException unknown
                     ? new Refused(Refused.Code.DEADLINE_EXCEEDED, "whether the payment was made is not known ("
-                            + unknown.getMessage() + "): " + (request.requestId().isEmpty()
-                            ? "look at the wallet before you pay again"
-                            : "ask again with the request id " + request.requestId() + ", which does not pay twice"))
+                            + unknown.getMessage() + "): " + (requestId.isEmpty()
+                            ? look + " before you pay again"
+                            : "ask again with the request id " + requestId + ", which does not pay twice"))
                     : Refusals.ofWallet(cause));
         });
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
@@ -85,8 +86,8 @@ public interface Wallet extends AutoCloseable {
     }
 
     /**
-     * What {@link #send} has paid for that request, without its bytes. Fails with {@link IllegalArgumentException} when
-     * its id was used for another payment, and says for which.
+     * What {@link #send} or {@link #pay} has paid for that request, without its bytes. Fails with
+     * {@link IllegalArgumentException} when its id was used for another payment, and says for which.
      */
     CompletionStage<Optional<FundedTransaction>> sent(Bytes32 request, Bytes scriptPubkey);
 
@@ -142,7 +143,10 @@ public interface Wallet extends AutoCloseable {
 
     /**
      * The same, and it is published until a block has it, as what {@link #send} has made. Fails with {@link
-     * IllegalArgumentException}, and nothing is paid, also when the network refuses it. Asked again it does no harm.
+     * IllegalArgumentException}, and nothing is paid, also when the network refuses it.
+     *
+     * @param name of the lease, and of the request: once something is paid for it, which {@link #sent} finds, no
+     *             other transaction is
      */
     CompletionStage<Void> pay(Bytes32 name, FundedTransaction transaction);
 
@@ -185,5 +189,9 @@ public interface Wallet extends AutoCloseable {
      * @param outputIndex of the output that was asked for; the other one, if any, is our change
      */
     record FundedTransaction(Bytes signedTx, Bytes32 txid, int outputIndex, long feeSat) {
+        /** Of the output that was asked for. */
+        public Bytes script() {
+            return ChainTransaction.parse(signedTx).outputs().get(outputIndex).scriptPubkey();
+        }
     }
 }

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.TransactionApi.SendMany;
 import lnhub.actors.TransactionApi.SendOutputs;
+import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.claims.ChainTransaction;
@@ -43,8 +45,12 @@ class JointPaymentTest {
     }
 
     private static SendMany payments(long oneSat, long otherSat) {
+        return payments(oneSat, otherSat, "");
+    }
+
+    private static SendMany payments(long oneSat, long otherSat, String requestId) {
         return new SendMany(Map.of("bcrt1" + ONE.toHex(), oneSat, "bcrt1" + OTHER.toHex(), otherSat),
-                OptionalInt.of(TestStates.FEERATE), 1);
+                OptionalInt.of(TestStates.FEERATE), 1, requestId);
     }
 
     @Test
@@ -57,6 +63,31 @@ class JointPaymentTest {
             assertThat(tx.outputs().stream().mapToLong(Output::amountSat).sum()).isEqualTo(100_000 - payment.feeSat());
             assertThat(payment.feeSat()).isPositive();
         });
+    }
+
+    @Test
+    void aRequestThatIsRepeatedWhileTheFirstIsUnderWayFindsIt() throws Exception {
+        hub.wallet.answers = new CompletableFuture<>();
+        var first = hub.api.transactions().sendMany(payments(20_000, 30_000, "wages"));
+        var again = hub.api.transactions().sendMany(payments(20_000, 30_000, "wages"));
+        hub.wallet.answers.complete(null);
+        assertThat(TestHub.get(again)).isEqualTo(TestHub.get(first));
+        assertThat(hub.wallet.paid).hasSize(1);
+    }
+
+    @Test
+    void aRequestThatIsRepeatedGetsTheCoinsOfAProcessThatDiedAtIt() throws Exception {
+        TestHub.get(hub.wallet.lease(PaymentName.of("wages", ONE.toHex() + " 20000 " + OTHER.toHex() + " 30000"),
+                List.of(TestStates.funding(1)), Long.MAX_VALUE));
+        TestHub.get(hub.api.transactions().sendMany(payments(20_000, 30_000, "wages")));
+        assertThat(hub.wallet.paid).hasSize(1);
+    }
+
+    @Test
+    void whoMayHavePaidIsToldHowToAskAgain() {
+        hub.wallet.chainIsSilent = true;
+        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().sendMany(payments(20_000, 30_000, "wages"))))
+                .hasMessageContaining("ask again with the request id wages");
     }
 
     /** Programs write data into the chain so, and pay scripts that have no address. */

@@ -364,9 +364,9 @@ public final class BitcoindWallet implements Wallet {
     @Override
     public CompletionStage<Void> pay(Bytes32 name, FundedTransaction transaction) {
         return turn.step(() -> {
-            if (!reservedCoins.isPaying(transaction.txid())) {
+            if (reservedCoins.paid(name, transaction.script(), addresses).isEmpty()) {
                 requireListed(scripts(ChainTransaction.parse(transaction.signedTx())));
-                locks.put(name, transaction, Optional.of(UNNAMED));
+                locks.put(name, transaction, Optional.of(name));
                 published(transaction);
             }
         });

@@ -130,11 +130,6 @@ final class ReservedCoins {
         return Optional.ofNullable(funded.get(txid));
     }
 
-    /** Whether it is published until a block has it. Whoever asks for it again must not hear that nothing was paid. */
-    boolean isPaying(Bytes32 txid) {
-        return funded(txid).filter(Funded::publish).isPresent();
-    }
-
     static List<OutPoint> inputs(Funded entry) {
         return entry.tx().inputs().stream().map(ChainTransaction.Input::outPoint).toList();
     }

@@ -380,10 +380,6 @@ final class SeedCoins {
         }
     }
 
-    synchronized boolean isPaying(Bytes32 txid) {
-        return reservedCoins.isPaying(txid);
-    }
-
     synchronized Bytes sign(Bytes transaction, Optional<ChainTransaction> parent) {
         return WitnessSigning.signBare(transaction, keys,
                 spent -> ledger.own(spent).or(() -> parent.flatMap(from -> ledger.ownIn(from, spent))));

@@ -380,10 +380,8 @@ public final class SeedWallet implements Wallet {
 
     @Override
     public CompletionStage<Void> pay(Bytes32 name, FundedTransaction transaction) {
-        return ready.thenCompose(synced -> coins.isPaying(transaction.txid())
-                ? CompletableFuture.completedFuture(null)
-                : keep(name, transaction).thenCompose(kept -> publish(UNNAMED, transaction))
-                        .thenAccept(paid -> { }));
+        return once(name, transaction.script(), () -> keep(name, transaction)
+                .thenCompose(kept -> publish(name, transaction))).thenAccept(paid -> { });
     }
 
     @Override

@@ -66,10 +66,13 @@ abstract class WalletLeasesContract extends WalletContract {
         FundedTransaction tooMuch = spending(coin, 1_000_001);
         assertThatThrownBy(() -> get(wallet.pay(NAME, tooMuch))).hasMessageContaining("nothing was paid");
         FundedTransaction made = spending(coin, 999_000);
+        FundedTransaction dearer = spending(coin, 990_000);
         assertThatThrownBy(() -> get(wallet.pay(OTHER_NAME, made))).hasMessageContaining("are not leased any more");
         balance(0, 0, 1_000_000);
         get(wallet.pay(NAME, made));
         get(wallet.pay(NAME, made));
+        get(wallet.pay(NAME, dearer));
+        assertThat(get(wallet.sent(NAME, FUNDING)).map(FundedTransaction::txid)).contains(made.txid());
         get(wallet.endLease(NAME, List.of(coin)));
         assertThat(get(chain.spendableOutput(coin))).as("the mempool has it").isEmpty();
         restart();

@@ -14,9 +14,11 @@ import lnhub.ops.hubrpc.MetricsResponse;
 import lnhub.ops.hubrpc.PendingClaimsRequest;
 import lnhub.ops.hubrpc.PendingClaimsResponse;
 import lnhub.ops.hubrpc.SendCoinsRequest;
+import lnhub.ops.hubrpc.SendManyRequest;
 import lnhub.ops.hubrpc.StatsRequest;
 import lnhub.ops.hubrpc.StatsResponse;
 import lnhub.ops.lnrpc.SendCoinsResponse;
+import lnhub.ops.lnrpc.SendManyResponse;
 import lnhub.ops.metrics.HubMetrics;
 
 /** What lnd's API has no place for. */
@@ -55,6 +57,12 @@ final class HubService extends HubGrpc.HubImplBase {
     public void sendCoins(SendCoinsRequest request, StreamObserver<SendCoinsResponse> caller) {
         Answers.one(caller, () -> TransactionService.send(node, request.getPayment(), request.getRequestId()),
                 txid -> SendCoinsResponse.newBuilder().setTxid(Messages.txid(txid)).build());
+    }
+
+    @Override
+    public void sendMany(SendManyRequest request, StreamObserver<SendManyResponse> caller) {
+        Answers.one(caller, () -> TransactionService.sendMany(node, request.getPayment(), request.getRequestId()),
+                txid -> SendManyResponse.newBuilder().setTxid(Messages.txid(txid)).build());
     }
 
     @Override

@@ -127,7 +127,7 @@ final class LightningService extends BackupService {
 
     @Override
     public void sendMany(SendManyRequest request, StreamObserver<SendManyResponse> caller) {
-        Answers.one(caller, () -> TransactionService.sendMany(node, request),
+        Answers.one(caller, () -> TransactionService.sendMany(node, request, ""),
                 txid -> SendManyResponse.newBuilder().setTxid(Messages.txid(txid)).build());
     }
 

@@ -73,8 +73,8 @@ final class NodeMessages {
                         request.getMinConfs(), request.getSpendUnconfirmed(), request.getOutpointsList()));
     }
 
-    /** @param feeWithin the chain's estimate for a number of blocks */
-    static SendMany sendMany(SendManyRequest request, IntUnaryOperator feeWithin) {
+    /** @param requestId may be empty @param feeWithin the chain's estimate for a number of blocks */
+    static SendMany sendMany(SendManyRequest request, String requestId, IntUnaryOperator feeWithin) {
         Requests.refuse(request, "coin_selection_strategy");
         if (request.getAddrToAmountCount() == 0) {
             throw Requests.invalid("AddrToAmount must say whom to pay");
@@ -82,7 +82,7 @@ final class NodeMessages {
         request.getAddrToAmountMap().values().forEach(sat -> Requests.checkSat("AddrToAmount", sat));
         return new SendMany(request.getAddrToAmountMap(), Requests.feeratePerKw(request.getSatPerVbyte(),
                 request.getSatPerByte(), request.getTargetConf(), feeWithin),
-                CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()));
+                CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()), requestId);
     }
 
     static ListPeersResponse peers(List<lnhub.actors.NodeApi.Peer> peers) {

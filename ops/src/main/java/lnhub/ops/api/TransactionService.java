@@ -109,8 +109,8 @@ abstract class TransactionService extends PsbtService {
     }
 
     /** The same for several at once. */
-    static CompletionStage<Bytes32> sendMany(NodeApi node, SendManyRequest request) {
-        TransactionApi.SendMany payment = NodeMessages.sendMany(request, Requests.feeWithin(node));
+    static CompletionStage<Bytes32> sendMany(NodeApi node, SendManyRequest request, String requestId) {
+        TransactionApi.SendMany payment = NodeMessages.sendMany(request, requestId, Requests.feeWithin(node));
         return labelled(node, request.getLabel(), () -> node.transactions().sendMany(payment), txid -> txid);
     }
 

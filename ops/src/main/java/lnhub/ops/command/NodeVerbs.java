@@ -2,7 +2,6 @@ package lnhub.ops.command;
 
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import lnhub.ops.hubrpc.StatsRequest;
 import lnhub.ops.lnrpc.AddressType;
 import lnhub.ops.lnrpc.ConnectPeerRequest;
@@ -72,7 +71,7 @@ final class NodeVerbs {
     }
 
     @Command(name = "sendcoins", description = "Pay on chain, out of the node's wallet.")
-    static final class SendCoins extends Verb {
+    static final class SendCoins extends PayingVerb {
         @Parameters(arity = "0..1", index = "0", paramLabel = "ADDR", description = "where to")
         private String address;
         @Parameters(arity = "0..1", index = "1", paramLabel = "AMT", description = "satoshi")
@@ -93,14 +92,6 @@ final class NodeVerbs {
         private int minConfs;
         @Option(names = "--label", description = "written beside the payment")
         private String label = "";
-        @Option(names = "--request-id", paramLabel = "ID", description = "your name for this payment: repeated with the"
-                + " same one the command finds the first payment and makes no second (default: a new one)")
-        private String requestId = UUID.randomUUID().toString();
-
-        @Override
-        String beforeRepeating() {
-            return "repeat it with --request-id " + requestId + ", which does not pay twice";
-        }
 
         @Override
         int ask(NodeClient node) {
@@ -108,15 +99,12 @@ final class NodeVerbs {
             if (sweepAll == (sat != null)) {
                 throw wrong("either an amount or --sweepall is needed, and not both");
             }
-            if (requestId.isBlank()) {
-                throw wrong("--request-id is empty: repeated like that the command would pay again");
-            }
             SendCoinsRequest payment = SendCoinsRequest.newBuilder().setAddr(either(address, addressFlag, "ADDR"))
                     .setAmount(sat == null ? 0 : sat).setSendAll(sweepAll).setSatPerVbyte(satPerVbyte)
                     .setTargetConf(confTarget).setMinConfs(minConfs).setLabel(label)
                     .addAllOutpoints(coins.stream().map(this::coin).toList()).build();
             return print(node.hub().sendCoins(lnhub.ops.hubrpc.SendCoinsRequest.newBuilder()
-                    .setPayment(payment).setRequestId(requestId).build()));
+                    .setPayment(payment).setRequestId(requestId()).build()));
         }
     }
 

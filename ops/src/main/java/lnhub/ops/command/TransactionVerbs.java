@@ -22,7 +22,7 @@ final class TransactionVerbs {
     }
 
     @Command(name = "sendmany", description = "Pay several on chain with one transaction, out of the node's wallet.")
-    static final class SendMany extends Verb {
+    static final class SendMany extends PayingVerb {
         @Parameters(paramLabel = "JSON", description = "{\"ADDRESS\": SATOSHI, ...}")
         private String payments;
         @Option(names = "--sat_per_vbyte", description = "fee rate; without it as the chain estimates")
@@ -35,11 +35,6 @@ final class TransactionVerbs {
         private String label = "";
 
         @Override
-        String beforeRepeating() {
-            return "look with listchaintxns whether it was paid before you repeat it";
-        }
-
-        @Override
         int ask(NodeClient node) {
             SendManyRequest.Builder request = SendManyRequest.newBuilder().setSatPerVbyte(satPerVbyte)
                     .setTargetConf(target).setMinConfs(leastConfirmations).setLabel(label);
@@ -48,7 +43,8 @@ final class TransactionVerbs {
             } catch (InvalidProtocolBufferException e) {
                 throw wrong("the payments must be {\"ADDRESS\": SATOSHI, ...}: " + e.getMessage());
             }
-            return print(node.lightning().sendMany(request.build()));
+            return print(node.hub().sendMany(lnhub.ops.hubrpc.SendManyRequest.newBuilder()
+                    .setPayment(request).setRequestId(requestId()).build()));
         }
     }
 

@@ -68,7 +68,7 @@ class TransactionServiceTest extends ApiFixture {
                 .putAddrToAmount("bcrt1p", 7).setSatPerVbyte(2).setLabel("wages").build();
         assertThat(lightning.sendMany(payments).getTxid()).isEqualTo(FakeNode.FUNDING_TEXT);
         assertThat(node.last(SendMany.class)).isEqualTo(
-                new SendMany(Map.of("bcrt1q", 5L, "bcrt1p", 7L), OptionalInt.of(500), 1));
+                new SendMany(Map.of("bcrt1q", 5L, "bcrt1p", 7L), OptionalInt.of(500), 1, ""));
         assertThat(node.last(String.class)).isEqualTo("label wages true");
         assertThatThrownBy(() -> lightning.sendMany(payments.toBuilder().putAddrToAmount("bcrt1p", -1).build()))
                 .hasMessageContaining("AddrToAmount must be 0 to");

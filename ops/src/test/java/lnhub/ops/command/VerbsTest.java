@@ -306,6 +306,7 @@ class VerbsTest extends VerbsFixture {
     void singleTransactions() throws Exception {
         json("sendmany", "{\"bcrt1q\": 700, \"bcrt1p\": 800}", "--conf_target", "3");
         assertThat(node.last(TransactionApi.SendMany.class).amountsSat()).containsEntry("bcrt1p", 800L).hasSize(2);
+        assertThat(node.last(TransactionApi.SendMany.class).requestId()).hasSize(36);
         assertThat(run("sendmany", "bcrt1q 700")).isEqualTo(2);
         json("wallet", "publishtx", "0200", "--label", "swap");
         assertThat(node.last(String.class)).isEqualTo("publish 0200 swap");

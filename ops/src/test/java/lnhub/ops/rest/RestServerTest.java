@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import lnhub.actors.NodeApi;
 import lnhub.actors.PeerMessage;
+import lnhub.actors.TransactionApi;
 import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
@@ -120,6 +121,9 @@ class RestServerTest {
         answer(200, asAdmin("/v2/hub/sendcoins").POST(body(
                 "{\"payment\":{\"addr\":\"bcrt1qx\",\"amount\":\"5\"},\"request_id\":\"rent\"}")));
         assertThat(node.last(NodeApi.SendCoins.class).requestId()).isEqualTo("rent");
+        answer(200, asAdmin("/v2/hub/sendmany").POST(body(
+                "{\"payment\":{\"AddrToAmount\":{\"bcrt1qx\":\"5\"}},\"request_id\":\"wages\"}")));
+        assertThat(node.last(TransactionApi.SendMany.class).requestId()).isEqualTo("wages");
         assertThat(answer(200, asAdmin("/v2/hub/pendingclaims")).path("pending_claims").path(0).path("waits_for")
                 .asText()).isEqualTo("MATURITY");
         answer(401, to("/v2/hub/pendingclaims"));

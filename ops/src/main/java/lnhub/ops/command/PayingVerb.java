@@ -1,0 +1,23 @@
+package lnhub.ops.command;
+
+import java.util.UUID;
+import picocli.CommandLine.Option;
+
+/** Pays on chain under a name, so that whoever has got no answer can ask again. */
+abstract class PayingVerb extends Verb {
+    @Option(names = "--request-id", paramLabel = "ID", description = "your name for this payment: repeated with the"
+            + " same one the command finds the first payment and makes no second (default: a new one)")
+    private String requestId = UUID.randomUUID().toString();
+
+    @Override
+    final String beforeRepeating() {
+        return "repeat it with --request-id " + requestId + ", which does not pay twice";
+    }
+
+    final String requestId() {
+        if (requestId.isBlank()) {
+            throw wrong("--request-id is empty: repeated like that the command would pay again");
+        }
+        return requestId;
+    }
+}
