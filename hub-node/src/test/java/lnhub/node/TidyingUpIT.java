@@ -129,6 +129,39 @@ class TidyingUpIT {
         }
     }
 
+    /** Alice has the channel pay to Bob's wallet, and he has it pay to his own. */
+    @Test
+    void aMutualCloseIsHastenedByWhoHasItsOutput(@TempDir Path folder) throws Exception {
+        try (TestNetwork network = new TestNetwork(folder)) {
+            HubNode alice = network.start("alice");
+            HubNode bob = network.start("bob");
+            network.fund(alice, 1);
+            network.fund(bob, 1);
+            network.connect(alice, bob.nodeId(), bob.lightningAddress());
+            run(alice, "openchannel", "--node_key", bob.nodeId().toHex(), "--local_amt", "2000000", "--push_amt",
+                    "1000000", "--close_address", newAddress(bob));
+            try (NodeClient ofBob = HubBetween.client(bob)) {
+                network.mine(TestNetwork.DEPTH);
+                network.awaitUsable(alice, 1);
+                network.awaitUsable(bob, 1);
+                String point = new Operator(ofBob).channels().getFirst().getChannelPoint();
+                run(alice, "closechannel", "--chan_point", point);
+                Await.until("the close is listed", () -> unconfirmed(ofBob).size() == 1);
+                assertThat(hasten(1, alice, point, 50_000)).contains("close_address outside the wallet");
+                assertThat(hasten(1, bob, point, 10)).contains("allow more (budget)");
+                hasten(0, bob, point, 50_000);
+                Await.until("its child is listed", () -> unconfirmed(ofBob).size() == 2);
+                assertThat(unconfirmed(ofBob)).anySatisfy(child ->
+                        assertThat(child.getTotalFees()).isBetween(20_000L, 30_000L));
+            }
+        }
+    }
+
+    private static String hasten(int expectedStatus, HubNode node, String channel, long budgetSat) {
+        return run(expectedStatus, node, "wallet", "bumpforceclosefee", channel, "--sat_per_vbyte", "100", "--budget",
+                Long.toString(budgetSat));
+    }
+
     @Test
     void anUnconfirmedPaymentIsPaidForByItsChange(@TempDir Path folder) throws Exception {
         try (TestNetwork network = new TestNetwork(folder)) {

@@ -3,9 +3,11 @@ package lnhub.actors.api;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.PsbtApi;
+import lnhub.actors.StageFailure;
 import lnhub.actors.TransactionApi;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Published;
@@ -21,6 +23,7 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -132,12 +135,33 @@ final class TransactionCalls implements TransactionApi {
         Refusals.within("the fee rate in sat per 1000 weight units", feeratePerKw, FeeRates.FLOOR_PER_KW,
                 MAX_FEERATE_PER_KW);
         Refusals.check(mostSat > 0, "budget must say what it may cost, in satoshi");
-        return services.channels().members().find(channel).thenAccept(found -> {
+        return services.channels().members().find(channel).thenCompose(found -> {
             ShownChannel closing = found.filter(TransactionCalls::waitsForABlock).orElseThrow(() ->
                     Refusals.precondition("no transaction of this channel waits for a block that we could pay for"));
-            services.channels().entities().apply(closing.ref()).tell(
-                    new ChannelCommand.Tell(new Command.Hasten(feeratePerKw, mostSat)));
+            Command.Hasten haste = new Command.Hasten(feeratePerKw, mostSat);
+            CompletionStage<?> possible = closing.state() instanceof Closing agreed ? requireChild(agreed, haste)
+                    : CompletableFuture.completedFuture(null);
+            return possible.thenRun(() ->
+                    services.channels().entities().apply(closing.ref()).tell(new ChannelCommand.Tell(haste)));
         });
+    }
+
+    /** The channel does not answer, and does not know whose its close address is: the wallet does when it signs. */
+    private CompletionStage<Bytes> requireChild(Closing agreed, Command.Hasten haste) {
+        Bytes child = agreed.hastyChild(haste, services.chain().view().feerateWithin(FeePolicy.RELAXED_TARGET))
+                .orElseThrow(() -> Refusals.precondition("the close pays that fee rate already, or " + haste.budgetSat()
+                        + " sat out of our share do not pay for more: choose a higher rate, or allow more (budget)"));
+        return services.chain().wallet().signFeeInputs(child, Optional.of(agreed.transaction()))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        StageFailure.cause(failure) instanceof IllegalArgumentException
+                                ? Refusals.precondition("the close pays a close_address outside the wallet: only who"
+                                        + " has the key of that can hasten it, by spending "
+                                        + name(ChainTransaction.parse(child).inputs().getFirst().outPoint()))
+                                : Refusals.ofWallet(StageFailure.cause(failure))));
+    }
+
+    private static String name(OutPoint output) {
+        return output.txid().reversed() + ":" + output.index();
     }
 
     private static boolean waitsForABlock(ShownChannel channel) {

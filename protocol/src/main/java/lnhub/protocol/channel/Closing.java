@@ -56,18 +56,30 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
     /** None where the close pays enough by itself, or a child would cost too much. */
     private Effect.Unbinding[] child(Optional<Command.Hasten> haste, Context context) {
         ChainTransaction close = ChainTransaction.parse(transaction);
+        int dayPerKw = context.feerateWithin().applyAsInt(FeePolicy.RELAXED_TARGET);
+        return haste.flatMap(wanted -> hastyChild(wanted, dayPerKw))
+                .or(() -> ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), dayPerKw))
+                .map(child -> new Effect.PublishClaimAgain(new Publication(child, Optional.of(transaction), true)))
+                .stream().toArray(Effect.Unbinding[]::new);
+    }
+
+    /**
+     * The one that an operator asks for, without its witness.
+     *
+     * @param dayPerKw what confirms within {@link FeePolicy#RELAXED_TARGET} blocks: it is no cheaper than that
+     */
+    public Optional<Bytes> hastyChild(Command.Hasten wanted, int dayPerKw) {
+        ChainTransaction close = ChainTransaction.parse(transaction);
+        return ChildTransaction.hasty(close, unconfirmed(close), funded.params().closeScript(),
+                Math.max(wanted.feeratePerKw(), dayPerKw), wanted.budgetSat());
+    }
+
+    private ClaimRequest.Unconfirmed unconfirmed(ChainTransaction close) {
         long feeSat = funded.params().capacitySat()
                 - close.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
         int weight = ClosingTransaction.weight(close.outputs().stream()
                 .map(ChainTransaction.Output::scriptPubkey).toArray(Bytes[]::new));
-        ClaimRequest.Unconfirmed unconfirmed = new ClaimRequest.Unconfirmed(weight, feeSat);
-        Bytes script = funded.params().closeScript();
-        int dayPerKw = context.feerateWithin().applyAsInt(FeePolicy.RELAXED_TARGET);
-        return haste.flatMap(wanted -> ChildTransaction.hasty(close, unconfirmed, script,
-                        Math.max(wanted.feeratePerKw(), dayPerKw), wanted.budgetSat()))
-                .or(() -> ChildTransaction.of(close, unconfirmed, script, dayPerKw)).stream()
-                .map(child -> new Effect.PublishClaimAgain(new Publication(child, Optional.of(transaction), true)))
-                .toArray(Effect.Unbinding[]::new);
+        return new ClaimRequest.Unconfirmed(weight, feeSat);
     }
 
     /** Whether it has an output to the script that the channel was opened with, which a child could spend. */
