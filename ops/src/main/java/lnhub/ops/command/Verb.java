@@ -59,7 +59,9 @@ abstract class Verb extends LocalVerb {
                     + " without a certificate and a macaroon, and there is no " + asked.certificate()
                     + ": say with --data-folder where its data are");
         }
-        return "the node refused: " + (status.getDescription() == null ? status.getCode() : status.getDescription())
+        // With that code the node says that it may yet do what was asked for.
+        return (status.getCode() == Status.Code.DEADLINE_EXCEEDED ? "the outcome is not known: " : "the node refused: ")
+                + (status.getDescription() == null ? status.getCode() : status.getDescription())
                 + " (" + status.getCode() + ")";
     }
 
