@@ -50,6 +50,8 @@ final class SeedCoins {
     /** The blocks read last, at most {@link #READ_AGAIN}. */
     private final Deque<Tip> recent = new ArrayDeque<>();
     private int tipHeight;
+    /** Blocks read since the wallet was last up to date, over restarts too: a recovery takes hours. */
+    private int readBehind;
     private volatile LongSupplier feeReserve = () -> 0;
 
     /** A coin of ours as it is shown. @param locked whether it is reserved */
@@ -69,6 +71,7 @@ final class SeedCoins {
         keys.advance(Branch.EXTERNAL, content.own().nextExternal());
         keys.changeFrom(content.own().nextInternal());
         keys.advance(Branch.CLOSING, content.own().nextClosing());
+        readBehind = content.own().further();
         content.own().read().ifPresent(this::restore);
         this.reservedCoins = new ReservedCoins(state, content, this::own);
     }
@@ -86,7 +89,7 @@ final class SeedCoins {
 
     private WalletState.Own own() {
         return new WalletState.Own(keys.next(Branch.EXTERNAL), keys.next(Branch.INTERNAL), keys.next(Branch.CLOSING),
-                Optional.ofNullable(recent.peekFirst()).map(old -> new WalletState.Read(old,
+                readBehind, Optional.ofNullable(recent.peekFirst()).map(old -> new WalletState.Read(old,
                         ledger.confirmedAt(old.height()).stream().map(coin -> new WalletState.Coin(coin.outPoint(),
                                 coin.output(), coin.height(), coin.coinbase())).toList())));
     }
@@ -102,9 +105,8 @@ final class SeedCoins {
         tipHeight = block.height();
         spentElsewhere.clear();
         int taken = taken();
-        if (!caughtUp) {
-            keys.lookFurther();
-        }
+        readBehind = caughtUp ? 0 : readBehind + 1;
+        keys.lookFurther(readBehind);
         listener.reading(block);
         block.transactions().forEach(tx -> ledger.confirmed(tx, block.height()));
         remember(block.tip());

@@ -104,11 +104,11 @@ final class WalletKeys {
     }
 
     /**
-     * One address more. A shop asks for one for each invoice, and most are never paid: the longer a node has lived, the
-     * more of them may lie between two coins.
+     * So many addresses beyond the gap. A shop asks for one for each invoice, and most are never paid: the longer a
+     * node has lived, the more of them may lie between two coins.
      */
-    void lookFurther() {
-        further = Math.min(further + 1, MOST_FURTHER);
+    void lookFurther(int addresses) {
+        further = Math.clamp(addresses, further, MOST_FURTHER);
         derive(Branch.EXTERNAL);
     }
 

@@ -64,9 +64,14 @@ final class WalletState {
     record Read(Tip upTo, List<Coin> coins) {
     }
 
-    /** What only a wallet with keys of its own has. @param read nothing when the chain must be read from the start */
-    record Own(int nextExternal, int nextInternal, int nextClosing, Optional<Read> read) {
-        static final Own NEW = new Own(0, 0, 0, Optional.empty());
+    /**
+     * What only a wallet with keys of its own has.
+     *
+     * @param further how far a reading of the chain that is not finished has come to look beyond the usual gap
+     * @param read    nothing when the chain must be read from the start
+     */
+    record Own(int nextExternal, int nextInternal, int nextClosing, int further, Optional<Read> read) {
+        static final Own NEW = new Own(0, 0, 0, 0, Optional.empty());
     }
 
     /**
@@ -186,7 +191,7 @@ final class WalletState {
 
     private static Own own(JsonNode json, int version) throws IOException {
         return new Own(index(json, "nextExternal"), index(json, "nextInternal"),
-                version < 3 ? 0 : index(json, "nextClosing"),
+                version < 3 ? 0 : index(json, "nextClosing"), json.path("further").asInt(),
                 json.has("read") ? Optional.of(read(json.path("read"))) : Optional.empty());
     }
 
@@ -235,7 +240,7 @@ final class WalletState {
     private Bytes encode(Content content) {
         ObjectNode json = MAPPER.createObjectNode().put("version", VERSION).put("account", accountId.toHex())
                 .put("nextExternal", content.own.nextExternal).put("nextInternal", content.own.nextInternal)
-                .put("nextClosing", content.own.nextClosing);
+                .put("nextClosing", content.own.nextClosing).put("further", content.own.further);
         content.own.read.ifPresent(read -> write(read, json.putObject("read")));
         ArrayNode funded = json.putArray("funded");
         content.funded.forEach(entry -> {

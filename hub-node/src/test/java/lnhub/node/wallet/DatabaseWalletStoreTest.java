@@ -53,7 +53,7 @@ class DatabaseWalletStoreTest {
     }
 
     private static WalletState.Content next(int external) {
-        return new WalletState.Content(new WalletState.Own(external, 0, 0, Optional.empty()), List.of(), Map.of(),
+        return new WalletState.Content(new WalletState.Own(external, 0, 0, 0, Optional.empty()), List.of(), Map.of(),
                 List.of());
     }
 

@@ -136,6 +136,25 @@ class SeedWalletTest extends SeedWalletFixture {
         balance(0, REWARD_SAT, 0);
     }
 
+    /** Reading the chain takes hours, in which the process may end or another one take the wallet over. */
+    @Test
+    void findsItAlsoWhenTheRecoveryIsInterrupted() throws Exception {
+        String address = "";
+        for (int i = 0; i < WalletKeys.GAP + 150; i++) {
+            address = get(wallet.newAddress());
+        }
+        wallet.close();
+        kept.delete();
+        regtest.generate(100, TestMoney.SCRIPT);
+        SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), WalletLedger.Listener.NOBODY);
+        for (int height = 0; height <= regtest.tip().height(); height++) {
+            first.connect(get(chain.block(height)).orElseThrow(), false);
+        }
+        regtest.generate(1, wallet.scriptOf(address));
+        wallet = open();
+        assertThat(get(wallet.utxos())).extracting(coin -> coin.address()).containsExactly(address);
+    }
+
     /** With the reserve of a hundred channels the change is a hundred coins. A peer agrees, and then never signs. */
     @Test
     void findsItsChangeAfterOpeningsThatCameToNothing() throws Exception {
