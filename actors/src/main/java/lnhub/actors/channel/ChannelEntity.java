@@ -49,8 +49,7 @@ import lnhub.protocol.units.ChannelRef;
  * One channel. The journal's primary key makes it the only writer of its events: when an append fails the entity says
  * nothing more to anybody, stops, and is recovered from the journal.
  */
-public final class ChannelEntity
-        extends EventSourcedBehavior<ChannelCommand, Event.Recorded, ChannelState> {
+public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Event.Recorded, ChannelState> {
     /** Rounds of the commitment dance between two snapshots; older journal rows go with the snapshot before. */
     private static final int EVENTS_PER_SNAPSHOT = 100;
     /** Whoever makes the funding may have to ask a person. An lnd at the other end forgets the channel then, too. */
@@ -67,6 +66,7 @@ public final class ChannelEntity
     private final ChannelEffects effects;
     private Link link = Link.DOWN;
     private final PeerLink peer;
+    private final EndedAttempts attempts;
     /** Until the chain was searched for what happened while we were away nothing is said to the peer. */
     private boolean caughtUp = true;
     /** Until then: that the peer is connected, and what it has said since. Its connection's credit bounds it. */
@@ -103,6 +103,7 @@ public final class ChannelEntity
         this.backlog = backlog;
         this.signer = services.identity().signers().apply(ref);
         this.peer = new PeerLink(ref, context.getSelf(), services.settings().clock());
+        this.attempts = new EndedAttempts(services.settings().clock());
         this.effects = new ChannelEffects(ref, services, entities, context, timers, peer);
     }
 
@@ -243,8 +244,7 @@ public final class ChannelEntity
     /** Effects run only after the events are durable; while they are written other messages wait. */
     private Effect<Event.Recorded, ChannelState> decide(ChannelState state, Command command) {
         notice(command);
-        Decision decision = Channel.decide(state, command, link, world());
-        return switch (decision) {
+        return switch (Channel.decide(state, attempts.checked(command), link, world())) {
             case Decision.Recorded recorded -> Effect().persist(new Event.Recorded(recorded.events()))
                     .thenRun(after -> {
                         link = recorded.link();

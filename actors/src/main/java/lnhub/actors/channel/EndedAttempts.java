@@ -1,0 +1,39 @@
+package lnhub.actors.channel;
+
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Offer;
+import lnhub.protocol.channel.commitment.Origin;
+
+/**
+ * Attempts of our own payments that have acknowledged their outcome lately. The channel's state forgets them then, and
+ * they have no floor. But a payment that has moved to another process overtakes what it had sent from the one before:
+ * that offer would be taken as a new one, beside the attempt that has followed it.
+ */
+final class EndedAttempts {
+    /** A process from which nothing comes for some seconds is no member any more, and is not listened to. */
+    private static final long KEPT_MS = 60_000;
+
+    private final InstantSource clock;
+    /** With the time of each, the oldest first. */
+    private final SequencedMap<Origin, Long> ended = new LinkedHashMap<>();
+
+    EndedAttempts(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** To be shown every command. @return the same, but that the time of an offer is over when its attempt is */
+    Command checked(Command command) {
+        while (!ended.isEmpty() && clock.millis() - ended.firstEntry().getValue() > KEPT_MS) {
+            ended.pollFirstEntry();
+        }
+        if (command instanceof Command.SettleAcked(Origin.Local attempt)) {
+            ended.putLast(attempt, clock.millis());
+        }
+        return command instanceof Command.OfferHtlc(Offer late) && ended.containsKey(late.origin())
+                ? new Command.OfferHtlc(new Offer(late.origin(), late.floor(), late.amountMsat(), late.paymentHash(),
+                        late.cltvExpiry(), late.onion(), 0)) : command;
+    }
+}
