@@ -80,8 +80,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
 
     private PeerEntity(PublicKey nodeId, PeerServices services, Entities entities,
             ActorContext<PeerCommand> context, TimerScheduler<PeerCommand> timers,
-            Consumer<ActorRef<PeerCommand>> passivate,
-            Backlog<PeerCommand, PeerEvent, PeerState> backlog) {
+            Consumer<ActorRef<PeerCommand>> passivate, Backlog<PeerCommand, PeerEvent, PeerState> backlog) {
         super(PersistenceId.of(Entities.PEER.name(), nodeId.toHex()));
         this.nodeId = nodeId;
         this.services = services;
@@ -154,8 +153,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case PeerCommand.LookAfter channel -> unrecorded.look(channel);
             case PeerCommand.Query query -> query.replyTo().tell(PeerCommand.Status.of(current,
                     Math.max(0, connections - 1), state.channels().size()));
-            case PeerCommand.Locate locate ->
-                    locate.replyTo().tell(new PeerCommand.Located(dialler.addresses(state)));
+            case PeerCommand.Locate locate -> locate.replyTo().tell(new PeerCommand.Located(dialler.addresses(state)));
             case PeerCommand.Recall recall -> {
                 return Effect().persist(dialler.recall(recall.addresses(), state));
             }
@@ -218,8 +216,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         context.unwatch(gone.connection());
         current = Optional.empty();
         opening.values().forEach(ref -> channel(ref, new ChannelCommand.PeerDisconnected(gone.connection())));
-        state.channels().keySet().forEach(ref ->
-                channel(ref, new ChannelCommand.PeerDisconnected(gone.connection())));
+        state.channels().keySet().forEach(ref -> channel(ref, new ChannelCommand.PeerDisconnected(gone.connection())));
         opening.clear();
         ownOpenings.disconnected();
         dialler.disconnected();
@@ -237,8 +234,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
 
     /** The next incarnation knows nothing of this connection. */
     private void dropConnection() {
-        current.ifPresent(connected -> connected.connection().tell(
-                new ConnectionCommand.Close("the peer's entity restarts")));
+        tell(new ConnectionCommand.Close("the peer's entity restarts"));
         unrecorded.end();
         dialler.end();
         current = Optional.empty();
@@ -274,8 +270,10 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         opening.values().remove(ended.ref());
         ownOpenings.settled(ended.ref());
         unrecorded.settled(ended.ref());
-        return state.channels().containsKey(ended.ref())
-                ? Effect().persist(new PeerEvent.ChannelEnded(ended.ref())) : Effect().none();
+        Bytes32 id = state.channels().get(ended.ref());
+        // A funder can give two channels one id: what it says to the one that is left must stay under credit.
+        return id == null ? Effect().none() : Effect().persist(new PeerEvent.ChannelEnded(ended.ref()))
+                .thenRun(after -> after.channel(id).ifPresent(other -> tell(new ConnectionCommand.Route(id, other))));
     }
 
     private void open(PeerCommand.OpenWithScript prepared) {
@@ -392,7 +390,11 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     }
 
     private void refuse(Bytes32 channelId, String reason) {
-        ErrorMessage error = new ErrorMessage(channelId, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII)));
-        current.ifPresent(connected -> connected.connection().tell(new ConnectionCommand.Send(error)));
+        tell(new ConnectionCommand.Send(
+                new ErrorMessage(channelId, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII)))));
+    }
+
+    private void tell(ConnectionCommand message) {
+        current.ifPresent(connected -> connected.connection().tell(message));
     }
 }
