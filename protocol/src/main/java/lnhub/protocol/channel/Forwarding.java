@@ -233,13 +233,15 @@ final class Forwarding {
     static void settle(Live state, Command.Settle settle, DecisionDraft draft) {
         Optional<Htlc.Received> found = state.funded().commitments().received().get(settle.htlcId());
         if (isDurable(found, settle.htlcId(), state.funded().commitments())) {
-            settle.outgoing().ifPresent(outgoing ->
-                    draft.effect(new Effect.AckSettlement(outgoing, settle.htlcId())));
+            settle.outgoing().ifPresent(outgoing -> {
+                // A failover may have left the preimage in our memory alone: then the database takes no record of ours.
+                found.flatMap(Htlc.Received::preimage).ifPresent(known -> draft.event(new Event.Connected()));
+                draft.effect(new Effect.AckSettlement(outgoing, settle.htlcId()));
+            });
         } else if (found.isPresent() && found.get().isCommitted() && found.get().assignment().isPresent()
                 && !draft.link().isRemoving(settle.htlcId())) {
-            Settlement upstream = Admission.encrypted(settle.settlement(),
-                    found.get().assignment().get().sharedSecret());
-            remove(state, settle.htlcId(), upstream, draft);
+            Assignment assignment = found.get().assignment().get();
+            remove(state, settle.htlcId(), Admission.encrypted(settle.settlement(), assignment.sharedSecret()), draft);
             requestSign(state.funded().commitments(), draft);
         }
     }
@@ -260,13 +262,12 @@ final class Forwarding {
 
     /** Proposes to remove an HTLC of the peer's; where that is impossible now its outcome is recorded. */
     static void remove(Live state, long htlcId, Settlement settlement, DecisionDraft draft) {
-        Funded funded = state.funded();
         if (state instanceof Normal && draft.link().isUp()) {
             Update.Remove remove = new Update.Remove(htlcId, settlement);
             draft.link(draft.link().proposing(remove));
-            draft.effect(new Effect.Send(remove.toMessage(funded.params().channelId())));
+            draft.effect(new Effect.Send(remove.toMessage(state.funded().params().channelId())));
         } else {
-            recordSettlement(funded, htlcId, settlement, draft);
+            recordSettlement(state.funded(), htlcId, settlement, draft);
         }
     }
 
@@ -355,12 +356,11 @@ final class Forwarding {
      */
     private static void askAgain(Live state, DecisionDraft draft, Context context) {
         Funded funded = state.funded();
-        Link.Acks acks = draft.link().acks();
         boolean offers = draft.link().isUp();
         for (Htlc.Received htlc : funded.commitments().received().htlcs()) {
             boolean open = htlc.isCommitted() && htlc.settlement().isEmpty()
                     && htlc.assignment().filter(to -> offers || to instanceof Assignment.ToPayee).isPresent()
-                    && !draft.link().isRemoving(htlc.id()) && !acks.taken().contains(htlc.id());
+                    && !draft.link().isRemoving(htlc.id()) && !draft.link().acks().taken().contains(htlc.id());
             if (open) {
                 Admission.repeat(htlc, funded, draft.link(), context).ifPresent(draft::effect);
             }

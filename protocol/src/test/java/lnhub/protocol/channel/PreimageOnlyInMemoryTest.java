@@ -1,0 +1,88 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A standby takes over under a running process, and lacks one record: the incoming channel's of a preimage. That
+ * channel has it in memory until it next writes, and the outgoing one must not forget it on such a word.
+ */
+class PreimageOnlyInMemoryTest {
+    private static final long AMOUNT = 100_000_000;
+    private static final long EXPIRY = TestNode.HEIGHT + 200;
+
+    private final Pair in = Pair.open();
+    private final Pair out = new Pair(in.bob.node, new TestNode(2), 1)
+            .opened(in.bob.commitments().params().format(), Pair.CAPACITY_SAT, 0);
+
+    @Test
+    void whatWasPaidOnIsCollectedFromAPayerWhoComesBackLater() {
+        paidOn();
+        in.disconnect();
+        out.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        out.deliver(out.bob);
+        carry();
+
+        // The outgoing channel was about to write when the database went, and starts again.
+        in.bob.journal.forgetLast();
+        out.alice.crash();
+        out.disconnect();
+        out.connect();
+        out.deliver(out.alice);
+        out.deliver(out.bob);
+        out.deliver(out.bob);
+        carry();
+        out.exchange();
+        assertThat(out.bob.commitments().localMsat()).as("what the hub has paid").isEqualTo(AMOUNT - 1_000);
+
+        in.bob.crash();
+        in.reconnect();
+        carry();
+        in.exchange();
+        assertThat(in.bob.commitments().localMsat()).isEqualTo(Pair.CAPACITY_SAT / 2 * 1000 + AMOUNT);
+    }
+
+    private void paidOn() {
+        out.hold = true;
+        in.bob.node.relay = TestNode.always(out.alice.ref);
+        Bytes onion = Onions.build(1, List.of(
+                Onions.between(in.bob.node, ShortChannelId.of(1, 2, 3), AMOUNT - 1_000, EXPIRY - 40),
+                Onions.last(out.bob.node, AMOUNT - 1_000, EXPIRY - 40, 1))).onion();
+        in.offer(in.alice, 1, AMOUNT, EXPIRY, onion);
+        in.exchange();
+        carry();
+        out.exchange();
+    }
+
+    /** What the hub's two channels have to tell each other arrives. */
+    private void carry() {
+        while (!in.bob.effects.isEmpty() || !out.alice.effects.isEmpty()) {
+            switch ((in.bob.effects.isEmpty() ? out.alice : in.bob).effects.removeFirst()) {
+                case Effect.OfferTo to -> out.alice.tell(new Command.OfferHtlc(to.offer()));
+                case Effect.AckSettlement ack -> out.alice.tell(
+                        new Command.SettleAcked(new Origin.Forwarded(in.bob.ref, ack.htlcId())));
+                case Effect.SettleUpstream settle ->
+                        tellIncoming(new Command.Settle(0, settle.settlement(), Optional.of(out.alice.ref)));
+                case Effect.TellRefused refused ->
+                        tellIncoming(new Command.OfferRefused(0, out.alice.ref, refused.failure()));
+                default -> { }
+            }
+        }
+    }
+
+    private void tellIncoming(Command command) {
+        try {
+            in.bob.tell(command);
+        } catch (IllegalStateException fenced) {
+            assertThat(fenced).hasMessage("fenced");
+            in.bob.crash();
+        }
+    }
+}
