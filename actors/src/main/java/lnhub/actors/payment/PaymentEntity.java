@@ -261,10 +261,8 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     private Effect<PaymentEvent, PaymentState> askAgain(PaymentState state, long number) {
         Optional<Attempt> open = state.attempt(number).filter(Attempt::isOpen);
-        if (!state.isInFlight() || open.isEmpty()) {
-            return Effect().none();
-        }
-        return run(() -> makeOffer(open.get().start(), state.offer(open.get())));
+        return !state.isInFlight() || open.isEmpty() ? Effect().none()
+                : run(() -> makeOffer(open.get().start(), state.offer(open.get())));
     }
 
     private boolean isUnanswered(long number) {
@@ -293,8 +291,12 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private Effect<PaymentEvent, PaymentState> settled(PaymentState state, Settled settled) {
         Runnable acknowledge = () -> acknowledge(settled.channel(), settled.number());
         Optional<Attempt> attempt = state.attempt(settled.number());
-        boolean paidBefore = attempt.map(Attempt::isPaid).orElse(state.preimage().isPresent());
-        if (settled.settlement() instanceof Settlement.Fulfilled paid && !paidBefore) {
+        if (attempt.filter(Attempt::isPaid).isPresent()) {
+            // A failover may have left the preimage in our memory alone: then the database takes no record of ours.
+            return Effect().persist(attempt.get().end().orElseThrow()).thenRun(acknowledge::run).thenRun(this::rest);
+        }
+        if (settled.settlement() instanceof Settlement.Fulfilled paid
+                && (attempt.isPresent() || state.preimage().isEmpty())) {
             return paid(state, settled.number(), paid.preimage(), acknowledge);
         }
         if (attempt.filter(Attempt::isOpen).isPresent() && !settled.settlement().isFulfilled()) {

@@ -95,6 +95,25 @@ class PaymentCrashTest extends PaymentHarness {
         assertThat(now().attempts()).hasSize(2);
     }
 
+    /**
+     * A standby without the record of the preimage takes nothing that follows it. Were the channel to forget it too,
+     * the payment would be offered again and go out twice, or be said to have failed.
+     */
+    @Test
+    void aPreimageToldAgainIsNotAcknowledgedFromMemory() {
+        payOver(route);
+        settle(route, 1, new Settlement.Fulfilled(preimage));
+        expectAck(route, 1);
+        PaymentView paid = now();
+        settle(route, 1, new Settlement.Fulfilled(preimage));
+        expectAck(route, 1);
+        assertThat(now().attempts()).isEqualTo(paid.attempts());
+        TestJournal.breakFor("payment|" + paymentHash.toHex());
+        settle(route, 1, new Settlement.Fulfilled(preimage));
+        answers.expectTerminated(entity);
+        assertThat(channels.isQuiet()).isTrue();
+    }
+
     @Test
     void aSearchLostInACrashIsMadeAgain() {
         Offer offer = payOver(route);
