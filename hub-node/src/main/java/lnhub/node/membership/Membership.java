@@ -178,7 +178,8 @@ public final class Membership implements AutoCloseable {
         }
         List<Row> rows = processes.all().stream().filter(row -> !row.address().isEmpty()).toList();
         boolean recently = waited.compareTo(DOUBT) < 0;
-        List<Row> members = rows.stream().filter(row -> row.isMember() && !row.id().equals(id))
+        // Who had this address has ended. Told to ask it first, Akka would found a cluster when the others are slow.
+        List<Row> members = rows.stream().filter(row -> row.isMember() && !row.address().equals(address))
                 .filter(row -> recently || row.silent().compareTo(DEAD) < 0).toList();
         if (!members.isEmpty()) {
             return members.stream().map(row -> parse(row.address())).toList();

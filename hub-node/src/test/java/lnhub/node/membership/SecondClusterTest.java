@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
@@ -36,11 +37,10 @@ class SecondClusterTest {
                 JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 4)) {
             Schema.migrate(tables);
             Processes processes = new Processes(tables);
-            processes.start("running", "", Cluster.get(running).selfAddress().toString(), Duration.ofSeconds(10));
-            processes.heard("running", Processes.Stage.MEMBER);
+            member(processes, "running", running);
             silenceAll(tables);
             // Until then it lets nobody in, as if the link to it were cut.
-            DataSource stalled = beforeFounding(tables, () -> {
+            DataSource stalled = before("found", tables, () -> {
                 Cluster.get(running).join(Cluster.get(running).selfAddress());
                 return processes.heard("running", Processes.Stage.MEMBER);
             });
@@ -57,11 +57,45 @@ class SecondClusterTest {
         }
     }
 
-    private static DataSource beforeFounding(DataSource tables, Callable<?> meanwhile) {
+    /** To Akka the first of those who are asked founds a cluster when nobody lets it in at once. */
+    @Test
+    void whoFindsItsOwnAddressAmongTheMembersFoundsNoneBesideThem() throws Exception {
+        ActorSystem running = system();
+        ActorSystem starting = system();
+        try (HikariDataSource tables = JournalConfig.dataSource(
+                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 4)) {
+            Schema.migrate(tables);
+            Processes processes = new Processes(tables);
+            member(processes, "in another folder", starting);
+            member(processes, "running", running);
+            AtomicInteger looks = new AtomicInteger();
+            DataSource watched = before("whomToJoin", tables, () -> {
+                if (looks.incrementAndGet() == 7) {
+                    Cluster.get(running).join(Cluster.get(running).selfAddress());
+                }
+                return processes.heard("running", Processes.Stage.MEMBER);
+            });
+            try (Membership membership = new Membership(new Processes(watched), "starting", "", () -> { })) {
+                membership.inCluster(starting);
+                membership.join(starting);
+                assertThat(Cluster.get(starting).state().members().size()).as("members of its cluster").isEqualTo(2);
+            }
+        } finally {
+            end(starting);
+            end(running);
+        }
+    }
+
+    private static void member(Processes processes, String id, ActorSystem system) throws SQLException {
+        processes.start(id, "", Cluster.get(system).selfAddress().toString(), Duration.ofSeconds(10));
+        processes.heard(id, Processes.Stage.MEMBER);
+    }
+
+    private static DataSource before(String step, DataSource tables, Callable<?> meanwhile) {
         return (DataSource) Proxy.newProxyInstance(DataSource.class.getClassLoader(), new Class<?>[] {DataSource.class},
                 (proxy, method, arguments) -> {
                     if (StackWalker.getInstance().walk(calls -> calls.anyMatch(call ->
-                            call.getMethodName().equals("found")))) {
+                            call.getMethodName().equals(step)))) {
                         meanwhile.call();
                     }
                     return method.invoke(tables, arguments);
