@@ -297,7 +297,9 @@ public final class HubNode implements RunningNode {
             return;
         }
         replaced = why.isPresent();
-        why.ifPresent(reason -> LOG.error("the process ends: {}", reason.getMessage(), reason.getCause()));
+        why.ifPresent(reason -> LOG.error("the process ends: {}", reason.getMessage()));
+        // By itself: the log leaves out what follows from an outage of the database.
+        why.map(Exception::getCause).ifPresent(cause -> LOG.error("its cause", cause));
         Thread.ofPlatform().name("stop").start(() -> {
             if (why.isPresent() && assembly != null) {
                 // Another process may speak for this node now: peers are to hear nothing more from here.
