@@ -68,12 +68,15 @@ final class SmallHtlcs {
 
     /**
      * A lower rate that we have signed enters our own commitment when the peer likes, which may be weeks later. And one
-     * of its own at a lower rate, which it need never revoke, can keep ours out of the mempools.
+     * of its own at a lower rate, which it need never revoke, can keep ours out of the mempools: what has come to
+     * us since does not pay for that one.
      */
     private static long leastWithoutAnchorsMsat(Commitments commitments, List<Update> proposed, Context context) {
-        long paidPerKw = Math.min(
-                Limits.paidFeerate(commitments.params(), Tally.of(commitments, View.LOCAL, List.of())),
-                Limits.crowdedFeerate(commitments.params(), Tally.of(commitments, View.REMOTE_NEXT, proposed)));
+        long paidPerKw = Limits.paidFeerate(commitments.params(), Tally.of(commitments, View.LOCAL, List.of()));
+        for (View view : List.of(View.REMOTE, View.REMOTE_SIGNED, View.REMOTE_NEXT)) {
+            Tally peers = Tally.of(commitments, view, view == View.REMOTE_NEXT ? proposed : List.of());
+            paidPerKw = Math.min(paidPerKw, Limits.crowdedFeerate(commitments.params(), peers));
+        }
         return Math.min(paidPerKw, FeeExposure.lowestFeerate(commitments)) < timelyPerKw(context) ? Long.MAX_VALUE : 0;
     }
 

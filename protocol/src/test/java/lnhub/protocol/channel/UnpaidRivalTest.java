@@ -34,7 +34,7 @@ class UnpaidRivalTest {
                     "maxDustExposureMsat", MOST_DUST_SAT * 1000));
     private final Pair pair = chained.pair;
 
-    private void sheIsOfferedALargeHtlc(long keptSat) {
+    private void sheKeeps(long keptSat) {
         pair.alice.node.feeratePerKw = BLOCKS_ASK;
         pair.bob.node.feeratePerKw = 253;
         ledger.fullBelowPerKw = BLOCKS_ASK * 19L / 20;
@@ -44,6 +44,10 @@ class UnpaidRivalTest {
         pair.pay(pair.alice, 0, (ChainedPair.CAPACITY_SAT / 2 - keptSat) * 1000);
         pair.exchange();
         pair.hold = true;
+    }
+
+    private void sheIsOfferedALargeHtlc(long keptSat) {
+        sheKeeps(keptSat);
         pair.pay(pair.bob, 1, HTLC_SAT * 1000, EXPIRY);
         pair.exchange();
     }
@@ -52,6 +56,7 @@ class UnpaidRivalTest {
     void hisKeepsNoHtlcFromBeingClaimed() {
         sheIsOfferedALargeHtlc(LEFT_SAT + FORWARD_SAT);
         assertThat(pair.alice.effects(Effect.Deliver.class)).hasSize(1);
+        crossAForward();
         assertThat(lostSat()).isLessThanOrEqualTo(MOST_DUST_SAT);
     }
 
@@ -59,6 +64,22 @@ class UnpaidRivalTest {
     void whenSheHasTooLittleAlreadySheDoesNotTakeItOn() {
         sheIsOfferedALargeHtlc(2 * LEFT_SAT);
         assertThat(pair.alice.effects(Effect.Deliver.class)).isEmpty();
+    }
+
+    /** He revokes for the large one when she has just claimed an earlier one, which pays for his next commitment. */
+    @Test
+    void whatSheHasClaimedSinceDoesNotPayForTheOneThatHeHas() {
+        sheKeeps(LEFT_SAT + FORWARD_SAT);
+        pair.pay(pair.bob, 1_000, FORWARD_SAT * 1000, EXPIRY + 100);
+        pair.exchange();
+        pair.pay(pair.bob, 1, HTLC_SAT * 1000, EXPIRY);
+        crossAForward();
+        pair.hold = false;
+        pair.settle(pair.alice);
+        deliverAll(pair.bob);
+        // Nobody is paid for the small ones.
+        pair.alice.effects.removeIf(effect -> effect instanceof Effect.Deliver small && small.htlcId() > 1);
+        assertThat(lostSat()).isLessThanOrEqualTo(MOST_DUST_SAT);
     }
 
     private void crossAForward() {
@@ -85,7 +106,6 @@ class UnpaidRivalTest {
     /** On the first calmer day after his HTLC has expired, a block takes his commitment and its timeout together. */
     private long lostSat() {
         long paidSat = pair.alice.effects(Effect.Deliver.class).size() * HTLC_SAT;
-        crossAForward();
         Rogue bob = new Rogue(pair.bob.node, pair.bob.ref);
         bob.keep(pair.bob.ref, pair.bob.state());
         Rogue.Kept his = bob.kept().getFirst();
