@@ -100,6 +100,6 @@ public enum Networks {
                 d.maxToSelfDelay(), channel.maxAcceptedHtlcs(), channel.minimumDepth(), channel.minCapacitySat(),
                 channel.maxCapacitySat(), channel.maxDustExposureSat() * 1000, d.fulfillSafetyBlocks(),
                 d.offeredGraceBlocks(), d.failUpstreamBlocks(), channel.buriedDepth(), d.minFeeratePerKw(),
-                d.maxFeeratePerKw(), d.announceDepth(), claimReserveSat);
+                d.maxFeeratePerKw(), d.announceDepth(), claimReserveSat, channel.trustWithoutAnchors());
     }
 }

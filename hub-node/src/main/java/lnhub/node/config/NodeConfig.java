@@ -138,7 +138,7 @@ public record NodeConfig(
 
     public record Channel(long dustLimitSat, int reserveMillionths, int toSelfDelay, int maxAcceptedHtlcs,
             int maxHtlcValueInFlightPercent, long htlcMinimumMsat, int minimumDepth, int buriedDepth,
-            long minCapacitySat, long maxCapacitySat, long maxDustExposureSat) {
+            long minCapacitySat, long maxCapacitySat, long maxDustExposureSat, boolean trustWithoutAnchors) {
     }
 
     /**
@@ -287,7 +287,7 @@ public record NodeConfig(
                 channel.integer("htlc-minimum-msat", 0, MAX_SAT * 1000),
                 (int) channel.integer("minimum-depth", 1, 100), (int) channel.integer("buried-depth", 1, 100), min,
                 channel.integer("max-capacity-sat", min, MAX_SAT),
-                channel.integer("max-dust-exposure-sat", 0, MAX_SAT));
+                channel.integer("max-dust-exposure-sat", 0, MAX_SAT), channel.flag("trust-without-anchors"));
     }
 
     private static InetSocketAddress address(Settings section) {

@@ -17,15 +17,16 @@ package lnhub.protocol.channel;
  * @param buriedDepth confirmations after which what happened on chain is final
  * @param claimReserveSat what the wallet keeps at least to pay for the end of each channel; 0: that is not looked at
  * @param minFeeratePerKw below it a commitment might not relay; BOLT 3 gives 253 as the floor
+ * @param trustsWithoutAnchors whether more than {@code maxDustExposureMsat} may be at stake in a channel without them
  */
 public record ChannelPolicy(long dustLimitSat, int reservePerMillion, int maxHtlcValueInFlightPerMillion,
         long htlcMinimumMsat, int toSelfDelay, int maxToSelfDelay, int maxAcceptedHtlcs, int minimumDepth,
         long minFundingSat, long maxFundingSat, long maxDustExposureMsat, int fulfillSafetyBlocks,
         int offeredGraceBlocks, int failUpstreamBlocks, int buriedDepth, int minFeeratePerKw, int maxFeeratePerKw,
-        int announceDepth, long claimReserveSat) {
+        int announceDepth, long claimReserveSat, boolean trustsWithoutAnchors) {
 
     public static final ChannelPolicy DEFAULT = new ChannelPolicy(354, 10_000, 1_000_000, 1, 144, 2016, 483, 3,
-            20_000, 1_000_000_000L, 50_000_000L, 18, 2, 5, 6, 253, 100_000, 6, 0);
+            20_000, 1_000_000_000L, 50_000_000L, 18, 2, 5, 6, 253, 100_000, 6, 0, true);
 
     /** The most blocks of depth that a peer may ask us to wait for. */
     static final int MAX_MINIMUM_DEPTH = 144;

@@ -17,7 +17,8 @@ import lnhub.protocol.transactions.CommitmentFormat;
  * HTLCs of the peer's that are not worth their claims at today's fees: if the channel ended on chain it would take them
  * back, though we have paid them on. So only as much may be in them as in dust, which is lost likewise. Without anchors
  * the commitment's rate decides what a claim costs, and Limits bounds that; but where it is too low for a block, no
- * HTLC is large enough.
+ * HTLC is large enough. It may become so at any time, and a peer has many ways to see to that: unless the operator
+ * trusts it, none ever is.
  */
 final class SmallHtlcs {
     /** Funders leave their rate alone until estimates are a tenth above it. */
@@ -72,6 +73,9 @@ final class SmallHtlcs {
      * us since does not pay for that one.
      */
     private static long leastWithoutAnchorsMsat(Commitments commitments, List<Update> proposed, Context context) {
+        if (!context.policy().trustsWithoutAnchors()) {
+            return Long.MAX_VALUE;
+        }
         long paidPerKw = Limits.paidFeerate(commitments.params(), Tally.of(commitments, View.LOCAL, List.of()));
         for (View view : List.of(View.REMOTE, View.REMOTE_SIGNED, View.REMOTE_NEXT)) {
             Tally peers = Tally.of(commitments, view, view == View.REMOTE_NEXT ? proposed : List.of());

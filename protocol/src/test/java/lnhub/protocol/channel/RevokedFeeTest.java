@@ -19,7 +19,7 @@ class RevokedFeeTest {
     private static final long CAPACITY_SAT = 10_000_000;
     private static final int HTLCS = 90;
     private static final ChannelPolicy TAKES_EVERY_RATE = new ChannelPolicy(354, 10_000, 1_000_000, 1, 144, 2016, 483,
-            3, 20_000, 1_000_000_000L, 1_000_000_000_000L, 18, 2, 5, 6, 253, 10_000_000, 6, 0);
+            3, 20_000, 1_000_000_000L, 1_000_000_000_000L, 18, 2, 5, 6, 253, 10_000_000, 6, 0, true);
 
     /** When the hub's HTLCs do, seen from the change of the rate. */
     enum Come { BEFORE, CROSSING, AFTERWARDS }
