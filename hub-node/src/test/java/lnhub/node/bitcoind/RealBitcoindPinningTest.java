@@ -49,4 +49,9 @@ class RealBitcoindPinningTest {
     void cyclingBeforeEveryBlockCostsThePeerMoreThanTheHtlc() {
         cases.aClaimIsCycledOutBeforeEveryBlock();
     }
+
+    @Test
+    void penaltiesDoNotBidAgainstACheatersPin() {
+        cases.aCheaterPinsManyHtlcsAtOnce();
+    }
 }

@@ -118,8 +118,14 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
                 ? FeePolicy.racingPerKw(rate, highest) : rate;
     }
 
+    /**
+     * What a cheater takes of an HTLC can be taken from him again, so that is not worth more than the next block costs.
+     * With one transaction that no block takes he would have each of many penalties raised to all that it is worth.
+     */
     long highest(int coins, Bytes script, Context context) {
-        return FeePolicy.highestPerKw(blocksLeft, context.feerateWithin(), budgetPerKw(coins, script));
+        long highest = FeePolicy.highestPerKw(blocksLeft, context.feerateWithin(), budgetPerKw(coins, script));
+        return claims.getFirst().kind() == Claim.Kind.PENALTY_HTLC
+                ? Math.min(highest, context.feerateWithin().applyAsInt(1)) : highest;
     }
 
     /** A commitment that was paid for before fees rose: it is not raised by a storm. */

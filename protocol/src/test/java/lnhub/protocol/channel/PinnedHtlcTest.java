@@ -77,6 +77,13 @@ class PinnedHtlcTest {
                 .allSatisfy(claim -> assertThat(claim.feeSat()).isLessThanOrEqualTo(htlcSat / 2));
     }
 
+    /** Nor is each of a cheater's HTLCs worth what he offers for all. */
+    @Test
+    void penaltiesDoNotBidAgainstACheatersPin() {
+        ledger.fullBelowPerKw = 250 * PinningCases.BLOCK_SAT_PER_VBYTE;
+        new PinningCases(ledger).aCheaterPinsManyHtlcsAtOnce();
+    }
+
     private static Bytes pin(ChainedPair chained, OutPoint pinned, long feeSat) {
         Signer signer = chained.bob.end.node.signer(chained.bob.end.ref);
         long id = ChainClaims.of((OnChain) chained.bob.end.state(), signer).orElseThrow().htlcs().get(pinned).htlc()

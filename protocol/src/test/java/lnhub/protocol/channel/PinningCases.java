@@ -15,6 +15,7 @@ import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
+import lnhub.protocol.claims.OurCommitmentClaims;
 import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
@@ -32,6 +33,8 @@ public final class PinningCases {
     private static final TestWallet ONE_COIN = new TestWallet(1, 300_000, true);
     private static final long PEERS_COIN_SAT = 4_000_000;
     private static final long HTLC_SAT = 2_000_000;
+    private static final int PAID_HTLCS = 10;
+    private static final long PAID_HTLC_SAT = 400_000;
     /** More than the hub's coin, for nearly 100,000 virtual bytes: it cannot be outbid, and no block takes it. */
     private static final long PIN_FEE_SAT = 320_000;
     private static final int PIN_OUTPUTS = 2_200;
@@ -138,7 +141,51 @@ public final class PinningCases {
         assertThat(isTaken(htlc)).as("whether the HTLC is taken back once the peer stops").isTrue();
     }
 
+    /**
+     * The peer has paid HTLCs long ago, and publishes a revoked commitment that has them. One pin takes them all back.
+     * It costs him nothing once a penalty outbids it, and then all others confirm too, at what they have come to pay.
+     */
+    public void aCheaterPinsManyHtlcsAtOnce() {
+        Rogue.Kept revoked = revokedWithPaidHtlcs();
+        FeeInput coin = peersCoins(1).getFirst();
+        chained.mine(expiry - ledger.height());
+        List<Claim> timeouts = new OurCommitmentClaims(ChainClaims.channel(peer.end.commitments().params()),
+                peer.end.node.signer(peer.end.ref).commitmentPoint(revoked.number()))
+                .of(revoked.commitment(), revoked.htlcSignatures(), ledger.height() + 1, htlc -> Optional.empty())
+                .stream().filter(claim -> claim.secondStage().isPresent()).toList();
+        Bytes pin = withCoin(timeouts, coin, 0);
+        publish(revoked.transaction());
+        chained.mine(() -> pin(pin));
+        timeouts.forEach(claim -> hub.tell(new Command.OutputSpentUnconfirmed(claim.outPoint(), pin)));
+        for (int block = 0; block <= FeePolicy.SECURITY_DELAY; block++) {
+            lookAndMine();
+        }
+        hasPaidLittle();
+        publish(CoinSpend.signed(coin, peer.end.node,
+                List.of(CoinSpend.toStranger(coin.amountSat() - 2 * PIN_FEE_SAT))));
+        lookAndMine();
+        assertThat(timeouts).hasSize(PAID_HTLCS).allMatch(claim -> isTaken(claim.outPoint()));
+        assertThat(chained.book.feesSat(hub.end.node)).as("the hub's fees, once the pin is gone")
+                .isLessThan(PAID_HTLCS * PAID_HTLC_SAT / 100);
+    }
+
     // --- the hub ---
+
+    private Rogue.Kept revokedWithPaidHtlcs() {
+        hub.end.tell(new Command.ChangeFeerate(ESTIMATE_PER_KW));
+        chained.pair.exchange();
+        for (int payment = 1; payment <= PAID_HTLCS; payment++) {
+            chained.pair.pay(peer.end, payment, PAID_HTLC_SAT * 1000, expiry);
+        }
+        chained.pair.exchange();
+        Rogue rogue = new Rogue(peer.end.node, peer.end.ref);
+        rogue.keep(peer.end.ref, peer.end.state());
+        for (int id = 0; id < PAID_HTLCS; id++) {
+            hub.end.tell(new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty()));
+        }
+        part();
+        return rogue.kept().getFirst();
+    }
 
     private void part() {
         chained.pair.exchange();
@@ -203,10 +250,14 @@ public final class PinningCases {
         return claims(peer).open().stream().filter(claim -> claim.outPoint().equals(output)).findFirst().orElseThrow();
     }
 
-    /** @param feeSat at least, and what is relayed */
     private Bytes withCoin(Claim claim, FeeInput coin, long feeSat) {
+        return withCoin(List.of(claim), coin, feeSat);
+    }
+
+    /** @param feeSat at least, and what is relayed */
+    private Bytes withCoin(List<Claim> claims, FeeInput coin, long feeSat) {
         TestNode node = peer.end.node;
-        ClaimTransaction built = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(List.of(claim),
+        ClaimTransaction built = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(claims,
                 List.of(coin), node.coinScript(), 253, Long.MAX_VALUE, feeSat, ClaimRequest.Unconfirmed.NONE));
         return TestChain.signCoins(built.signed(node.signer(peer.end.ref)::signClaim), node.key, spent ->
                 coin.amountSat());
@@ -215,11 +266,12 @@ public final class PinningCases {
     /** Publishes it with a heavy child. */
     private void pin(Bytes transaction) {
         ChainTransaction parent = ChainTransaction.parse(transaction);
-        long amountSat = parent.outputs().getFirst().amountSat();
+        int rest = parent.outputs().size() - 1;
+        long amountSat = parent.outputs().get(rest).amountSat();
         List<ChainTransaction.Output> outputs = new ArrayList<>(Collections.nCopies(PIN_OUTPUTS, BALLAST));
         outputs.add(CoinSpend.toStranger(amountSat - PIN_OUTPUTS * BALLAST.amountSat() - PIN_FEE_SAT));
         publish(transaction);
-        publish(CoinSpend.signed(new FeeInput(parent.outPoint(0), amountSat, FeeInput.P2WPKH_WITNESS_SIZE),
+        publish(CoinSpend.signed(new FeeInput(parent.outPoint(rest), amountSat, FeeInput.P2WPKH_WITNESS_SIZE),
                 peer.end.node, outputs));
     }
 
