@@ -124,7 +124,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
      */
     long highest(int coins, Bytes script, Context context) {
         long highest = FeePolicy.highestPerKw(blocksLeft, context.feerateWithin(), budgetPerKw(coins, script));
-        return claims.getFirst().kind() == Claim.Kind.PENALTY_HTLC
+        return claims.stream().allMatch(claim -> claim.kind() == Claim.Kind.PENALTY_HTLC)
                 ? Math.min(highest, context.feerateWithin().applyAsInt(1)) : highest;
     }
 
