@@ -205,15 +205,16 @@ final class Limits {
      * What a commitment pays to its miner no penalty gets back once it is revoked, and the peer may be that miner: it
      * could pay all that it has that way, take it back, spend it, and then have it again. A mere slip of its estimates
      * stays below what lnd takes. Our HTLCs add to the fee, too, and it may have had them sent to itself: they count
-     * when it raises the rate. Later ones are not offered at such a rate.
+     * when it raises the rate. Later ones are not offered at such a rate. HTLCs without outputs are the miner's
+     * whole, also those that we fail at once.
      */
     private static boolean feedsMiners(Commitments commitments, Link link, Tally next, ChannelPolicy policy) {
         if (next.feeratePerKw() <= policy.maxFeeratePerKw()) {
             return false;
         }
         Tally now = Tally.of(commitments, View.LOCAL, List.of());
-        long feesMsat = next.feesWithoutHoldersHtlcsMsat();
-        return feesMsat > FeeExposure.TOLERATED_MSAT && feesMsat > now.feesWithoutHoldersHtlcsMsat()
+        long minersMsat = next.feesWithoutHoldersHtlcsMsat() + next.dustMsat();
+        return minersMsat > Math.max(FeeExposure.TOLERATED_MSAT, now.feesWithoutHoldersHtlcsMsat() + now.dustMsat())
                 || next.feeratePerKw() > now.feeratePerKw() && !FeeExposure.isTolerated(commitments, link.unsigned());
     }
 

@@ -65,6 +65,37 @@ class RevokedFeeTest {
         assertThat(CAPACITY_SAT - leftSat).as("what its miner gets").isLessThanOrEqualTo(500_000);
     }
 
+    /**
+     * Without anchors the dearest rate that an empty commitment may have leaves no output to HTLCs of 450,000 satoshi.
+     * The hub fails them, but has signed them away to the miner before.
+     */
+    @Test
+    void soDoHerHtlcsThatSuchARateLeavesNoOutput() {
+        Pair old = new Pair();
+        old.bob.node.policy = Records.with(Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 500_000_000L),
+                "trustsWithoutAnchors", false);
+        old.opened(CommitmentFormat.STATIC_REMOTE_KEY, CAPACITY_SAT, 0);
+        old.checksTransactions = false;
+        old.alice.node.policy = TAKES_EVERY_RATE;
+        changeFeerate(old, 690_000);
+        for (int payment = 1; payment <= 20; payment++) {
+            old.payUnchecked(old.alice, payment, 450_000_000);
+        }
+        old.alice.sign();
+        long leftSat = CAPACITY_SAT;
+        while (old.step()) {
+            leftSat = Math.min(leftSat, outputsSat(CommitmentTransactions.signedLocal(
+                    old.alice.commitments(), old.alice.node.signer(old.alice.ref))));
+        }
+        changeFeerate(old, 2_500);
+        for (int payment = 21; payment <= 40; payment++) {
+            old.pay(old.alice, payment, 450_000_000);
+            old.exchange();
+        }
+        assertThat(leftSat).as("what a penalty could take of her dearest commitment")
+                .isGreaterThanOrEqualTo(old.bob.commitments().localMsat() / 1000);
+    }
+
     private static long outputsSat(Bytes transaction) {
         return ChainTransaction.parse(transaction).outputs().stream()
                 .mapToLong(ChainTransaction.Output::amountSat).sum();
