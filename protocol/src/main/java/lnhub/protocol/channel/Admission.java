@@ -156,8 +156,26 @@ sealed interface Admission {
     private static Effect.OfferTo offer(Htlc.Received htlc, PeeledOnion onion, HopPayload.Forward payload,
             ChannelRef outgoing, Funded funded, Link link) {
         Origin origin = new Origin.Forwarded(funded.params().ref(), htlc.id());
-        return new Effect.OfferTo(outgoing, new Offer(origin, Forwarding.floor(funded, link, htlc.id(), outgoing),
+        return new Effect.OfferTo(outgoing, new Offer(origin, floor(funded, link, htlc.id(), outgoing),
                 payload.amountToForwardMsat(), htlc.paymentHash(), payload.outgoingCltv(), onion.nextOnion()));
+    }
+
+    /**
+     * The lowest HTLC id of this channel that may still be offered to that one, see {@link AnsweredOffers}. What some
+     * other peer's channel is to carry never is: {@link Relay} chooses among those of one peer.
+     */
+    static long floor(Funded funded, Link link, long candidate, ChannelRef outgoing) {
+        for (Htlc.Received htlc : funded.commitments().received().htlcs()) {
+            boolean open = htlc.isCommitted() && htlc.settlement().isEmpty()
+                    && !link.acks().taken().contains(htlc.id()) && !Holding.isFarBehind(htlc, funded)
+                    && !(htlc.assignment().orElse(null) instanceof Assignment.ToPayee)
+                    && !(htlc.assignment().orElse(null) instanceof Assignment.ToChannel to
+                            && !to.outgoing().isOfSamePeer(outgoing));
+            if (open) {
+                return Math.min(htlc.id(), candidate);
+            }
+        }
+        return candidate;
     }
 
     private static Effect.Deliver deliver(Htlc.Received htlc, HopPayload.Final payload) {

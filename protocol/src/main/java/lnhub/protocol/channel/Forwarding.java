@@ -239,11 +239,17 @@ final class Forwarding {
                 draft.effect(new Effect.AckSettlement(outgoing, settle.htlcId()));
             });
         } else if (found.isPresent() && found.get().isCommitted() && found.get().assignment().isPresent()
-                && !draft.link().isRemoving(settle.htlcId())) {
+                && !draft.link().isRemoving(settle.htlcId()) && !isAnothersFailure(state.funded(), settle)) {
             Assignment assignment = found.get().assignment().get();
             remove(state, settle.htlcId(), Admission.encrypted(settle.settlement(), assignment.sharedSecret()), draft);
             requestSign(state.funded().commitments(), draft);
         }
+    }
+
+    /** A failover may have lost that a channel was chosen, and the one that was chosen since may yet be paid. */
+    private static boolean isAnothersFailure(Funded funded, Command.Settle settle) {
+        return !settle.settlement().isFulfilled()
+                && settle.outgoing().filter(from -> assignedTo(funded, settle.htlcId(), from).isEmpty()).isPresent();
     }
 
     /** On chain no other channel is tried: nobody would wait for it. The HTLC is left to time out. */
@@ -378,23 +384,5 @@ final class Forwarding {
             }
         }
         admitAgain(state, undecided, draft, context);
-    }
-
-    /**
-     * The lowest HTLC id of this channel that may still be offered to that one, see {@link AnsweredOffers}. What some
-     * other peer's channel is to carry never is: {@link Relay} chooses among those of one peer.
-     */
-    static long floor(Funded funded, Link link, long candidate, ChannelRef outgoing) {
-        for (Htlc.Received htlc : funded.commitments().received().htlcs()) {
-            boolean open = htlc.isCommitted() && htlc.settlement().isEmpty()
-                    && !link.acks().taken().contains(htlc.id()) && !Holding.isFarBehind(htlc, funded)
-                    && !(htlc.assignment().orElse(null) instanceof Assignment.ToPayee)
-                    && !(htlc.assignment().orElse(null) instanceof Assignment.ToChannel to
-                            && !to.outgoing().isOfSamePeer(outgoing));
-            if (open) {
-                return Math.min(htlc.id(), candidate);
-            }
-        }
-        return candidate;
     }
 }

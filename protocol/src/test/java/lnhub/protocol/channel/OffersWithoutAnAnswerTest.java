@@ -68,6 +68,6 @@ class OffersWithoutAnAnswerTest {
         Commitments then = new Commitments(now.params(), now.local(), now.remote(), now.localMsat(), now.remoteMsat(),
                 now.feeratePerKw(), now.fees(), now.offered(), now.received(), now.nextOfferedId(), next,
                 now.secrets(), now.unacked(), now.commitmentSentLast(), now.sentMsat(), now.receivedMsat());
-        return Forwarding.floor(((Live) hub.state()).funded().with(then), hub.entity.link, next, outgoing);
+        return Admission.floor(((Live) hub.state()).funded().with(then), hub.entity.link, next, outgoing);
     }
 }
