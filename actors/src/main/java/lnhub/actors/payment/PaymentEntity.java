@@ -299,7 +299,8 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
                 && (attempt.isPresent() || state.preimage().isEmpty())) {
             return paid(state, settled.number(), paid.preimage(), acknowledge);
         }
-        if (attempt.filter(Attempt::isOpen).isPresent() && !settled.settlement().isFulfilled()) {
+        // Where a failover has lost an attempt its number is given anew, and its channel still tells of it.
+        if (attempt.filter(each -> each.isOpenIn(settled.channel())).isPresent()) {
             return failed(state, attempt.get(), settled.settlement(), acknowledge);
         }
         return run(() -> {

@@ -114,6 +114,21 @@ class PaymentCrashTest extends PaymentHarness {
         assertThat(channels.isQuiet()).isTrue();
     }
 
+    /**
+     * A standby lacked the payment's record, and not its channel's: the number of that attempt is given anew. Were the
+     * old failure taken for the new attempt's, a third one would go out beside it.
+     */
+    @Test
+    void theFailureOfAnAttemptThatWasLostEndsNoOtherWithItsNumber() {
+        Settlement refusal = new Settlement.Rejected(BUSY.encode());
+        settle(other, 1, refusal);
+        payOver(route, TestRoute.of(3, 3, AMOUNT));
+        settle(other, 1, refusal);
+        expectAck(other, 1);
+        assertThat(now().attempts()).as("the HTLC of the first is under way").singleElement().matches(Attempt::isOpen);
+        assertThat(channels.isQuiet()).isTrue();
+    }
+
     @Test
     void aSearchLostInACrashIsMadeAgain() {
         Offer offer = payOver(route);
