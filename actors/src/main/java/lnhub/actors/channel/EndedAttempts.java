@@ -33,7 +33,6 @@ final class EndedAttempts {
             ended.putLast(attempt, clock.millis());
         }
         return command instanceof Command.OfferHtlc(Offer late) && ended.containsKey(late.origin())
-                ? new Command.OfferHtlc(new Offer(late.origin(), late.floor(), late.amountMsat(), late.paymentHash(),
-                        late.cltvExpiry(), late.onion(), 0)) : command;
+                ? new Command.OfferHtlc(late.over()) : command;
     }
 }

@@ -142,13 +142,16 @@ sealed interface Admission {
                 told(FailureMessage.decode(refusal.failure()), payload, context)) : next;
     }
 
-    /** The offer or delivery of an assigned HTLC once more. */
+    /** The offer or delivery of an assigned HTLC once more. Without the peer the offer only asks for the outcome. */
     static Optional<Effect.Unbinding> repeat(Htlc.Received htlc, Funded funded, Link link, Context context) {
         PeeledOnion onion = peelAgain(htlc, context);
         return switch (payload(onion)) {
             case HopPayload.Final here -> Optional.of(deliver(htlc, here));
-            case HopPayload.Forward forward when htlc.assignment().orElseThrow() instanceof Assignment.ToChannel to ->
-                    Optional.of(offer(htlc, onion, forward.carrying(to.amountOutMsat()), to.outgoing(), funded, link));
+            case HopPayload.Forward forward when htlc.assignment().orElseThrow() instanceof Assignment.ToChannel to -> {
+                Effect.OfferTo again = offer(htlc, onion, forward.carrying(to.amountOutMsat()), to.outgoing(), funded,
+                        link);
+                yield Optional.of(link.isUp() ? again : new Effect.OfferTo(to.outgoing(), again.offer().over()));
+            }
             case HopPayload.Forward forward -> Optional.empty();
         };
     }

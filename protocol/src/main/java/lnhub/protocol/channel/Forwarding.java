@@ -358,14 +358,17 @@ final class Forwarding {
      * this state is the latest: in an older one there may be HTLCs that were failed back since, for which nobody would
      * pay us. Once a channel ends on chain nobody says so any more, nor pays for what has no output there; what was
      * taken before has its outcome told all the same. A delivery costs nothing, and a payee that was paid has answered
-     * once: without the preimage the peer need only stay away until the HTLC has expired.
+     * once: without the preimage the peer need only stay away until the HTLC has expired. When it is time
+     * to claim one on chain its channel is asked for the same reason, by an offer that nobody takes: a failover may
+     * have lost a preimage that we had acknowledged.
      */
     private static void askAgain(Live state, DecisionDraft draft, Context context) {
         Funded funded = state.funded();
-        boolean offers = draft.link().isUp();
         for (Htlc.Received htlc : funded.commitments().received().htlcs()) {
+            long left = htlc.cltvExpiry() - context.blockHeight();
+            boolean asks = draft.link().isUp() || left > 0 && left <= context.policy().fulfillSafetyBlocks();
             boolean open = htlc.isCommitted() && htlc.settlement().isEmpty()
-                    && htlc.assignment().filter(to -> offers || to instanceof Assignment.ToPayee).isPresent()
+                    && htlc.assignment().filter(to -> asks || to instanceof Assignment.ToPayee).isPresent()
                     && !draft.link().isRemoving(htlc.id()) && !draft.link().acks().taken().contains(htlc.id());
             if (open) {
                 Admission.repeat(htlc, funded, draft.link(), context).ifPresent(draft::effect);

@@ -19,4 +19,9 @@ public record Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentH
     public Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion) {
         this(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, Long.MAX_VALUE);
     }
+
+    /** The same when its time is over: a channel tells what it knows of it, and begins no HTLC. */
+    public Offer over() {
+        return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, 0);
+    }
 }

@@ -49,7 +49,46 @@ class PreimageOnlyInMemoryTest {
         assertThat(in.bob.commitments().localMsat()).isEqualTo(Pair.CAPACITY_SAT / 2 * 1000 + AMOUNT);
     }
 
+    /** Nothing happens in the outgoing channel any more, so it has no reason to tell the preimage again. */
+    @Test
+    void whatWasPaidOnIsClaimedOnChainFromAPayerWhoStaysAway() {
+        paidOn();
+        in.disconnect();
+        out.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        out.exchange();
+        carry();
+        assertThat(out.bob.commitments().localMsat()).as("what the hub has paid").isEqualTo(AMOUNT - 1_000);
+        in.bob.journal.forgetLast();
+
+        TestNode hub = in.bob.node;
+        for (hub.height++; hub.height < EXPIRY - hub.policy.fulfillSafetyBlocks() + 2; hub.height++) {
+            tellIncoming(new Command.NewBlock(hub.height));
+            tellIncoming(new Command.PayDebts());
+            out.alice.tell(new Command.PayDebts());
+            carry();
+        }
+        assertThat(in.bob.commitments().received().get(0).orElseThrow().preimage()).contains(Onions.preimage(1));
+        assertThat(in.bob.state()).isInstanceOf(OnChain.class);
+    }
+
+    /** The state may be an old one, in which nobody would pay us for that HTLC. */
+    @Test
+    void toAskForItBeginsNoHtlc() {
+        forwarded();
+        in.bob.effects.clear();
+        in.bob.crash();
+        in.bob.node.height = (int) EXPIRY - in.bob.node.policy.fulfillSafetyBlocks();
+        in.bob.tell(new Command.PayDebts());
+        assertThat(in.bob.last(Effect.OfferTo.class).orElseThrow().offer().untilMs()).isZero();
+    }
+
     private void paidOn() {
+        forwarded();
+        carry();
+        out.exchange();
+    }
+
+    private void forwarded() {
         out.hold = true;
         in.bob.node.relay = TestNode.always(out.alice.ref);
         Bytes onion = Onions.build(1, List.of(
@@ -57,8 +96,6 @@ class PreimageOnlyInMemoryTest {
                 Onions.last(out.bob.node, AMOUNT - 1_000, EXPIRY - 40, 1))).onion();
         in.offer(in.alice, 1, AMOUNT, EXPIRY, onion);
         in.exchange();
-        carry();
-        out.exchange();
     }
 
     /** What the hub's two channels have to tell each other arrives. */
