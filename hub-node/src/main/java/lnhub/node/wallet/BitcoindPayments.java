@@ -53,6 +53,18 @@ final class BitcoindPayments {
         throw new IllegalStateException("bitcoind's wallet spends reserved coins: does another program use it?");
     }
 
+    /**
+     * A wallet that is older than the hub may have other coins. A miner could give a transaction that spends one
+     * another id, for which the peer has signed no commitment (BOLT 2, "The funding_created Message").
+     */
+    static void requireSegwit(ChainTransaction funding) {
+        funding.inputs().stream().filter(input -> input.witness().isEmpty()).findFirst().ifPresent(input -> {
+            throw new IllegalArgumentException("coin " + input.outPoint().txid().reversed() + ":"
+                    + input.outPoint().index() + " is not segwit, and a channel that it pays for could be lost: send"
+                    + " it to a new address of the wallet first");
+        });
+    }
+
     private static Set<OutPoint> spent(Made made) {
         Set<OutPoint> spent = new HashSet<>();
         ChainTransaction.parse(made.rawTransaction()).inputs().forEach(input -> spent.add(input.outPoint()));

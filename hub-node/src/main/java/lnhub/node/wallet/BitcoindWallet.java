@@ -248,6 +248,9 @@ public final class BitcoindWallet implements Wallet {
         BitcoindWalletRpc.Made made = payments.make(
                 new BitcoindPayments.Order(script, address, amountSat, feeratePerKw, coins));
         ChainTransaction tx = ChainTransaction.parse(made.rawTransaction());
+        if (payment.isEmpty()) {
+            BitcoindPayments.requireSegwit(tx);
+        }
         int index = tx.outputs().indexOf(new ChainTransaction.Output(amountSat, script));
         WalletState.Funded entry = new WalletState.Funded(
                 new FundedTransaction(made.rawTransaction(), tx.txid(), index, made.feeSat()), tx, payment);

@@ -24,6 +24,7 @@ import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.WalletTakenOver;
 import lnhub.node.Await;
 import lnhub.node.bitcoind.BitcoindConfig;
+import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.Recording;
 import lnhub.node.bitcoind.TestMoney;
@@ -131,6 +132,25 @@ class BitcoindWalletTest extends WalletLeasesContract {
         assertThatThrownBy(() -> get(late.fund(FUNDING, 400_000, 253))).hasCauseInstanceOf(WalletTakenOver.class);
         assertThat(locked()).isEqualTo(reserved);
         late.close();
+    }
+
+    /** A wallet that was there before the hub may have such coins, and bitcoind chooses them like any other. */
+    @Test
+    void noChannelIsFundedWithACoinWhoseSpendAMinerCouldGiveAnotherId() throws Exception {
+        BitcoindConfig config = bitcoind.config();
+        try (BitcoindRpc own = new BitcoindRpc(config.withUri(config.uri().resolve("/wallet/" + NAME)))) {
+            pay(wallet.scriptOf(own.call("getnewaddress", "", "legacy").asText()), 500_000);
+        }
+        mine(1, TestMoney.ADDRESS);
+        balance(500_000, 0, 0);
+        assertThatThrownBy(() -> get(wallet.fund(FUNDING, 400_000, 253)))
+                .hasCauseInstanceOf(IllegalArgumentException.class).hasMessageContaining("is not segwit");
+        balance(500_000, 0, 0);
+
+        FundedTransaction moved = get(wallet.send(Wallet.UNNAMED, get(wallet.closingScript()), 450_000, 253));
+        mine(1, TestMoney.ADDRESS);
+        balance(500_000 - moved.feeSat(), 0, 0);
+        get(wallet.fund(FUNDING, 400_000, 253));
     }
 
     @Test
