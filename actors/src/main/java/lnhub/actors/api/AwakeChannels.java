@@ -33,6 +33,11 @@ final class AwakeChannels {
         return look(LOOKS_AGAIN, PAUSE_MS);
     }
 
+    /** Before the wallet spends: it keeps its reserve for fees only for the channels that have shown themselves. */
+    CompletionStage<?> counted() {
+        return services.channels().awake().getAsBoolean() ? CompletableFuture.completedFuture(null) : soon();
+    }
+
     private CompletionStage<List<ShownChannel>> look(int again, long pauseMs) {
         return services.channels().members().channels().thenCompose(shown -> asleep(shown).thenCompose(asleep -> {
             if (asleep == 0) {

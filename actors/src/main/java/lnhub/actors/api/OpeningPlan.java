@@ -29,6 +29,10 @@ record OpeningPlan(long capacitySat, OptionalInt feeratePerKw, Optional<ChannelR
 
     /** @param request that was checked, as its wishes were */
     static CompletionStage<OpeningPlan> of(ApiServices services, OpenChannel request, Wishes wishes) {
+        return new AwakeChannels(services).counted().thenCompose(all -> checked(services, request, wishes));
+    }
+
+    private static CompletionStage<OpeningPlan> checked(ApiServices services, OpenChannel request, Wishes wishes) {
         if (wishes.coins().coins().isEmpty()) {
             return sized(services, request, wishes);
         }

@@ -99,8 +99,9 @@ final class PsbtCalls implements PsbtApi {
         PsbtTemplate template = PsbtTemplate.read(request, wallet()::scriptOf);
         long untilS = until(request.leaseSeconds());
         CompletableFuture<Void> chosen = new CompletableFuture<>();
-        return last.getAndSet(chosen)
-                .thenCompose(before -> attempt(request, template, untilS, new HashSet<>(), MOST_ATTEMPTS))
+        CompletionStage<?> counted = new AwakeChannels(services).counted();
+        return last.getAndSet(chosen).thenCompose(before -> counted)
+                .thenCompose(all -> attempt(request, template, untilS, new HashSet<>(), MOST_ATTEMPTS))
                 .whenComplete((funded, failure) -> chosen.complete(null));
     }
 

@@ -54,7 +54,7 @@ final class WalletCalls {
         CompletionStage<Optional<Wallet.FundedTransaction>> before = services.chain().wallet().sent(name, script);
         return (named ? certain(request.requestId(), before) : before.exceptionallyCompose(WalletCalls::notAsked))
                 .thenCompose(first -> first.isPresent() ? CompletableFuture.completedFuture(first.get().txid())
-                        : pay(request, name, script));
+                        : new AwakeChannels(services).counted().thenCompose(all -> pay(request, name, script)));
     }
 
     private static <T> CompletionStage<T> notAsked(Throwable failure) {
