@@ -54,4 +54,9 @@ class RealBitcoindPinningTest {
     void penaltiesDoNotBidAgainstACheatersPin() {
         cases.aCheaterPinsManyHtlcsAtOnce();
     }
+
+    @Test
+    void theWalletIsNotSpentOnAnHtlcThatUpstreamHasPaid() {
+        cases.pinsTemptTheHubToSpendItsCoin();
+    }
 }

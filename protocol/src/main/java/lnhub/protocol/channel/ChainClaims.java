@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
@@ -185,6 +186,18 @@ final class ChainClaims {
     /** What is ours and nobody has taken. */
     List<Claim> open() {
         return claims.stream().filter(claim -> !state.facts().isTaken(claim.outPoint())).toList();
+    }
+
+    /**
+     * The same, each as urgent as it is now. A peer that takes an HTLC of ours in the mempool has shown the preimage,
+     * and upstream pays for it: to outbid his pin would empty the wallet, and leave no coin for larger HTLCs. A rival
+     * alone says too little, it may be a claim of ours that was replaced.
+     */
+    List<Claim> open(Rivals rivals) {
+        Set<Long> owed = OfferedOutcomes.open(state).stream().map(Htlc.Offered::id).collect(Collectors.toSet());
+        return open().stream().map(claim -> claim.kind() == Claim.Kind.HTLC_TIMEOUT
+                && rivals.hasAny(List.of(claim.outPoint())) && !owed.contains(htlcs.get(claim.outPoint()).htlc().id())
+                        ? claim.withoutDeadline() : claim).toList();
     }
 
     /** The outputs whose spending says something about money of ours. */

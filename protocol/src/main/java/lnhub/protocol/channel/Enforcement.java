@@ -272,7 +272,8 @@ final class Enforcement {
     private ClaimPlan publish(Optional<Command.CoinsReserved> reserved) {
         draft.link(draft.link().with(draft.link().chain().comparing(state.claims(), context)));
         ClaimPlan plan = new ClaimPlan(state, draft, context, reserved);
-        Optional<List<Claim>> open = ChainClaims.of(state, context.signer()).map(ChainClaims::open);
+        Optional<List<Claim>> open = ChainClaims.of(state, context.signer())
+                .map(claims -> claims.open(draft.link().chain().rivals()));
         if (context.walletScript().isEmpty() && open.filter(List::isEmpty).isEmpty()) {
             draft.effect(new Effect.FindWallet());
         }

@@ -77,6 +77,12 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
         return INPUT_WEIGHT + witness.maxSize() + secondStage.map(SecondStage::weight).orElse(0);
     }
 
+    /** The same, where nothing is lost if somebody else takes the output. */
+    public Claim withoutDeadline() {
+        return new Claim(kind, outPoint, amountSat, scriptCode, sequence, lockTime, fromHeight, NO_DEADLINE, key,
+                witness, secondStage);
+    }
+
     /** Whether a block of this height may contain the claim. */
     public boolean isMature(long height) {
         return fromHeight <= height;

@@ -84,6 +84,12 @@ class PinnedHtlcTest {
         new PinningCases(ledger).aCheaterPinsManyHtlcsAtOnce();
     }
 
+    @Test
+    void theWalletIsNotSpentOnAnHtlcThatUpstreamHasPaid() {
+        ledger.fullBelowPerKw = 250 * PinningCases.BLOCK_SAT_PER_VBYTE;
+        new PinningCases(ledger).pinsTemptTheHubToSpendItsCoin();
+    }
+
     private static Bytes pin(ChainedPair chained, OutPoint pinned, long feeSat) {
         Signer signer = chained.bob.end.node.signer(chained.bob.end.ref);
         long id = ChainClaims.of((OnChain) chained.bob.end.state(), signer).orElseThrow().htlcs().get(pinned).htlc()

@@ -42,6 +42,8 @@ public final class PinningCases {
             new ChainTransaction.Output(330, Bytes.fromHex("0020" + "22".repeat(32)));
     /** More than the relay of a replacement costs (BIP 125, rule 4). */
     private static final long OUTBID_SAT = 500;
+    /** Blocks after its expiry at which an HTLC is failed upstream. */
+    private static final int UPSTREAM_LEFT = 75;
     private static final Settlement FULFILLED = new Settlement.Fulfilled(Onions.preimage(1));
 
     private final TestLedger ledger;
@@ -107,6 +109,33 @@ public final class PinningCases {
         assertThat(isTaken(pinned)).as("whether the pin has ended").isFalse();
         assertThat(isTaken(other)).as("whether the other HTLC is taken back; refused: %s", chained.book.refused())
                 .isTrue();
+        hasPaidLittle();
+    }
+
+    /**
+     * Each of two pins pays a little less than the hub has left by then. If it outbid them, for HTLCs that upstream has
+     * paid, no coin would take back a far larger one, which is the peer's once it has been failed upstream.
+     */
+    public void pinsTemptTheHubToSpendItsCoin() {
+        int later = expiry + 2 * FeePolicy.SECURITY_DELAY + FeePolicy.PATIENCE;
+        chained.pair.pay(hub.end, 1, 660_000_000, expiry);
+        chained.pair.pay(hub.end, 2, 60_000_000, expiry + FeePolicy.SECURITY_DELAY);
+        chained.pair.pay(hub.end, 3, 2 * HTLC_SAT * 1000, later);
+        close();
+        peer.tell(new Command.Settle(1, new Settlement.Fulfilled(Onions.preimage(2)), Optional.empty()));
+        List<FeeInput> coins = peersCoins(2);
+        long[] pinsSat = {270_000, 14_500};
+        for (int id = 0; id < pinsSat.length; id++) {
+            Bytes pin = withCoin(peersClaim(output(id)), coins.get(id), 0);
+            pin(pin, pinsSat[id]);
+            hub.tell(new Command.OutputSpentUnconfirmed(output(id), pin));
+        }
+        OutPoint large = output(2);
+        while (ledger.height() < later + UPSTREAM_LEFT && !isTaken(large)) {
+            lookAndMine();
+        }
+        assertThat(isTaken(large)).as("whether the large HTLC is taken back; the hub has paid %s sat in fees",
+                chained.book.feesSat(hub.end.node)).isTrue();
         hasPaidLittle();
     }
 
@@ -265,11 +294,16 @@ public final class PinningCases {
 
     /** Publishes it with a heavy child. */
     private void pin(Bytes transaction) {
+        pin(transaction, PIN_FEE_SAT);
+    }
+
+    private void pin(Bytes transaction, long feeSat) {
         ChainTransaction parent = ChainTransaction.parse(transaction);
+        int ballast = (int) (PIN_OUTPUTS * feeSat / PIN_FEE_SAT);
         int rest = parent.outputs().size() - 1;
         long amountSat = parent.outputs().get(rest).amountSat();
-        List<ChainTransaction.Output> outputs = new ArrayList<>(Collections.nCopies(PIN_OUTPUTS, BALLAST));
-        outputs.add(CoinSpend.toStranger(amountSat - PIN_OUTPUTS * BALLAST.amountSat() - PIN_FEE_SAT));
+        List<ChainTransaction.Output> outputs = new ArrayList<>(Collections.nCopies(ballast, BALLAST));
+        outputs.add(CoinSpend.toStranger(amountSat - ballast * BALLAST.amountSat() - feeSat));
         publish(transaction);
         publish(CoinSpend.signed(new FeeInput(parent.outPoint(rest), amountSat, FeeInput.P2WPKH_WITNESS_SIZE),
                 peer.end.node, outputs));
