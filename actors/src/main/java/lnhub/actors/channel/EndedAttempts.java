@@ -17,11 +17,14 @@ final class EndedAttempts {
     private static final long KEPT_MS = 60_000;
 
     private final InstantSource clock;
+    /** What ended before this incarnation began it does not know. */
+    private final long sinceMs;
     /** With the time of each, the oldest first. */
     private final SequencedMap<Origin, Long> ended = new LinkedHashMap<>();
 
     EndedAttempts(InstantSource clock) {
         this.clock = clock;
+        this.sinceMs = clock.millis();
     }
 
     /** To be shown every command. @return the same, but that the time of an offer is over when its attempt is */
@@ -32,7 +35,12 @@ final class EndedAttempts {
         if (command instanceof Command.SettleAcked(Origin.Local attempt)) {
             ended.putLast(attempt, clock.millis());
         }
-        return command instanceof Command.OfferHtlc(Offer late) && ended.containsKey(late.origin())
+        return command instanceof Command.OfferHtlc(Offer late) && mayBeOver(late)
                 ? new Command.OfferHtlc(late.over()) : command;
+    }
+
+    /** A clock that was set back must not stop all payments until it has caught up. */
+    private boolean mayBeOver(Offer offer) {
+        return ended.containsKey(offer.origin()) || offer.wasSentBefore(sinceMs) && sinceMs <= clock.millis();
     }
 }

@@ -255,7 +255,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     private void makeOffer(AttemptStarted attempt, Offer made) {
         offers.put(attempt.number(), false);
-        ports.channels().send(attempt.channel(), new Command.OfferHtlc(made));
+        ports.channels().send(attempt.channel(), new Command.OfferHtlc(made.sentAt(ports.clock().millis())));
         timers.startTimerWithFixedDelay(attempt.number(), new AskAgain(attempt.number()), ports.settings().askAgain());
     }
 

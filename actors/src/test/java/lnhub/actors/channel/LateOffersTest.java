@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import java.time.Duration;
 import java.util.List;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.messages.ChannelCommand;
@@ -39,8 +40,16 @@ class LateOffersTest extends ChannelEntityFixture {
         return connection;
     }
 
+    private long nowMs() {
+        return System.currentTimeMillis() + later.toMillis();
+    }
+
     private void offer(long attempt) {
-        channel.tell(new ChannelCommand.Tell(new Command.OfferHtlc(new Offer(new Origin.Local(HASH, attempt), 0,
+        offer(attempt, 0);
+    }
+
+    private void offer(long attempt, long sentMs) {
+        channel.tell(new ChannelCommand.Tell(new Command.OfferHtlc(new Offer(new Origin.Local(HASH, attempt), sentMs,
                 attempt * 1_000_000, HASH, 700, Bytes.wrap(new byte[UpdateAddHtlc.ONION_SIZE])))));
     }
 
@@ -56,17 +65,37 @@ class LateOffersTest extends ChannelEntityFixture {
                 }).toList();
     }
 
-    @Test
-    void anAttemptThatIsOverBecomesNoHtlc() {
+    private void refuseAndForgetTheFirst() {
         channel = recovered(TestStates.normalEvents(1));
         channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(600)));
         channel.tell(new ChannelCommand.PeerDisconnected(connect().ref()));
         offer(1);
         // The payment has heard the refusal, which the channel forgets with its next event.
         channel.tell(new ChannelCommand.Tell(new Command.SettleAcked(new Origin.Local(HASH, 1))));
+    }
+
+    @Test
+    void anAttemptThatIsOverBecomesNoHtlc() {
+        refuseAndForgetTheFirst();
         TestProbe<ConnectionCommand> connection = connect();
         offer(2);
         offer(1);
+        assertThat(addedMsat(connection)).containsExactly(2_000_000L);
+    }
+
+    @Test
+    void norDoesItWhenTheChannelHasMovedToo() {
+        long sentMs = nowMs();
+        refuseAndForgetTheFirst();
+        assertThat(addedMsat(connect())).isEmpty();
+        kit.stop(channel);
+        later = Duration.ofSeconds(1);
+        channel = spawned(REF);
+        channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(600)));
+        TestProbe<ConnectionCommand> connection = connect();
+        assertThat(addedMsat(connection)).isEmpty();
+        offer(2, nowMs());
+        offer(1, sentMs);
         assertThat(addedMsat(connection)).containsExactly(2_000_000L);
     }
 }

@@ -135,7 +135,8 @@ abstract class PaymentHarness {
         assertThat(sent.channel()).isEqualTo(over.channel());
         Offer offer = ((Command.OfferHtlc) sent.command()).offer();
         assertThat(offer.origin()).isEqualTo(new Origin.Local(paymentHash, number));
-        return offer;
+        assertThat(offer.wasSentBefore(clock.millis() + 1)).isTrue();
+        return offer.sentAt(0);
     }
 
     void expectAck(TestRoute over, long number) {

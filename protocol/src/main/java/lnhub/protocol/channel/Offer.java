@@ -8,7 +8,7 @@ import lnhub.protocol.units.Bytes32;
  * An HTLC that one of our channels is asked to carry.
  *
  * @param floor the lowest HTLC id that the origin's channel may still offer anywhere (see {@link AnsweredOffers});
- *     0 for a payment of our own
+ *     a payment of our own has none, and says here when it has sent this: in ms since the epoch, 0 if it does not
  * @param onion for the next node, 1366 bytes
  * @param untilMs since the epoch: whoever pays does not expect the HTLC to begin later, and may have paid otherwise
  */
@@ -23,5 +23,15 @@ public record Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentH
     /** The same when its time is over: a channel tells what it knows of it, and begins no HTLC. */
     public Offer over() {
         return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, 0);
+    }
+
+    /** Of a payment of our own. */
+    public Offer sentAt(long nowMs) {
+        return new Offer(origin, nowMs, amountMsat, paymentHash, cltvExpiry, onion, untilMs);
+    }
+
+    /** Whether a payment of our own says that it has sent this before then. */
+    public boolean wasSentBefore(long ms) {
+        return origin instanceof Origin.Local && floor > 0 && floor < ms;
     }
 }
