@@ -155,6 +155,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         services.connections().closed(peer);
         if (initialised) {
             tellPeer(new PeerCommand.Disconnected(getContext().getSelf(), why));
+            services.connections().left(peer.nodeId(), entities);
         }
         return this;
     }
@@ -185,7 +186,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             refuse("expected init, got a message of type " + message.type());
             return;
         }
-        Optional<String> reason = InitMessages.refusal(init, services);
+        Optional<String> reason = InitMessages.refusal(init, services).or(() -> services.connections().refusal(peer));
         if (reason.isPresent()) {
             refuse(reason.get());
             return;

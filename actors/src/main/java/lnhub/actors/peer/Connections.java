@@ -8,10 +8,13 @@ import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import lnhub.actors.messages.Entities;
+import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.UnknownMessage;
 
@@ -20,12 +23,18 @@ import lnhub.protocol.wire.UnknownMessage;
  * by how many connections the transport admits.
  */
 public final class Connections {
+    private static final int MAX_LEFT_BEHIND = 1_000;
+    /** An entity that cannot be read ends without an answer. */
+    private static final Duration READ_WITHIN = Duration.ofMinutes(1);
+
     private final Predicate<PublicKey> hasOpenChannel;
     private final AtomicLong last = new AtomicLong();
     private final Map<PeerConnection, Long> numbers = new ConcurrentHashMap<>();
     private final ConcurrentNavigableMap<Long, Open> open = new ConcurrentSkipListMap<>();
     /** Those of peers that came without a channel, in the order in which they came. */
     private final SequencedSet<PeerConnection> strangers = new LinkedHashSet<>();
+    /** Strangers who are gone, while their entities may still wait for the journal. */
+    private final AtomicInteger leftBehind = new AtomicInteger();
     private volatile BiConsumer<PublicKey, UnknownMessage> listener = (peer, message) -> { };
 
     /** @param hasOpenChannel whether a channel with this peer is funded, in whichever process it lives */
@@ -80,6 +89,21 @@ public final class Connections {
         }
         leaving.ifPresent(oldest -> oldest.close("others need the room"));
         return true;
+    }
+
+    /** Its entity is read all the same, and handshakes can be faster than that: it counts until it has answered. */
+    void left(PublicKey peer, Entities entities) {
+        if (!hasOpenChannel.test(peer)) {
+            leftBehind.incrementAndGet();
+            entities.peer(peer).<PeerCommand.Status>ask(PeerCommand.Query::new, READ_WITHIN)
+                    .whenComplete((status, failure) -> leftBehind.decrementAndGet());
+        }
+    }
+
+    /** Why no entity is to be woken for this one now, if so. */
+    Optional<String> refusal(PeerConnection peer) {
+        return peer.incoming() && leftBehind.get() >= MAX_LEFT_BEHIND && !hasOpenChannel.test(peer.nodeId())
+                ? Optional.of("too many nodes without a channel come and go") : Optional.empty();
     }
 
     void closed(PeerConnection connection) {
