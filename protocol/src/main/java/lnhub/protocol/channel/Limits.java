@@ -205,17 +205,24 @@ final class Limits {
      * What a commitment pays to its miner no penalty gets back once it is revoked, and the peer may be that miner: it
      * could pay all that it has that way, take it back, spend it, and then have it again. A mere slip of its estimates
      * stays below what lnd takes. Our HTLCs add to the fee, too, and it may have had them sent to itself: they count
-     * when it raises the rate. Later ones are not offered at such a rate. HTLCs without outputs are the miner's
-     * whole, also those that we fail at once.
+     * when it raises the rate. Later ones are not offered at such a rate.
      */
     private static boolean feedsMiners(Commitments commitments, Link link, Tally next, ChannelPolicy policy) {
         if (next.feeratePerKw() <= policy.maxFeeratePerKw()) {
             return false;
         }
         Tally now = Tally.of(commitments, View.LOCAL, List.of());
-        long minersMsat = next.feesWithoutHoldersHtlcsMsat() + next.dustMsat();
-        return minersMsat > Math.max(FeeExposure.TOLERATED_MSAT, now.feesWithoutHoldersHtlcsMsat() + now.dustMsat())
+        return minersMsat(commitments, next) > Math.max(FeeExposure.TOLERATED_MSAT, minersMsat(commitments, now))
                 || next.feeratePerKw() > now.feeratePerKw() && !FeeExposure.isTolerated(commitments, link.unsigned());
+    }
+
+    /**
+     * HTLCs that a rate leaves without outputs are the miner's whole, also those that we fail at once. With anchors no
+     * rate does that: what is dust there is so at every rate, and no reason to close.
+     */
+    private static long minersMsat(Commitments commitments, Tally local) {
+        return local.feesWithoutHoldersHtlcsMsat()
+                + (commitments.params().format().hasAnchors() ? 0 : local.dustMsat());
     }
 
     private static Optional<String> feeFault(Commitments commitments, Link link, Tally next, Context context) {

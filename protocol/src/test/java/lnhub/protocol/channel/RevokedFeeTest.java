@@ -96,6 +96,22 @@ class RevokedFeeTest {
                 .isGreaterThanOrEqualTo(old.bob.commitments().localMsat() / 1000);
     }
 
+    /** With anchors no rate makes dust. These are the hub's own, and no more than it holds for tolerable. */
+    @Test
+    void dustClosesNoChannelWithAnchors() {
+        Pair dear = Pair.open(CommitmentFormat.ANCHORS, CAPACITY_SAT, 4_000_000_000L);
+        dear.checksTransactions = false;
+        dear.hold = true;
+        dear.alice.node.policy = TAKES_EVERY_RATE;
+        changeFeerate(dear, 440_000);
+        for (int payment = 1; payment <= 15; payment++) {
+            dear.pay(dear.bob, payment, 350_000);
+        }
+        dear.exchange();
+        assertThat(dear.bob.commitments().offered().size()).isEqualTo(15);
+        assertThat(dear.bob.entity.state).isInstanceOf(Normal.class);
+    }
+
     private static long outputsSat(Bytes transaction) {
         return ChainTransaction.parse(transaction).outputs().stream()
                 .mapToLong(ChainTransaction.Output::amountSat).sum();
