@@ -280,16 +280,23 @@ final class UnilateralClose {
      */
     static Decision fundingSpentUnconfirmed(Live state, Link link, Bytes transaction, Context context) {
         Link seeing = link.seeing(new Hearsay.Seen(transaction, context.blockHeight()));
-        if (showsLoss(state, transaction, context)) {
+        Optional<FundingSpend> news = news(state, transaction, context);
+        if (news.filter(kind -> OnChain.provesLoss(kind, state.funded())).isPresent()) {
             return Reestablish.lost(state, seeing, "the mempool has a later state than we know: data is lost");
+        }
+        // Only we can have published it, and a failover has lost that. To go on would revoke it.
+        if (news.filter(FundingSpend.Ours.class::isInstance).isPresent()
+                && (state instanceof Normal || state instanceof AwaitingReady)) {
+            return fail(state, seeing, context, "a commitment of ours is in the mempool");
         }
         return state instanceof OnChain onChain ? new Enforcement(onChain, new DecisionDraft(seeing), context).advance()
                 : Decision.none(seeing);
     }
 
-    private static boolean showsLoss(Live state, Bytes transaction, Context context) {
+    /** What it is, where that may tell of lost records. */
+    private static Optional<FundingSpend> news(Live state, Bytes transaction, Context context) {
         return !state.isLost() && spendsOurs(state.funded().params(), ChainTransaction.parse(transaction))
-                && OnChain.provesLoss(kind(state, context.signer(), transaction), state.funded());
+                ? Optional.of(kind(state, context.signer(), transaction)) : Optional.empty();
     }
 
     /** Somebody has spent the funding output. */
