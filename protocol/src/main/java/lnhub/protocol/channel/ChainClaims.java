@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
@@ -18,6 +19,7 @@ import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundedChannel;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.OurCommitmentClaims;
@@ -193,11 +195,22 @@ final class ChainClaims {
      * and upstream pays for it: to outbid his pin would empty the wallet, and leave no coin for larger HTLCs. A rival
      * alone says too little, it may be a claim of ours that was replaced.
      */
-    List<Claim> open(Rivals rivals) {
+    List<Claim> open(Rivals rivals, int nextHeight) {
         Set<Long> owed = OfferedOutcomes.open(state).stream().map(Htlc.Offered::id).collect(Collectors.toSet());
         return open().stream().map(claim -> claim.kind() == Claim.Kind.HTLC_TIMEOUT
                 && rivals.hasAny(List.of(claim.outPoint())) && !owed.contains(htlcs.get(claim.outPoint()).htlc().id())
-                        ? claim.withoutDeadline() : claim).toList();
+                || isLateGift(claim, nextHeight) ? claim.withoutDeadline() : claim).toList();
+    }
+
+    /**
+     * Whether a race for it could cost the wallet more than we have paid on for it. What is too little to be taken back
+     * downstream can be fulfilled at any time: so its sender can start that race, and have his pin in place before.
+     */
+    private boolean isLateGift(Claim claim, int nextHeight) {
+        return claim.kind() == Claim.Kind.HTLC_SUCCESS && claim.isContested(nextHeight)
+                && state.funded().commitments().received().get(htlcs.get(claim.outPoint()).htlc().id())
+                        .flatMap(Htlc.Received::assignment).orElse(null) instanceof Assignment.ToChannel to
+                && to.amountOutMsat() / 1000 < FeePolicy.budgetSat(List.of(claim));
     }
 
     /** The outputs whose spending says something about money of ours. */

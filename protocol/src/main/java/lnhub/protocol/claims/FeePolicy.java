@@ -110,12 +110,16 @@ public final class FeePolicy {
         return Math.min((long) (feeratePerKw * Math.pow((double) highest / feeratePerKw, share)), highest);
     }
 
-    /** The most that claims may pay in fees: all of it where otherwise a cheater gets it, else half. */
+    /**
+     * The most that claims may pay in fees: all of it where otherwise a cheater gets it, else half. What can wait pays
+     * no more for the haste of others than it would alone.
+     */
     public static long budgetSat(List<Claim> claims) {
         long sum = 0;
         boolean penalty = true;
+        boolean due = claims.stream().anyMatch(claim -> claim.deadline() != Claim.NO_DEADLINE);
         for (Claim claim : claims) {
-            sum += claim.amountSat();
+            sum += claim.amountSat() / (due && claim.deadline() == Claim.NO_DEADLINE ? PATIENT_SHARE : 1);
             penalty &= isPenalty(claim);
         }
         return penalty ? sum : sum / 2;
