@@ -253,10 +253,14 @@ final class AnchorPlan {
         return deadline(commitments).map(due -> Math.clamp(due - nextHeight, 0, RELAXED_BLOCKS)).orElse(RELAXED_BLOCKS);
     }
 
+    /**
+     * Nothing hangs on an HTLC of ours that the peer has fulfilled. If it took all we had, his commitment without it
+     * may lack our anchor: he could pin that at no risk, and have the wallet spent on outbidding it.
+     */
     private static long htlcBudgetSat(Commitments commitments) {
         long msat = 0;
         for (Htlc.Offered htlc : commitments.offered().htlcs()) {
-            msat += htlc.amountMsat() / 2;
+            msat += OfferedOutcomes.isFulfilled(htlc) ? 0 : htlc.amountMsat() / 2;
         }
         for (Htlc.Received htlc : commitments.received().htlcs()) {
             msat += htlc.preimage().isPresent() ? htlc.amountMsat() / 2 : 0;
