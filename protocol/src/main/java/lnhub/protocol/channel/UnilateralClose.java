@@ -286,7 +286,7 @@ final class UnilateralClose {
         }
         // Only we can have published it, and a failover has lost that. To go on would revoke it.
         if (news.filter(FundingSpend.Ours.class::isInstance).isPresent()
-                && (state instanceof Normal || state instanceof AwaitingReady)) {
+                && state.maySignLater() && !(state instanceof AwaitingSignature)) {
             return fail(state, seeing, context, "a commitment of ours is in the mempool");
         }
         return state instanceof OnChain onChain ? new Enforcement(onChain, new DecisionDraft(seeing), context).advance()

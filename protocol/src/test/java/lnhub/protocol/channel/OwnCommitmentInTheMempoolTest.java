@@ -2,6 +2,8 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalInt;
+import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
@@ -17,25 +19,59 @@ class OwnCommitmentInTheMempoolTest {
 
     @Test
     void whoSeesItThereDoesNotRevokeIt() {
-        Journal journal = chained.pair.alice.journal;
-        chained.pair.disconnect();
-        long kept = journal.size();
-        chained.alice.tell(new Command.ForceClose("test"));
-        Bytes published = ((OnChain) chained.alice.end.state()).transaction().orElseThrow();
-        while (journal.size() > kept) {
-            journal.forgetLast();
-        }
-        chained.alice.restart();
-        chained.alice.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, published));
+        publishesAndForgets(chained.alice);
 
         chained.pair.connect();
         chained.pair.exchange();
         chained.pair.pay(chained.pair.bob, 1, 1_000_000, 1_060);
         chained.pair.exchange();
-        chained.mine(200);
 
-        assertThat(chained.gainedSat(chained.alice))
-                .as("what the hub has got; the peer has %d sat", chained.gainedSat(chained.bob))
+        getsItsHalf(chained.alice);
+    }
+
+    /** Here Bob is the hub, and Alice has stalled a mutual close. A fee rate is still signed for while it is. */
+    @Test
+    void norWhileAMutualCloseIsNegotiated() {
+        Pair pair = chained.pair;
+        pair.alice.tell(new Command.Close(OptionalInt.empty(), OptionalInt.empty()));
+        pair.deliver(pair.alice);
+        assertThat(pair.bob.state()).isInstanceOf(NegotiatingClose.class);
+        publishesAndForgets(chained.bob);
+
+        pair.connect();
+        pair.deliver(pair.alice);
+        pair.deliver(pair.bob);
+        pair.bob.wire.clear();
+        pair.alice.propose(new Update.Fee(pair.alice.commitments().feeratePerKw() + 1));
+        pair.alice.sign();
+        while (!pair.alice.wire.isEmpty()) {
+            pair.deliver(pair.alice);
+        }
+        while (!pair.bob.wire.isEmpty()) {
+            pair.deliver(pair.bob);
+        }
+        pair.disconnect();
+
+        getsItsHalf(chained.bob);
+    }
+
+    private void publishesAndForgets(ChainEnd hub) {
+        Journal journal = hub.end.journal;
+        chained.pair.disconnect();
+        long kept = journal.size();
+        hub.tell(new Command.ForceClose("test"));
+        Bytes published = ((OnChain) hub.end.state()).transaction().orElseThrow();
+        while (journal.size() > kept) {
+            journal.forgetLast();
+        }
+        hub.restart();
+        hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, published));
+    }
+
+    private void getsItsHalf(ChainEnd hub) {
+        chained.mine(200);
+        assertThat(chained.gainedSat(hub))
+                .as("what the hub has got; the peer has %d sat", chained.gainedSat(chained.peerOf(hub)))
                 .isGreaterThan(ChainedPair.CAPACITY_SAT / 2 - 100_000);
     }
 }
