@@ -221,7 +221,7 @@ final class Limits {
      * rate does that: what is dust there is so at every rate, and no reason to close.
      */
     private static long minersMsat(Commitments commitments, Tally local) {
-        return local.feesWithoutHoldersHtlcsMsat()
+        return local.dearerFeesWithoutHoldersHtlcsMsat()
                 + (commitments.params().format().hasAnchors() ? 0 : local.dustMsat());
     }
 

@@ -96,6 +96,27 @@ class RevokedFeeTest {
                 .isGreaterThanOrEqualTo(old.bob.commitments().localMsat() / 1000);
     }
 
+    /** Where the hub's dust limit is higher than hers, HTLCs in between cost a fee in her commitment alone. */
+    @Test
+    void soDoHerHtlcsThatHaveAnOutputInHersAlone() {
+        Pair uneven = new Pair();
+        uneven.bob.node.policy = Records.with(ChannelPolicy.DEFAULT, "dustLimitSat", 546L);
+        uneven.opened(CommitmentFormat.ANCHORS, CAPACITY_SAT, 0);
+        uneven.checksTransactions = false;
+        uneven.alice.node.policy = TAKES_EVERY_RATE;
+        changeFeerate(uneven, 440_000);
+        for (int payment = 1; payment <= 120; payment++) {
+            uneven.payUnchecked(uneven.alice, payment, 400_000);
+        }
+        uneven.alice.sign();
+        long leftSat = CAPACITY_SAT;
+        while (uneven.step()) {
+            leftSat = Math.min(leftSat, outputsSat(CommitmentTransactions.signedLocal(
+                    uneven.alice.commitments(), uneven.alice.node.signer(uneven.alice.ref))));
+        }
+        assertThat(CAPACITY_SAT - leftSat).as("what its miner gets").isLessThanOrEqualTo(500_000);
+    }
+
     /** With anchors no rate makes dust. These are the hub's own, and no more than it holds for tolerable. */
     @Test
     void dustClosesNoChannelWithAnchors() {

@@ -21,6 +21,7 @@ public final class Tally {
     private long otherHtlcsMsat;
     private int untrimmed;
     private int holderUntrimmed;
+    private int otherUntrimmedInEither;
     private long dustMsat;
     private long otherDustMsat;
     private long claimFeesMsat;
@@ -109,6 +110,7 @@ public final class Tally {
         } else {
             otherHtlcs += by;
             otherHtlcsMsat += by * amountMsat;
+            otherUntrimmedInEither += isTrimmed(false, amountMsat) && isTrimmedByOther(false, amountMsat) ? 0 : by;
         }
         if (isTrimmed(byHolder, amountMsat)) {
             dustMsat += by * amountMsat;
@@ -188,6 +190,11 @@ public final class Tally {
     /** The same without the holder's HTLCs: the other side may not have known of them when it added its own. */
     public long feesWithoutHoldersHtlcsMsat() {
         return feesMsat(1, -holderUntrimmed);
+    }
+
+    /** That, in the dearer commitment: the other side's dust limit may leave outputs to more of its HTLCs. */
+    public long dearerFeesWithoutHoldersHtlcsMsat() {
+        return feesMsat(params.format(), feeratePerKw, otherUntrimmedInEither, 1);
     }
 
     /** The fee of a commitment, and both anchors. @param untrimmed how many HTLCs have an output */
