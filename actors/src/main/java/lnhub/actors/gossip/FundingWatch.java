@@ -10,7 +10,9 @@ import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Unspent;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.routing.gossip.FundingOutput;
 import lnhub.routing.gossip.NetworkView;
 import lnhub.routing.gossip.Outcome;
@@ -108,8 +110,12 @@ final class FundingWatch {
         long now = services.nowSeconds();
         Optional<FundingOutput> output =
                 m.unspent().map(unspent -> new FundingOutput(unspent.scriptPubkey(), unspent.amountSat()));
-        // Watched before the rules have spoken, because a block may come before they do.
-        m.unspent().map(Unspent::outPoint).ifPresent(outPoint -> spends.watch(outPoint, m.shortChannelId()));
+        ChannelAnnouncement announced = lookup.get().announcement();
+        Bytes script = FundingOutput.script(announced.bitcoinKey1(), announced.bitcoinKey2());
+        // Watched before the rules have spoken, because a block may come before they do. Not what pays to other keys:
+        // a forger can name every output of the chain.
+        m.unspent().filter(unspent -> unspent.scriptPubkey().equals(script)).map(Unspent::outPoint)
+                .ifPresent(outPoint -> spends.watch(outPoint, m.shortChannelId()));
         beingJudged++;
         validation.submit(view -> view.fundingAnswered(m.shortChannelId(), output, now), outcome -> {
             beingJudged--;

@@ -157,6 +157,33 @@ class FundingLookupTest extends GossipFixture {
         assertThat(flushed(first)).contains(A.updates(ID, B, NOW + 1));
     }
 
+    /** Any output of the chain can be announced for nothing, and so fast that no block finds the node at rest. */
+    @Test
+    void theOutputsThatAForgerNamesAreNotRemembered() throws InterruptedException {
+        BlockingQueue<Runnable> turns = new LinkedBlockingQueue<>();
+        TestNode node = new TestNode(kit, US, chain, clock, TestNode.LIMITS, turns::add);
+        RawPeer forger = peer(node, C);
+        onChain(ID, A, B);
+        onChain(OTHER, A, B);
+        forger.sends(C.announces(ID, Party.of(5)));
+        judged(turns, forger);
+        CompletableFuture<Void> gate = new CompletableFuture<>();
+        chain.slow = Optional.of(gate);
+        forger.sends(C.announces(OTHER, Party.of(5)));
+        judged(turns, forger);
+        CompletableFuture<Void> block = CompletableFuture.runAsync(chain::block);
+        Runnable ofBlock = turns.take();
+        chain.slow = Optional.empty();
+        gate.complete(null);
+        forger.settled();
+        ofBlock.run();
+        block.join();
+        judged(turns, forger);
+        assertThat(chain.lookups).hasValue(3);
+        assertThat(node.graph.fundings().funding(ID)).isEmpty();
+        assertThat(node.graph.fundings().funding(OTHER)).isEmpty();
+    }
+
     /** Lets the node judge, turn by turn, until there is nothing left. */
     private static void judged(BlockingQueue<Runnable> turns, RawPeer peer) {
         peer.settled();
