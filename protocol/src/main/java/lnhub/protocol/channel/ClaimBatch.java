@@ -27,7 +27,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
     /** An input of a P2WPKH coin, at most. */
     static final int COIN_WEIGHT = 4 * 41 + FeeInput.P2WPKH_WITNESS_SIZE;
     /** Everything of a transaction but its inputs, with one output for the rest, at most. */
-    private static final int FRAME_WEIGHT = 4 * (4 + 3 + 3 + 4 + 43) + 2;
+    static final int FRAME_WEIGHT = 4 * (4 + 3 + 3 + 4 + 43) + 2;
     /**
      * The most valuable first; of those that are worth about the same, up to twice as much, what is due first. What
      * has expired a peer can take from the beginning on: then that is due first which expired first, as upstream.

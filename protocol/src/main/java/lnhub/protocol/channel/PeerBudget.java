@@ -54,7 +54,7 @@ final class PeerBudget {
             return false;
         }
         PeerBudget budget = new PeerBudget(from.incoming(), asked.paymentHash(), context.relay(), next,
-                SmallHtlcs.leastOfferedMsat(commitments, context));
+                SmallHtlcs.aloneOfferedMsat(commitments, context));
         for (Htlc.Offered htlc : commitments.offered().htlcs()) {
             budget.count(htlc.origin(), htlc.paymentHash(), htlc.amountMsat());
         }

@@ -25,6 +25,8 @@ final class SmallHtlcs {
     private static final int LAG_PERCENT = 10;
 
     private final long leastMsat;
+    /** Below this one is claimed only together with others, and may be lost as well as cost the wallet. */
+    private final long aloneMsat;
     private final long mostMsat;
     /** Each makes our commitment heavier, and that may have to be paid for too. */
     private final long outputMsat;
@@ -42,6 +44,7 @@ final class SmallHtlcs {
         // A claim may cost half of what it takes, see FeePolicy.budgetSat.
         this.leastMsat = format.hasAnchors() ? 2 * feeratePerKw * format.htlcTxWeight(false)
                 : leastWithoutAnchorsMsat(commitments, link.proposed(), context);
+        this.aloneMsat = aloneMsat(leastMsat, commitments, context);
         this.outputMsat = format.hasAnchors()
                 ? feeratePerKw * (format.commitmentWeight(1) - format.commitmentWeight(0)) : 0;
         this.dustMsat = commitments.params().local().dustLimitSat() * 1_000;
@@ -60,6 +63,16 @@ final class SmallHtlcs {
             }
         }
         this.payable = payable(commitments, offered, context);
+    }
+
+    /**
+     * Whoever sends HTLCs chooses when they expire, and when their preimages are told: so each may have to pay for a
+     * whole transaction, with a coin and its change.
+     */
+    private static long aloneMsat(long leastMsat, Commitments commitments, Context context) {
+        return !commitments.params().format().hasAnchors() ? leastMsat : leastMsat
+                + 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY)
+                        * (ClaimBatch.FRAME_WEIGHT + ClaimBatch.COIN_WEIGHT);
     }
 
     /** What a transaction must pay to which nothing can be added, to be in a block before an HTLC has expired. */
@@ -99,28 +112,27 @@ final class SmallHtlcs {
     }
 
     private void add(long amountMsat) {
-        if (amountMsat < leastMsat) {
-            atStakeMsat += atStakeMsat(amountMsat);
-        } else {
+        atStakeMsat += atStakeMsat(amountMsat);
+        if (amountMsat >= leastMsat) {
             worthClaimingMsat.add(amountMsat);
         }
     }
 
     /** Dust has no output. */
     private long atStakeMsat(long amountMsat) {
-        return amountMsat < dustMsat ? amountMsat : Math.max(amountMsat, outputMsat);
+        return amountMsat >= aloneMsat ? 0 : amountMsat < dustMsat ? amountMsat : Math.max(amountMsat, outputMsat);
     }
 
     /** Whether this one may be paid on, too. */
     boolean hasRoomFor(Htlc.Received htlc) {
-        boolean small = htlc.amountMsat() < leastMsat;
-        if (small && atStakeMsat + atStakeMsat(htlc.amountMsat()) > mostMsat) {
+        if (htlc.amountMsat() < aloneMsat && atStakeMsat + atStakeMsat(htlc.amountMsat()) > mostMsat) {
             return false;
         }
         add(htlc.amountMsat());
-        if (small || unpayableMsat(worthClaimingMsat, payable) <= mostMsat) {
+        if (htlc.amountMsat() < leastMsat || unpayableMsat(worthClaimingMsat, payable) <= mostMsat) {
             return true;
         }
+        atStakeMsat -= atStakeMsat(htlc.amountMsat());
         worthClaimingMsat.removeLast();
         return false;
     }
@@ -131,8 +143,13 @@ final class SmallHtlcs {
                 .mapToLong(Long::longValue).sum();
     }
 
-    /** Below it an HTLC that we offer is not worth taking back. */
-    static long leastOfferedMsat(Commitments commitments, Context context) {
+    /** Below it an HTLC that we offer is not worth taking back by itself. */
+    static long aloneOfferedMsat(Commitments commitments, Context context) {
+        return aloneMsat(leastOfferedMsat(commitments, context), commitments, context);
+    }
+
+    /** Below it not even together with others. */
+    private static long leastOfferedMsat(Commitments commitments, Context context) {
         CommitmentFormat format = commitments.params().format();
         return !format.hasAnchors() ? leastWithoutAnchorsMsat(commitments, List.of(), context)
                 : 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) * format.htlcTxWeight(true);
@@ -149,21 +166,26 @@ final class SmallHtlcs {
             return false;
         }
         long leastMsat = leastOfferedMsat(commitments, context);
-        boolean small = asked.amountMsat() < leastMsat;
+        long aloneMsat = aloneMsat(leastMsat, commitments, context);
+        if (asked.amountMsat() < aloneMsat && offeredMsat(commitments, proposed).filter(msat -> msat < aloneMsat)
+                .mapToLong(Long::longValue).sum() > context.policy().maxDustExposureMsat()) {
+            return true;
+        }
         int offered = commitments.offered().size() + proposed.size();
-        if (!small && offered + commitments.received().size() <= payable(commitments, offered, context)) {
+        if (asked.amountMsat() < leastMsat
+                || offered + commitments.received().size() <= payable(commitments, offered, context)) {
             return false;
         }
-        List<Long> alikeMsat = new ArrayList<>(Stream.concat(
-                commitments.offered().htlcs().stream().map(Htlc.Offered::amountMsat),
-                proposed.stream().filter(Update.Add.class::isInstance).map(add -> ((Update.Add) add).amountMsat()))
-                .filter(msat -> msat < leastMsat == small).toList());
-        if (small) {
-            return alikeMsat.stream().mapToLong(Long::longValue).sum() > context.policy().maxDustExposureMsat();
-        }
+        List<Long> alikeMsat =
+                new ArrayList<>(offeredMsat(commitments, proposed).filter(msat -> msat >= leastMsat).toList());
         long payable = payable(commitments, alikeMsat.size(), context);
         commitments.received().htlcs().stream().filter(htlc -> htlc.assignment().isPresent())
                 .forEach(htlc -> alikeMsat.add(htlc.amountMsat()));
         return unpayableMsat(alikeMsat, payable) > context.policy().maxDustExposureMsat();
+    }
+
+    private static Stream<Long> offeredMsat(Commitments commitments, List<Update> proposed) {
+        return Stream.concat(commitments.offered().htlcs().stream().map(Htlc.Offered::amountMsat),
+                proposed.stream().filter(Update.Add.class::isInstance).map(add -> ((Update.Add) add).amountMsat()));
     }
 }

@@ -19,13 +19,13 @@ class ReservePaysForAllHtlcsTest {
     /** hub.channel.max-accepted-htlcs and hub.chain.fee-reserve-per-channel-sat of reference.conf. */
     private static final int SLOTS = 240;
     private static final long RESERVE_SAT = 50_000;
-    private static final long HTLC_SAT = 18_000;
     private static final long MOST_SAT = ChannelPolicy.DEFAULT.maxDustExposureMsat() / 1000;
 
     /** @param blocksAskPerKw 10, 20 and 50 sat/vB @param least that are paid on: a healthy hub carries what it can */
     @ParameterizedTest
-    @CsvSource({"2500, 300000, 100", "5000, 300000, 50", "12500, 300000, 20", "12500, 8000000, 100"})
-    void whatIsPaidOnCanBeClaimed(int blocksAskPerKw, long walletSat, int least) {
+    @CsvSource({"2500, 300000, 100, 18000", "5000, 300000, 50, 18000", "12500, 300000, 20, 31000",
+        "12500, 8000000, 100, 31000"})
+    void whatIsPaidOnCanBeClaimed(int blocksAskPerKw, long walletSat, int least, long htlcSat) {
         ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(HEIGHT),
                 new TestWallet(1, walletSat, true), Records.with(Records.with(ChannelPolicy.DEFAULT,
                         "maxAcceptedHtlcs", SLOTS), "claimReserveSat", RESERVE_SAT));
@@ -38,12 +38,12 @@ class ReservePaysForAllHtlcsTest {
             end.end.node.claimSat = walletSat;
         });
         for (int payment = 1; payment <= SLOTS; payment++) {
-            chained.pair.pay(chained.pair.alice, payment, HTLC_SAT * 1000, EXPIRY);
+            chained.pair.pay(chained.pair.alice, payment, htlcSat * 1000, EXPIRY);
         }
         chained.pair.exchange();
         long paidOnSat = chained.pair.bob.effects(Effect.Deliver.class).stream()
                 .mapToLong(Effect.Deliver::amountMsat).sum() / 1000;
-        assertThat(paidOnSat).isGreaterThanOrEqualTo(least * HTLC_SAT);
+        assertThat(paidOnSat).isGreaterThanOrEqualTo(least * htlcSat);
         chained.pair.disconnect();
         chained.alice.mute = true;
         for (int id = 0; id < SLOTS; id++) {
