@@ -54,7 +54,7 @@ class CommitmentTooHeavyToPayForTest {
     private static Bytes heavyAndRevoked(Pair pair) {
         pair.hold = true;
         for (int id = 0; id < HTLCS; id++) {
-            pair.pay(pair.alice, 2 + id, 2_000_000, EXPIRY + 100);
+            pair.pay(pair.alice, 2 + id, 3_000_000, EXPIRY + 100);
         }
         pair.exchange();
         Rogue alice = new Rogue(pair.alice.node, pair.alice.ref);
