@@ -151,9 +151,13 @@ public final class Membership implements AutoCloseable {
         }
     }
 
-    /** @return false when others go on without this process */
+    /** @return false when others go on without this process: it ends for that reason then, as at a heartbeat */
     public boolean isListed() throws SQLException {
-        return processes.all().stream().anyMatch(row -> row.id().equals(id));
+        boolean listed = processes.all().stream().anyMatch(row -> row.id().equals(id));
+        if (!listed) {
+            excluded.run();
+        }
+        return listed;
     }
 
     private static void tell(Cluster cluster, List<Address> whom) {

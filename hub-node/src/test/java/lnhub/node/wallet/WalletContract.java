@@ -172,12 +172,16 @@ abstract class WalletContract extends StuckCoinsContract {
     @Test
     void anIdThatIsUsedForSomethingElseIsRefused() throws Exception {
         deposit(1_000_000, 1_000_000);
-        CompletionStage<FundedTransaction> first = wallet.send(PaymentName.of("rent", "May"), FUNDING, 250_000, 253);
-        CompletionStage<FundedTransaction> other = wallet.send(PaymentName.of("rent", "June"), FUNDING, 260_000, 253);
-        assertThatThrownBy(() -> get(other)).hasCauseInstanceOf(IllegalArgumentException.class);
+        CompletionStage<FundedTransaction> may = wallet.send(PaymentName.of("rent", "May"), FUNDING, 250_000, 253);
+        CompletionStage<FundedTransaction> june = wallet.send(PaymentName.of("rent", "June"), FUNDING, 260_000, 253);
+        // Both are under way at once, and either may be the first.
+        boolean inMay = get(may.handle((paid, refused) -> refused == null));
+        FundedTransaction first = get(inMay ? may : june);
+        assertThatThrownBy(() -> get(inMay ? june : may)).hasCauseInstanceOf(IllegalArgumentException.class);
         restart();
-        assertThatThrownBy(() -> get(wallet.sent(PaymentName.of("rent", "June"), FUNDING)))
-                .hasMessageContainingAll(get(first).txid().reversed() + "", "pays 250000 sat to bcrt1");
+        assertThatThrownBy(() -> get(wallet.sent(PaymentName.of("rent", inMay ? "June" : "May"), FUNDING)))
+                .hasMessageContainingAll(first.txid().reversed() + "",
+                        "pays " + (inMay ? 250_000 : 260_000) + " sat to bcrt1");
     }
 
     /** As when the mempool's minimum has risen since the last block. */
