@@ -81,12 +81,7 @@ class RevokedFeeTest {
         for (int payment = 1; payment <= 20; payment++) {
             old.payUnchecked(old.alice, payment, 450_000_000);
         }
-        old.alice.sign();
-        long leftSat = CAPACITY_SAT;
-        while (old.step()) {
-            leftSat = Math.min(leftSat, outputsSat(CommitmentTransactions.signedLocal(
-                    old.alice.commitments(), old.alice.node.signer(old.alice.ref))));
-        }
+        long leftSat = leftInHerDearestSat(old);
         changeFeerate(old, 2_500);
         for (int payment = 21; payment <= 40; payment++) {
             old.pay(old.alice, payment, 450_000_000);
@@ -94,6 +89,17 @@ class RevokedFeeTest {
         }
         assertThat(leftSat).as("what a penalty could take of her dearest commitment")
                 .isGreaterThanOrEqualTo(old.bob.commitments().localMsat() / 1000);
+    }
+
+    /** She signs what she has proposed, and all is delivered: the least that a commitment of hers had in outputs. */
+    private static long leftInHerDearestSat(Pair both) {
+        both.alice.sign();
+        long leftSat = CAPACITY_SAT;
+        while (both.step()) {
+            leftSat = Math.min(leftSat, outputsSat(CommitmentTransactions.signedLocal(
+                    both.alice.commitments(), both.alice.node.signer(both.alice.ref))));
+        }
+        return leftSat;
     }
 
     /** Where the hub's dust limit is higher than hers, HTLCs in between cost a fee in her commitment alone. */
@@ -108,12 +114,7 @@ class RevokedFeeTest {
         for (int payment = 1; payment <= 120; payment++) {
             uneven.payUnchecked(uneven.alice, payment, 400_000);
         }
-        uneven.alice.sign();
-        long leftSat = CAPACITY_SAT;
-        while (uneven.step()) {
-            leftSat = Math.min(leftSat, outputsSat(CommitmentTransactions.signedLocal(
-                    uneven.alice.commitments(), uneven.alice.node.signer(uneven.alice.ref))));
-        }
+        long leftSat = leftInHerDearestSat(uneven);
         assertThat(CAPACITY_SAT - leftSat).as("what its miner gets").isLessThanOrEqualTo(500_000);
     }
 
