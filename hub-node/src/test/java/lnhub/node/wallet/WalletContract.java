@@ -3,6 +3,7 @@ package lnhub.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import fr.acinq.bitcoin.Transaction;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -260,5 +261,22 @@ abstract class WalletContract extends StuckCoinsContract {
         balance(0, changeSat, 0);
         mine(2, TestMoney.ELSEWHERE);
         balance(changeSat, 0, 0);
+    }
+
+    /** One block is undone, and the next has another version of what had paid the wallet: a claim is often replaced. */
+    @Test
+    void aPaymentOfWhichOneCoinIsGoneForGoodDoesNotKeepTheOthers() throws Exception {
+        deposit(5_000_000);
+        Transaction reward = TestMoney.of(
+                get(chain.block(get(chain.tip()).height() - 100)).orElseThrow().transactions().getFirst());
+        deposit(200_000);
+        get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
+        rpc.call("invalidateblock", get(chain.tip()).hash().reversed().toHex());
+        rpc.call("sendrawtransaction", TestMoney.raw(TestMoney.spend(reward,
+                TestMoney.pay(reward.txOut.getFirst().amount.toLong() - 50_000))).toHex());
+        mine(ReservedCoins.ABANDONED + 1, TestMoney.ELSEWHERE);
+        balance(5_000_000, 0, 0);
+        restart();
+        check(get(wallet.fund(FUNDING, 4_000_000, 253)), 4_000_000, 253);
     }
 }
