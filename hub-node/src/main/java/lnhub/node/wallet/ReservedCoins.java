@@ -59,6 +59,8 @@ final class ReservedCoins {
     private final LeasedCoins leased;
     /** The height at which a coin kept for fees was first missed in the chain; a restart counts again. */
     private final Map<OutPoint, Integer> missedSince = new HashMap<>();
+    /** The same for a transaction, of any of its coins. */
+    private final Map<Bytes32, Integer> strandedSince = new HashMap<>();
     /** Since when nobody has asked for what is kept for a purpose; a restart counts again. */
     private final Map<Bytes32, Idle> idleSince = new HashMap<>();
     private final InstantSource clock;
@@ -218,6 +220,22 @@ final class ReservedCoins {
     /** @return whether any was */
     boolean removeIf(Predicate<Funded> which) {
         return funded.values().removeIf(which);
+    }
+
+    /**
+     * To be called with each block. What spends a coin that a reorganisation has taken away for good is never buried,
+     * and would keep its other coins for ever. The coin gets a day to come back; the request stays known as paid.
+     *
+     * @param mined whether a block has the coin, spent or not
+     */
+    void forgetStranded(Predicate<OutPoint> mined, int tipHeight) {
+        Set<Bytes32> stranded = new HashSet<>(funded.keySet());
+        stranded.removeIf(txid -> inputs(funded.get(txid)).stream().allMatch(mined));
+        strandedSince.keySet().retainAll(stranded);
+        stranded.removeIf(txid -> tipHeight - strandedSince.computeIfAbsent(txid, first -> tipHeight) < ABANDONED);
+        if (funded.keySet().removeAll(stranded)) {
+            save();
+        }
     }
 
     // --- the fees of claims ---

@@ -117,6 +117,7 @@ final class SeedCoins {
         }
         if (caughtUp) {
             reservedCoins.forgetFees(this::isInChain, tipHeight);
+            reservedCoins.forgetStranded(this::isMined, tipHeight);
         }
     }
 
@@ -141,7 +142,11 @@ final class SeedCoins {
 
     /** In a block, and not spent in one. */
     private boolean isInChain(OutPoint coin) {
-        return ledger.own(coin).filter(output -> output.height() > 0).isPresent() && ledger.spentAt(coin).isEmpty();
+        return isMined(coin) && ledger.spentAt(coin).isEmpty();
+    }
+
+    private boolean isMined(OutPoint coin) {
+        return ledger.own(coin).filter(output -> output.height() > 0).isPresent();
     }
 
     synchronized void disconnect(Block block) {
