@@ -185,6 +185,16 @@ class OutsideFundingTest {
 
     // --- what does not fit ---
 
+    /** The PSBT to begin with pays it already. No commitment spends a second output: only the peer could free that. */
+    @Test
+    void theChannelIsNotPaidTwice() throws Exception {
+        begin(true);
+        for (Output again : List.of(CHANNEL, new Output(400_000, CHANNEL.scriptPubkey()))) {
+            assertRefused(Code.INVALID_ARGUMENT, "more than once",
+                    new Step.Verify(paying(CHANNEL, again).encode(), false));
+        }
+    }
+
     @Test
     void nothingButTheVerifiedTransactionFundsIt() throws Exception {
         begin(true);
