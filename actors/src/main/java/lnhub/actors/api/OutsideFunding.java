@@ -96,6 +96,8 @@ final class OutsideFunding {
         UnsignedTransaction transaction = psbt.transaction();
         Refusals.check(transaction.outputs().contains(output()), "the PSBT does not pay " + output().amountSat()
                 + " sat to the channel's address");
+        Refusals.check(transaction.outputs().stream().map(Output::scriptPubkey).filter(output().scriptPubkey()::equals)
+                .count() == 1, "the PSBT pays the channel's address more than once: all but one would be lost");
         Refusals.check(!transaction.inputs().isEmpty(), "the PSBT has no inputs");
         verified = Optional.of(transaction);
         if (!verify.last()) {
