@@ -13,10 +13,10 @@ public final class ClaimWeight {
     /** What is left of a coin goes to a P2WPKH output. */
     private static final int CHANGE_WEIGHT = 4 * (8 + 1 + 22);
     /**
-     * HTLCs that we offer are taken back together only where they expire together, and any payer can see to it that
-     * they do not: then each has a coin of its own, and change.
+     * HTLCs are claimed together only where they expire together, or where their preimages come together. Any payer can
+     * see to it that they do not: then each has a coin of its own, and change.
      */
-    static final int ALONE_WEIGHT = ClaimBatch.COIN_WEIGHT + CHANGE_WEIGHT;
+    private static final int ALONE_WEIGHT = ClaimBatch.COIN_WEIGHT + CHANGE_WEIGHT;
 
     private ClaimWeight() {
     }
@@ -61,7 +61,7 @@ public final class ClaimWeight {
         long offered = commitments.offered().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count();
         long left = offered - taken
                 + commitments.received().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count();
-        return left <= 0 || !format.hasAnchors() ? 0 : left * ofEach(format) + Math.min(left, offered) * ALONE_WEIGHT;
+        return left <= 0 || !format.hasAnchors() ? 0 : left * ofEach(format);
     }
 
     static long ofCommitment(CommitmentFormat format) {
@@ -70,6 +70,6 @@ public final class ClaimWeight {
 
     /** With what it adds to the commitment. */
     static long ofEach(CommitmentFormat format) {
-        return format.htlcTxWeight(false) + format.commitmentWeight(1) - format.commitmentWeight(0);
+        return format.htlcTxWeight(false) + ALONE_WEIGHT + format.commitmentWeight(1) - format.commitmentWeight(0);
     }
 }

@@ -55,14 +55,12 @@ final class SmallHtlcs {
             }
         }
         long leastOfferedMsat = leastOfferedMsat(commitments, context);
-        int offered = 0;
         for (Htlc.Offered htlc : commitments.offered().htlcs()) {
             if (htlc.amountMsat() >= leastOfferedMsat) {
                 worthClaimingMsat.add(htlc.amountMsat());
-                offered++;
             }
         }
-        this.payable = payable(commitments, offered, context);
+        this.payable = payable(commitments, context);
     }
 
     /**
@@ -97,8 +95,8 @@ final class SmallHtlcs {
         return Math.min(paidPerKw, FeeExposure.lowestFeerate(commitments)) < timelyPerKw(context) ? Long.MAX_VALUE : 0;
     }
 
-    /** For so many claims the wallet has coins, whatever others need. @param offered how many of them are ours */
-    private static long payable(Commitments commitments, int offered, Context context) {
+    /** For so many claims the wallet has coins, whatever others need. */
+    private static long payable(Commitments commitments, Context context) {
         CommitmentFormat format = commitments.params().format();
         long reserveSat = context.policy().claimReserveSat();
         if (!format.hasAnchors() || reserveSat == 0) {
@@ -107,8 +105,7 @@ final class SmallHtlcs {
         long knownSat = context.feerates().claimSat(ClaimWeight.of(commitments));
         long paidWeight = (knownSat == 0 ? reserveSat : knownSat) * 1_000
                 / Math.max(1, context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY));
-        long aloneWeight = (long) offered * ClaimWeight.ALONE_WEIGHT;
-        return Math.max(0, paidWeight - ClaimWeight.ofCommitment(format) - aloneWeight) / ClaimWeight.ofEach(format);
+        return Math.max(0, paidWeight - ClaimWeight.ofCommitment(format)) / ClaimWeight.ofEach(format);
     }
 
     private void add(long amountMsat) {
@@ -173,12 +170,12 @@ final class SmallHtlcs {
         }
         int offered = commitments.offered().size() + proposed.size();
         if (asked.amountMsat() < leastMsat
-                || offered + commitments.received().size() <= payable(commitments, offered, context)) {
+                || offered + commitments.received().size() <= payable(commitments, context)) {
             return false;
         }
         List<Long> alikeMsat =
                 new ArrayList<>(offeredMsat(commitments, proposed).filter(msat -> msat >= leastMsat).toList());
-        long payable = payable(commitments, alikeMsat.size(), context);
+        long payable = payable(commitments, context);
         commitments.received().htlcs().stream().filter(htlc -> htlc.assignment().isPresent())
                 .forEach(htlc -> alikeMsat.add(htlc.amountMsat()));
         return unpayableMsat(alikeMsat, payable) > context.policy().maxDustExposureMsat();
