@@ -105,7 +105,10 @@ final class SmallHtlcs {
         long knownSat = context.feerates().claimSat(ClaimWeight.of(commitments));
         long paidWeight = (knownSat == 0 ? reserveSat : knownSat) * 1_000
                 / Math.max(1, context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY));
-        return Math.max(0, paidWeight - ClaimWeight.ofCommitment(format)) / ClaimWeight.ofEach(format);
+        // With its last words the peer can fill all its slots, and the commitment is paid for before any claim.
+        long slotsWeight = format.commitmentWeight(commitments.params().local().maxAcceptedHtlcs())
+                - format.commitmentWeight(0);
+        return Math.max(0, paidWeight - ClaimWeight.ofCommitment(format) - slotsWeight) / ClaimWeight.ofEach(format);
     }
 
     private void add(long amountMsat) {
