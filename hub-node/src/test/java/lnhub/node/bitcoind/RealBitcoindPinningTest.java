@@ -33,6 +33,11 @@ class RealBitcoindPinningTest {
         cases.aCommitmentIsPinnedWithTwoChildren(revoked);
     }
 
+    @Test
+    void soIsARevokedOneWithoutAnAnchorOfTheHubs() {
+        new PinningCases(ledger, true).aCommitmentIsPinnedWithTwoChildren(true);
+    }
+
     @ParameterizedTest(name = "it expires {0} blocks later")
     @ValueSource(ints = {0, 12})
     void theOnlyCoinTakesBackTheHtlcBesideAPinnedOne(int blocksLater) {

@@ -17,6 +17,7 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.OurCommitmentClaims;
 import lnhub.protocol.claims.TestChain;
+import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -54,10 +55,16 @@ public final class PinningCases {
 
     /** Opens the channel, for one case. */
     public PinningCases(TestLedger ledger) {
+        this(ledger, false);
+    }
+
+    /** @param peerOpens whether he opens it, with nothing for the hub, which is Bob then */
+    public PinningCases(TestLedger ledger, boolean peerOpens) {
         this.ledger = ledger;
-        this.chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, ONE_COIN, ChannelPolicy.DEFAULT);
-        this.hub = chained.alice;
-        this.peer = chained.bob;
+        this.chained = peerOpens ? ChainedPair.open(ledger, ONE_COIN, ChannelPolicy.DEFAULT, PinningCases::openCheaply)
+                : ChainedPair.open(CommitmentFormat.ANCHORS, ledger, ONE_COIN, ChannelPolicy.DEFAULT);
+        this.hub = peerOpens ? chained.bob : chained.alice;
+        this.peer = chained.peerOf(hub);
         this.expiry = ledger.height() + 24;
         chained.pair.hold = true;
         peer.mute = true;
@@ -81,7 +88,9 @@ public final class PinningCases {
         hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, pinned.transaction()));
         hub.tell(new Command.Settle(0, FULFILLED, Optional.empty()));
         // The revoked commitment has no HTLC: what is to be had there is all of the peer's balance.
-        long dueSat = revoked ? ChainedPair.CAPACITY_SAT / 2 : HTLC_SAT;
+        Commitment commitment = pinned.commitment();
+        long dueSat = !revoked ? HTLC_SAT
+                : commitment.outputs().get(commitment.toHolderOutput().orElseThrow()).output().amountSat();
         while (ledger.height() < expiry - 1 && !hasTaken(dueSat)) {
             lookAndMine();
         }
@@ -265,6 +274,13 @@ public final class PinningCases {
     }
 
     // --- the peer ---
+
+    /** On a day when blocks took everything. */
+    private static void openCheaply(Pair pair) {
+        pair.alice.node.feeratePerKw = 253;
+        pair.bob.node.feeratePerKw = 253;
+        pair.opened(CommitmentFormat.ANCHORS, ChainedPair.CAPACITY_SAT, 0);
+    }
 
     /** It takes a block, which must have nothing of the channel's: nobody is told what is in it. */
     private List<FeeInput> peersCoins(int count) {

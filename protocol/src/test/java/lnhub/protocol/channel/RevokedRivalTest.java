@@ -68,6 +68,20 @@ class RevokedRivalTest {
         assertThat(chained.gainedSat(chained.bob)).isGreaterThan(ChainedPair.CAPACITY_SAT / 2 + HTLC_SAT);
     }
 
+    /** So can the first commitment of a channel that the peer has opened, though it has no anchor of the hub's. */
+    @Test
+    void soItIsWhereTheHubHadNothingInIt() {
+        Bytes revoked = payAndPin(0, 2);
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, revoked));
+        chained.mine(EXPIRY - ledger.height());
+
+        assertThat(chained.spender()).as("when the HTLC expires; refused: %s", chained.book.refused())
+                .hasValue(ChainTransaction.parse(revoked));
+        chained.mineUntilClosed(chained.bob, 20);
+        assertThat(chained.gainedSat(chained.bob)).isGreaterThan(ChainedPair.CAPACITY_SAT * 99 / 100);
+        assertThat(chained.bob.keepsCoinsFor()).isEmpty();
+    }
+
     /** The process dies before it hears that a coin is kept; then a block has the revoked commitment by itself. */
     @Test
     void keepsNoCoinOnceItIsInABlock() {
