@@ -140,10 +140,10 @@ final class AnchorPlan {
                         Optional.empty());
     }
 
+    /** A revoked one in which we had nothing lacks our anchor: the penalty for the peer's balance does as well. */
     private static Optional<Claim> anchor(FundedChannel channel, ChainTransaction commitment, FundingSpend kind) {
-        return channel.format().hasAnchors() ? AnchorClaim.of(channel, commitment)
-                : AnchorClaim.substitute(channel, commitment,
-                        kind instanceof FundingSpend.Revoked revoked ? Optional.of(revoked) : Optional.empty());
+        return AnchorClaim.of(channel, commitment).or(() -> AnchorClaim.substitute(channel, commitment,
+                kind instanceof FundingSpend.Revoked revoked ? Optional.of(revoked) : Optional.empty()));
     }
 
     /** One that has waited for calm for a day, or must not wait, pays what the next blocks ask for. */

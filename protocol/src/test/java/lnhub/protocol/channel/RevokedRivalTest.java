@@ -37,23 +37,29 @@ class RevokedRivalTest {
             chained.bob.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, revoked));
         }
         chained.mine(EXPIRY - ledger.height());
-        assertThat(((OnChain) chained.bob.end.state()).facts().taken())
-                .as("what the hub has when the HTLC expires; refused: %s", chained.book.refused()).isNotEmpty();
+        assertThat(takenSat()).as("what the hub has when the HTLC expires; refused: %s", chained.book.refused())
+                .isGreaterThanOrEqualTo(HTLC_SAT);
     }
 
-    /** The coin of a child that was refused has paid for something else, and a restart forgets the refusal. */
-    @Test
-    void isOutbidAlsoWithAnotherCoinAfterARestart() {
+    /**
+     * The coin of a child that was refused has paid for something else, and a restart forgets the refusal.
+     *
+     * @param told whether the hub then hears of the revoked one, or believes that the mempool has its own
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void isOutbidAlsoWithAnotherCoinAfterARestart(boolean told) {
         Bytes revoked = payAndPin(0, 1);
-        chained.bob.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, revoked));
         while (!(chained.bob.end.state() instanceof OnChain state) || state.claims().isEmpty()) {
             chained.mine(1);
         }
         chained.bob.pay(state.claims().getFirst().coins().getFirst());
         chained.bob.restart();
-        chained.bob.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, revoked));
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding,
+                told ? revoked : state.transaction().orElseThrow()));
         chained.mine(EXPIRY - ledger.height());
-        assertThat(((OnChain) chained.bob.end.state()).facts().taken()).as("when the HTLC expires").isNotEmpty();
+
+        assertThat(takenSat()).as("when the HTLC expires").isGreaterThanOrEqualTo(HTLC_SAT);
     }
 
     /** Then bitcoind lets no commitment with a child take its place: but it can be brought into a block itself. */
@@ -95,6 +101,13 @@ class RevokedRivalTest {
         chained.mine(1);
         assertThat(chained.spender()).hasValue(ChainTransaction.parse(revoked));
         assertThat(chained.bob.keepsCoinsFor()).isEmpty();
+    }
+
+    /** What blocks have given the hub of the commitment that is in one. */
+    private long takenSat() {
+        return chained.spender().map(commitment -> commitment.outputs().stream().mapToLong(output ->
+                chained.book.spentSat(chained.bob.end.node, commitment, output.amountSat())).max().orElseThrow())
+                .orElse(0L);
     }
 
     /** @return the revoked commitment, which is in the mempool */
