@@ -70,7 +70,18 @@ public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeig
     /** Whether we have taken it for good; an HTLC transaction only moves it to an output of its own. */
     private static boolean isLast(Claim claim, ChainFacts.Taken taken, OnChain state) {
         return claim.secondStage().isEmpty()
-                && state.claims().stream().anyMatch(ours -> ours.txid().equals(taken.txid()));
+                && (isOnlyOurWay(claim, taken) || state.claims().stream().anyMatch(c -> c.txid().equals(taken.txid())));
+    }
+
+    /** A block may have a claim of ours that we had replaced, and so forgotten. */
+    private static boolean isOnlyOurWay(Claim claim, ChainFacts.Taken taken) {
+        return switch (claim.kind()) {
+            case HTLC_EXPIRED -> !taken.preimage();
+            case HTLC_PREIMAGE -> taken.preimage();
+            // The cheater can only move it to an output of his HTLC transaction.
+            case PENALTY_HTLC -> taken.created().isEmpty();
+            default -> !claim.isContested(taken.height());
+        };
     }
 
     private static Optional<PendingHtlc> htlc(Claim claim, OnChain state, ChainClaims claims) {
