@@ -76,7 +76,8 @@ final class MemberQueries {
         ClusterEvent.CurrentClusterState cluster = Cluster.get(services.system()).state();
         List<Member> members = new ArrayList<>();
         cluster.getMembers().forEach(members::add);
-        Optional<Placement> placement = placement(members);
+        Optional<Placement> placement =
+                Settled.in(services.system()).missesOne() ? Optional.empty() : placement(members);
         Set<Address> settled = Settled.in(services.system()).addresses();
         return members.stream().map(member -> {
             Address address = member.address();

@@ -34,7 +34,7 @@ public final class PlacedById<M> extends ShardingMessageExtractor<ShardingEnvelo
         int shards = system.settings().config().getInt("akka.cluster.sharding.number-of-shards");
         return entity.withMessageExtractor(new PlacedById<M>(shards))
                 .withAllocationStrategy(new PlacementStrategy(system, shards, moves,
-                        Settled.in(system)::addresses));
+                        Settled.in(system)::addresses, Settled.in(system)::missesOne));
     }
 
     @Override

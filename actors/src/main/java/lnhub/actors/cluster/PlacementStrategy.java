@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import scala.collection.immutable.IndexedSeq;
@@ -23,13 +24,14 @@ import scala.jdk.javaapi.CollectionConverters;
 /**
  * Puts shards where {@link Placement} says, those of all kinds of entities alike: so a peer and its channels live in
  * one process, and a message crosses the cluster once at most on its way in. Moves a few at a time, since a channel
- * that moves is away for a moment, and none while a process starts, see {@link Settled}.
+ * that moves is away for a moment, and none while a process starts or is missed, see {@link Settled}.
  */
 final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationStrategy {
     private final Cluster cluster;
     private final int shards;
     private final Moves moves;
     private final Supplier<Set<Address>> settled;
+    private final BooleanSupplier missesOne;
     private Map<Set<String>, Placement> placed = Map.of();
     private Set<ActorRef> known = Set.of();
     /** Akka offers no shards to a process that hands over its own, but asks where they belong as if it stayed. */
@@ -38,12 +40,15 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
     /**
      * @param moves   shared by the kinds of entities that are to move together
      * @param settled which processes have been at work for a while: {@link Settled}
+     * @param missesOne whether one of them has gone lately
      */
-    PlacementStrategy(ActorSystem<?> system, int shards, Moves moves, Supplier<Set<Address>> settled) {
+    PlacementStrategy(ActorSystem<?> system, int shards, Moves moves, Supplier<Set<Address>> settled,
+            BooleanSupplier missesOne) {
         this.cluster = Cluster.get(system);
         this.shards = shards;
         this.moves = moves;
         this.settled = settled;
+        this.missesOne = missesOne;
     }
 
     @Override
@@ -81,7 +86,9 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
     }
 
     private int most(Map<ActorRef, IndexedSeq<String>> current) {
-        if (!current.keySet().stream().map(this::address).allMatch(settled.get()::contains)) {
+        // One that has settled and has no region is about to go.
+        Set<Address> hosts = current.keySet().stream().map(this::address).collect(Collectors.toSet());
+        if (!hosts.equals(settled.get()) || missesOne.getAsBoolean()) {
             return 0;
         }
         return current.values().stream().anyMatch(IndexedSeq::isEmpty) ? Moves.FIRST : Moves.AT_ONCE;

@@ -12,6 +12,7 @@ import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.cluster.typed.Cluster;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -21,9 +22,13 @@ import java.util.stream.Collectors;
  */
 public final class Settled implements Extension {
     private static final ServiceKey<Void> KEY = ServiceKeys.named("settled");
+    /** A process that has ended is usually started again by then. */
+    private static final Duration BACK_WITHIN = Duration.ofMinutes(5);
 
     private final ActorSystem<?> system;
     private volatile Set<Address> addresses = Set.of();
+    /** By {@link System#nanoTime}: when one has gone, unless one has come since. */
+    private volatile OptionalLong goneAt = OptionalLong.empty();
 
     private static final class Id extends ExtensionId<Settled> {
         private static final Id ID = new Id();
@@ -48,10 +53,17 @@ public final class Settled implements Extension {
         return Behaviors.setup(context -> {
             system.receptionist().tell(Receptionist.subscribe(KEY, context.getSelf()));
             return Behaviors.receiveMessage(listing -> {
-                addresses = listing.getServiceInstances(KEY).stream().map(this::address).collect(Collectors.toSet());
+                changed(listing.getServiceInstances(KEY).stream().map(this::address).collect(Collectors.toSet()));
                 return Behaviors.same();
             });
         });
+    }
+
+    private void changed(Set<Address> now) {
+        if (!now.equals(addresses)) {
+            goneAt = addresses.containsAll(now) ? OptionalLong.of(System.nanoTime()) : OptionalLong.empty();
+        }
+        addresses = now;
     }
 
     private Address address(ActorRef<?> process) {
@@ -69,5 +81,13 @@ public final class Settled implements Extension {
 
     public Set<Address> addresses() {
         return addresses;
+    }
+
+    /**
+     * Whether one has gone lately, and may be back soon. Those that are left keep what they have meanwhile: to even
+     * their shares out would cut off peers that had nothing to do with it, and again when it is back.
+     */
+    public boolean missesOne() {
+        return goneAt.stream().anyMatch(since -> System.nanoTime() - since < BACK_WITHIN.toNanos());
     }
 }

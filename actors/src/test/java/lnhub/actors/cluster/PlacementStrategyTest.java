@@ -17,6 +17,7 @@ import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
+import akka.cluster.typed.Leave;
 import com.typesafe.config.Config;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -129,6 +131,22 @@ class PlacementStrategyTest {
         } while (!apart.isEmpty() || used.size() != processes);
     }
 
+    @Test
+    void aProcessIsMissedUntilAnotherHasSettled() throws Exception {
+        Settled settled = Settled.in(start());
+        start();
+        TestClusters.await(() -> settled.addresses().size() == 2);
+        assertThat(settled.missesOne()).isFalse();
+
+        ActorSystem<Void> second = systems.getLast();
+        Cluster.get(second).manager().tell(Leave.create(Cluster.get(second).selfMember().address()));
+        TestClusters.await(settled::missesOne);
+        start();
+        TestClusters.await(() -> settled.addresses().size() == 2);
+
+        assertThat(settled.missesOne()).isFalse();
+    }
+
     /** Nobody would answer there, and peers would be cut off until Akka gives up after a minute. */
     @Test
     void nothingIsMovedAwayFromAProcessThatIsGone() {
@@ -137,7 +155,7 @@ class PlacementStrategyTest {
         akka.actor.ActorRef here = region(system, "akka://placement");
         akka.actor.ActorRef gone = region(system, "akka://placement@127.0.0.1:1");
         PlacementStrategy strategy = new PlacementStrategy(system, 64, new Moves(), () ->
-                Set.of(Cluster.get(system).selfMember().address(), gone.path().address()));
+                Set.of(Cluster.get(system).selfMember().address(), gone.path().address()), () -> false);
         assertThat(moves(strategy, Map.of(here, shards(), gone, shards("1", "2", "3")))).isEmpty();
     }
 
@@ -151,7 +169,8 @@ class PlacementStrategyTest {
             akka.actor.ActorRef other = region(system,
                     Cluster.get(members.getLast().system()).selfMember().address().toString());
             Set<Address> settled = new HashSet<>(Set.of(Cluster.get(system).selfMember().address()));
-            PlacementStrategy strategy = new PlacementStrategy(system, 64, inQuickRounds(), () -> settled);
+            AtomicBoolean missed = new AtomicBoolean();
+            PlacementStrategy strategy = new PlacementStrategy(system, 64, inQuickRounds(), () -> settled, missed::get);
             var joined = Map.of(here, shardsBelow(64), other, shards());
             assertThat(moves(strategy, joined)).as("to one that still starts").isEmpty();
             assertThat(allocated(strategy, joined)).as("nor does it get what is nowhere").containsOnly(here);
@@ -159,6 +178,12 @@ class PlacementStrategyTest {
             assertThat(moves(strategy, joined)).as("to one that has none yet").hasSize(Moves.FIRST);
             assertThat(moves(strategy, Map.of(here, shardsBelow(63), other, shards("63")))).hasSize(Moves.AT_ONCE);
             assertThat(allocated(strategy, joined)).containsOnly(here, other);
+            settled.add(region(system, "akka://hub@127.0.0.1:1").path().address());
+            assertThat(moves(strategy, joined)).as("while a third one stops").isEmpty();
+            settled.removeIf(address -> address.getPort().orElse(0) == 1);
+            missed.set(true);
+            assertThat(moves(strategy, joined)).as("while it may come back").isEmpty();
+            missed.set(false);
             settled.clear();
             assertThat(allocated(strategy, joined)).as("all start").containsOnly(here, other);
             settled.addAll(Set.of(Cluster.get(system).selfMember().address(), other.path().address()));

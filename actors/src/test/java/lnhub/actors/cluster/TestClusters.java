@@ -8,8 +8,10 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 
@@ -25,6 +27,16 @@ public final class TestClusters {
                 .withFallback(ConfigFactory.parseResources(TestClusters.class.getClassLoader(),
                         "lnhub/actors/cluster.conf"))
                 .withFallback(ConfigFactory.load()).resolve();
+    }
+
+    /** Until the test's time is over. */
+    static void await(Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            LockSupport.parkNanos(5_000_000);
+        }
     }
 
     /** A process that is its own cluster, with a journal in memory that writes bytes. It is up when this returns. */

@@ -1,5 +1,6 @@
 package lnhub.actors.cluster;
 
+import static lnhub.actors.cluster.TestClusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
@@ -14,10 +15,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Processes;
@@ -38,15 +37,6 @@ class WhoEndsTest extends ProcessesFixture {
     private static Config slow(Config database) {
         return database.withValue("akka-persistence-jdbc.shared-databases.slick.db.connectionInitSql",
                 ConfigValueFactory.fromAnyRef("SELECT pg_sleep(4.4)"));
-    }
-
-    private static void await(Callable<Boolean> condition) throws Exception {
-        while (!condition.call()) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            LockSupport.parkNanos(5_000_000);
-        }
     }
 
     private static void execute(Connection connection, String sql) throws SQLException {
