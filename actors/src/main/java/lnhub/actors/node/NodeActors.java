@@ -201,8 +201,8 @@ public final class NodeActors {
     private void shareWallet() {
         WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
                 settings.network() == InvoiceNetwork.REGTEST);
-        share.follow(outside.view(), outside.wallet(), this::areCounted);
-        system.scheduler().scheduleWithFixedDelay(COUNT_AGAIN, COUNT_AGAIN, share::count, system.executionContext());
+        Runnable look = share.follow(outside.view(), outside.wallet(), this::areCounted);
+        system.scheduler().scheduleWithFixedDelay(COUNT_AGAIN, COUNT_AGAIN, look, system.executionContext());
     }
 
     /** Not by isAwake: strangers that open channels all the time could keep that from being true. */

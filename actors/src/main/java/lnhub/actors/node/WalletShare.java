@@ -44,16 +44,29 @@ final class WalletShare {
         this.assumed = assumed;
     }
 
-    /** @param counted whether all channels are awake: only then it is known how many there are */
-    void follow(ChainView view, Wallet wallet, BooleanSupplier counted) {
+    /**
+     * @param counted whether all channels are awake: only then it is known how many there are
+     * @return what to run every few seconds: until the wallet's coins are known few large HTLCs are taken on
+     */
+    Runnable follow(ChainView view, Wallet wallet, BooleanSupplier counted) {
         view.claimsMayCost(ownWeight -> of(ownWeight, view.feerateWithin(FeePolicy.SECURITY_DELAY)));
-        view.onBlock(tip -> wallet.balance().whenComplete((has, failure) -> {
+        view.onBlock(tip -> ask(wallet, tip.height(), counted));
+        return () -> {
+            count();
+            if (walletSat == UNKNOWN && counted.getAsBoolean()) {
+                ask(wallet, view.height(), counted);
+            }
+        };
+    }
+
+    private void ask(Wallet wallet, int height, BooleanSupplier counted) {
+        wallet.balance().whenComplete((has, failure) -> {
             if (failure == null && counted.getAsBoolean()) {
-                has(tip.height(), has);
+                has(height, has);
             } else {
                 walletSat = UNKNOWN;
             }
-        }));
+        });
     }
 
     /**

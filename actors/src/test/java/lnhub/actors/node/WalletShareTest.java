@@ -2,10 +2,21 @@ package lnhub.actors.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.actors.api.TestStates;
+import lnhub.actors.chain.ChainView;
+import lnhub.actors.chain.FeeRates;
+import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.Test;
@@ -36,6 +47,25 @@ class WalletShareTest {
         channels.update(TestStates.ref(1), TestStates.normal(1), true, 1);
         share.count();
         assertThat(channels.claimWeight()).as("nothing is in flight").isZero();
+    }
+
+    /** The next block may be an hour away, and until then few large HTLCs would be taken on. */
+    @Test
+    void afterAStartTheWalletIsAskedOnceAllChannelsAreCounted() {
+        open(1);
+        AtomicBoolean counted = new AtomicBoolean();
+        Wallet wallet = (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
+                (proxy, balance, none) -> CompletableFuture.completedFuture(new Wallet.Balance(WALLET_SAT, 0, 0, 0)));
+        ChainView view = new ChainView(new Tip(HEIGHT, Bytes32.ZEROES),
+                new FeeRates(new TreeMap<>(Map.of(1, FEERATE_PER_KW)), FEERATE_PER_KW), InstantSource.system(),
+                Duration.ofHours(1));
+        Runnable look = share.follow(view, wallet, counted::get);
+
+        look.run();
+        assertThat(view.claimSat(0)).isZero();
+        counted.set(true);
+        look.run();
+        assertThat(view.claimSat(0)).isEqualTo(WALLET_SAT);
     }
 
     /** Any peer knows an address of ours: it pays to it, has large HTLCs paid on, and replaces the payment. */
