@@ -33,6 +33,7 @@ import lnhub.actors.cluster.Settled;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.node.NodeSettings;
+import lnhub.actors.node.Rehearsal;
 import lnhub.actors.peer.Transport;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindStartup;
@@ -54,6 +55,7 @@ import lnhub.persistence.tables.Compaction;
 import lnhub.persistence.tables.Durability;
 import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Processes;
+import lnhub.protocol.channel.ClaimWeight;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
@@ -146,19 +148,30 @@ public final class HubNode implements RunningNode {
         assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, random, chain, view, wallet,
                 tables, acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT,
                         random)), epoch::isLost, this::blind);
-        keepReserve(wallet, config.chain(), network.isMainnet(), view);
+        keepReserve(wallet, config.chain(), network.isMainnet(), view, settings.channels().maxAcceptedHtlcs());
         membership.follow(() -> Duration.between(view.heard(), Instant.now()), () -> stop(DEAF));
         membership.join(system);
         listen(config, seed, tables);
+        settle(config.cluster().enabled());
+    }
+
+    /** @param beside whether there may be other processes, from which channels will move here */
+    private void settle(boolean beside) {
+        if (beside) {
+            Rehearsal.begin(Adapter.toTyped(system));
+        }
         Settled.in(Adapter.toTyped(system)).after(SETTLING);
     }
 
     /** What channels were promised for the HTLCs that they have taken is not spent meanwhile, see WalletShare. */
-    private void keepReserve(Wallet wallet, NodeConfig.Chain config, boolean mainnet, ChainView view) {
+    private void keepReserve(Wallet wallet, NodeConfig.Chain config, boolean mainnet, ChainView view, int slots) {
         NodeChannels channels = assembly.actors().directory();
         boolean promises = mainnet && config.feeReservePerChannelSat() > 0;
-        wallet.feeReserve(() -> Math.max(config.feeReserveSat(channels.withAnchors()), promises
-                ? channels.claimWeight() * view.feerateWithin(FeePolicy.SECURITY_DELAY) / 1000 : 0));
+        wallet.feeReserve(() -> {
+            long weight = promises ? channels.claimWeight() : 0;
+            return Math.max(config.feeReserveSat(channels.withAnchors()), weight == 0 ? 0
+                    : (weight + ClaimWeight.ofSlots(slots)) * view.feerateWithin(FeePolicy.SECURITY_DELAY) / 1000);
+        });
     }
 
     /** The wallet is opened once the process has joined its cluster: there are actors by then. */

@@ -68,6 +68,11 @@ public final class ClaimWeight {
         return format.commitmentWeight(0) + AnchorPlan.CHILD_WEIGHT;
     }
 
+    /** What a peer can add to our commitment with its last words, by filling so many slots. */
+    public static long ofSlots(int slots) {
+        return CommitmentFormat.ANCHORS.commitmentWeight(slots) - CommitmentFormat.ANCHORS.commitmentWeight(0);
+    }
+
     /** With what it adds to the commitment. */
     static long ofEach(CommitmentFormat format) {
         return format.htlcTxWeight(false) + ALONE_WEIGHT + format.commitmentWeight(1) - format.commitmentWeight(0);

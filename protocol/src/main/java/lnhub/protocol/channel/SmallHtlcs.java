@@ -105,9 +105,8 @@ final class SmallHtlcs {
         long knownSat = context.feerates().claimSat(ClaimWeight.of(commitments));
         long paidWeight = (knownSat == 0 ? reserveSat : knownSat) * 1_000
                 / Math.max(1, context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY));
-        // With its last words the peer can fill all its slots, and the commitment is paid for before any claim.
-        long slotsWeight = format.commitmentWeight(commitments.params().local().maxAcceptedHtlcs())
-                - format.commitmentWeight(0);
+        // The commitment is paid for before any claim.
+        long slotsWeight = ClaimWeight.ofSlots(commitments.params().local().maxAcceptedHtlcs());
         return Math.max(0, paidWeight - ClaimWeight.ofCommitment(format) - slotsWeight) / ClaimWeight.ofEach(format);
     }
 

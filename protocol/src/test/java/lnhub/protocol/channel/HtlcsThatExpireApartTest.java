@@ -94,7 +94,7 @@ class HtlcsThatExpireApartTest {
         // That chain takes transactions for heavier than they are.
         ledger.fullBelowPerKw = ESTIMATE_PER_KW * 3 / 5;
         hub.end.node.feeratePerKw = ESTIMATE_PER_KW;
-        hub.end.node.claimSat = 5_000_000;
+        chained.ends().forEach(end -> end.end.node.claimSat = 5_000_000);
     }
 
     private void part() {

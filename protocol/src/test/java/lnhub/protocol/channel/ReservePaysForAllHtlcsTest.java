@@ -23,8 +23,8 @@ class ReservePaysForAllHtlcsTest {
 
     /** @param blocksAskPerKw 10, 20 and 50 sat/vB @param least that are paid on: a healthy hub carries what it can */
     @ParameterizedTest
-    @CsvSource({"2500, 300000, 100, 18000", "5000, 300000, 50, 18000", "12500, 300000, 20, 31000",
-        "12500, 8000000, 100, 31000"})
+    @CsvSource({"2500, 450000, 100, 18000", "5000, 550000, 50, 18000", "12500, 850000, 20, 31000",
+        "12500, 8000000, 100, 31000", "2500, 300000, 60, 18000", "5000, 300000, 14, 18000", "12500, 300000, 1, 31000"})
     void whatIsPaidOnCanBeClaimed(int blocksAskPerKw, long walletSat, int least, long htlcSat) {
         ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(HEIGHT),
                 new TestWallet(1, walletSat, true), Records.with(Records.with(ChannelPolicy.DEFAULT,
