@@ -1,7 +1,6 @@
 package lnhub.protocol.channel;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Commitments;
@@ -24,7 +23,8 @@ final class SmallHtlcs {
     /** Funders leave their rate alone until estimates are a tenth above it. */
     private static final int LAG_PERCENT = 10;
 
-    private final long leastMsat;
+    /** From here on the wallet may pay for one. */
+    private final long claimedMsat;
     /** Below this one is claimed only together with others, and may be lost as well as cost the wallet. */
     private final long aloneMsat;
     private final long mostMsat;
@@ -42,8 +42,9 @@ final class SmallHtlcs {
         // That is how long there is for a claim once a silent peer's channel is closed.
         long feeratePerKw = context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY);
         // A claim may cost half of what it takes, see FeePolicy.budgetSat.
-        this.leastMsat = format.hasAnchors() ? 2 * feeratePerKw * format.htlcTxWeight(false)
+        long leastMsat = format.hasAnchors() ? 2 * feeratePerKw * format.htlcTxWeight(false)
                 : leastWithoutAnchorsMsat(commitments, link.proposed(), context);
+        this.claimedMsat = claimedMsat(commitments, context);
         this.aloneMsat = aloneMsat(leastMsat, commitments, context);
         this.outputMsat = format.hasAnchors()
                 ? feeratePerKw * (format.commitmentWeight(1) - format.commitmentWeight(0)) : 0;
@@ -54,9 +55,8 @@ final class SmallHtlcs {
                 add(htlc.amountMsat());
             }
         }
-        long leastOfferedMsat = leastOfferedMsat(commitments, context);
         for (Htlc.Offered htlc : commitments.offered().htlcs()) {
-            if (htlc.amountMsat() >= leastOfferedMsat) {
+            if (htlc.amountMsat() >= claimedMsat) {
                 worthClaimingMsat.add(htlc.amountMsat());
             }
         }
@@ -71,6 +71,13 @@ final class SmallHtlcs {
         return !commitments.params().format().hasAnchors() ? leastMsat : leastMsat
                 + 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY)
                         * (ClaimBatch.FRAME_WEIGHT + ClaimBatch.COIN_WEIGHT);
+    }
+
+    /** Beside a larger one an HTLC is claimed as soon as it brings more than it adds to the fee. */
+    private static long claimedMsat(Commitments commitments, Context context) {
+        long addedWeight = commitments.params().format().htlcTxWeight(true) - ClaimBatch.FRAME_WEIGHT;
+        return Math.max(commitments.params().local().dustLimitSat() * 1_000,
+                addedWeight * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY));
     }
 
     /** What a transaction must pay to which nothing can be added, to be in a block before an HTLC has expired. */
@@ -112,7 +119,7 @@ final class SmallHtlcs {
 
     private void add(long amountMsat) {
         atStakeMsat += atStakeMsat(amountMsat);
-        if (amountMsat >= leastMsat) {
+        if (amountMsat >= claimedMsat) {
             worthClaimingMsat.add(amountMsat);
         }
     }
@@ -128,7 +135,7 @@ final class SmallHtlcs {
             return false;
         }
         add(htlc.amountMsat());
-        if (htlc.amountMsat() < leastMsat || unpayableMsat(worthClaimingMsat, payable) <= mostMsat) {
+        if (htlc.amountMsat() < claimedMsat || unpayableMsat(worthClaimingMsat, payable) <= mostMsat) {
             return true;
         }
         atStakeMsat -= atStakeMsat(htlc.amountMsat());
@@ -136,9 +143,11 @@ final class SmallHtlcs {
         return false;
     }
 
-    /** The most valuable ones are claimed first. */
+    /**
+     * Whoever sends HTLCs chooses which can be claimed first, and so which find the wallet empty: the most valuable.
+     */
     private static long unpayableMsat(List<Long> claimsMsat, long payable) {
-        return claimsMsat.size() <= payable ? 0 : claimsMsat.stream().sorted(Comparator.reverseOrder()).skip(payable)
+        return claimsMsat.size() <= payable ? 0 : claimsMsat.stream().sorted().skip(payable)
                 .mapToLong(Long::longValue).sum();
     }
 
@@ -164,21 +173,22 @@ final class SmallHtlcs {
         if (!(asked.origin().orElseThrow() instanceof Origin.Forwarded)) {
             return false;
         }
-        long leastMsat = leastOfferedMsat(commitments, context);
-        long aloneMsat = aloneMsat(leastMsat, commitments, context);
+        long aloneMsat = aloneOfferedMsat(commitments, context);
         if (asked.amountMsat() < aloneMsat && offeredMsat(commitments, proposed).filter(msat -> msat < aloneMsat)
                 .mapToLong(Long::longValue).sum() > context.policy().maxDustExposureMsat()) {
             return true;
         }
         int offered = commitments.offered().size() + proposed.size();
-        if (asked.amountMsat() < leastMsat
+        long claimedMsat = claimedMsat(commitments, context);
+        if (asked.amountMsat() < claimedMsat
                 || offered + commitments.received().size() <= payable(commitments, context)) {
             return false;
         }
         List<Long> alikeMsat =
-                new ArrayList<>(offeredMsat(commitments, proposed).filter(msat -> msat >= leastMsat).toList());
+                new ArrayList<>(offeredMsat(commitments, proposed).filter(msat -> msat >= claimedMsat).toList());
         long payable = payable(commitments, context);
-        commitments.received().htlcs().stream().filter(htlc -> htlc.assignment().isPresent())
+        commitments.received().htlcs().stream()
+                .filter(htlc -> htlc.assignment().isPresent() && htlc.amountMsat() >= claimedMsat)
                 .forEach(htlc -> alikeMsat.add(htlc.amountMsat()));
         return unpayableMsat(alikeMsat, payable) > context.policy().maxDustExposureMsat();
     }
