@@ -15,7 +15,7 @@ import lnhub.protocol.units.Bytes32;
 /** A hub on the simulated chain whose channels end there, and share its coins. It is Bob in each, and alone acts. */
 final class HubWithOneWallet {
     final SimChain chain = new SimChain();
-    private final TestNode hub = new TestNode(100);
+    final TestNode hub = new TestNode(100);
     private final List<Pair> pairs = new ArrayList<>();
 
     void earn(int coins, long coinSat) {
@@ -24,20 +24,30 @@ final class HubWithOneWallet {
 
     /** A channel that is closed by force with an HTLC of the peer's, whose preimage is not known yet. */
     Pair closedWith(long htlcSat, int expiry) {
+        Pair pair = open(5_000_000);
+        pair.pay(pair.alice, pairs.size(), htlcSat * 1000, expiry);
+        pair.exchange();
+        close(pair);
+        return pair;
+    }
+
+    /** A channel whose HTLCs are held. */
+    Pair open(long hubSat) {
         Pair pair = new Pair(new TestNode(pairs.size()), hub, pairs.size());
         pairs.add(pair);
         pair.announced = false;
         pair.checksTransactions = false;
-        pair.opened(CommitmentFormat.ANCHORS, 10_000_000, 5_000_000_000L);
+        pair.opened(CommitmentFormat.ANCHORS, 10_000_000, hubSat * 1000);
         chain.open((Live) pair.bob.state());
         pair.hold = true;
-        pair.pay(pair.alice, pairs.size(), htlcSat * 1000, expiry);
-        pair.exchange();
+        return pair;
+    }
+
+    void close(Pair pair) {
         pair.disconnect();
         pair.bob.effects.clear();
         tell(pair, new Command.PayDebts());
         tell(pair, new Command.PeerError("bye"));
-        return pair;
     }
 
     /** The next peer has been paid. */
@@ -113,7 +123,7 @@ final class HubWithOneWallet {
         return (OnChain) pair.bob.state();
     }
 
-    private void tell(Pair pair, Command command) {
+    void tell(Pair pair, Command command) {
         for (Queue<Command> mail = new ArrayDeque<>(List.of(command)); !mail.isEmpty();) {
             pair.bob.tell(mail.remove());
             List<Effect> effects = List.copyOf(pair.bob.effects);
