@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 class TwoPeersFallSilentTest {
     private static final int SAT_PER_VBYTE = 25;
     private static final int ESTIMATE_PER_KW = SAT_PER_VBYTE * 250;
-    /** For another peer and each satoshi per virtual byte, as the guide has it. */
-    private static final long ANOTHER_SAT = 10_500;
-    private static final long WALLET_SAT = 300_000 + ANOTHER_SAT * SAT_PER_VBYTE;
+    /** For each peer and each satoshi per virtual byte, as the guide has it. */
+    private static final long EACH_SAT = 165_000;
+    private static final long WALLET_SAT = 2 * EACH_SAT * SAT_PER_VBYTE;
     private static final int SLOTS = 240;
     private static final int HTLCS = 40;
     private static final long HTLC_SAT = 200_000;
