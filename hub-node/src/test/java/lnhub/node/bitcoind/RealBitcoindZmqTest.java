@@ -6,9 +6,12 @@ import fr.acinq.bitcoin.Transaction;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Tip;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -64,5 +67,39 @@ class RealBitcoindZmqTest extends ChainContract {
             rpc.call("sendrawtransaction", TestMoney.raw(tx).toHex());
             assertThat(told.transactions.poll(60, TimeUnit.SECONDS)).isNotNull();
         }
+    }
+
+    /**
+     * A channel pays for the commitment of which it heard last. A peer that swaps two of his and pins the first would
+     * have it pay for one that no mempool takes, until its HTLCs have expired.
+     */
+    @Test
+    void whatWasReplacedIsToldAgainWhenItsChildBringsItBack() throws Exception {
+        Transaction first = spendReward(1_000);
+        Transaction second = spendReward(2_000);
+        Transaction child = TestMoney.spend(first, TestMoney.pay(rewardSat() - 9_000));
+        Recording told = new Recording();
+        try (Chain patient = new BitcoindChain(bitcoind.config().withZmq(zmq(Duration.ofMinutes(10))))) {
+            patient.resume(tip(), told);
+            publish(first);
+            toldUpTo(first, told);
+            publish(second);
+            toldUpTo(second, told);
+
+            assertThat(get(chain.publishPackage(List.of(TestMoney.raw(first), TestMoney.raw(child)))))
+                    .isInstanceOf(Published.Accepted.class);
+            Transaction grandchild = TestMoney.spend(child, TestMoney.pay(rewardSat() - 10_000));
+            publish(grandchild);
+
+            assertThat(toldUpTo(grandchild, told)).contains(TestMoney.txid(first));
+        }
+    }
+
+    private static List<Bytes32> toldUpTo(Transaction last, Recording told) throws InterruptedException {
+        List<Bytes32> txids = new ArrayList<>();
+        while (!txids.contains(TestMoney.txid(last))) {
+            txids.add(Recording.next(told.transactions).txid());
+        }
+        return txids;
     }
 }
