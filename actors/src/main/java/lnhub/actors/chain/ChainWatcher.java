@@ -183,8 +183,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             case WatchFunding watch -> watchFunding(watch);
             case WatchOutputs watch -> watchOutputs(watch.ref(), watch.watch());
             case Forget forget -> forget(forget.ref());
-            case Unconfirmed seen -> outputs.spentBy(seen.transaction(), (ref, output) -> channels.accept(ref,
-                    new Command.OutputSpentUnconfirmed(output, seen.transaction().raw())));
+            case Unconfirmed seen -> outputs.spentBy(seen.transaction(), (ref, output) -> {
+                mempool.told(seen.transaction());
+                channels.accept(ref, new Command.OutputSpentUnconfirmed(output, seen.transaction().raw()));
+            });
             case Connected connected -> {
                 connected(connected.block());
                 connected.done().complete(null);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,7 +34,7 @@ final class MempoolLookups {
     private boolean asking;
     private long askedAgainNanos;
     /** What was there when all were looked up last. */
-    private volatile Set<Bytes32> known = Set.of();
+    private final AtomicReference<Set<Bytes32>> known = new AtomicReference<>(Set.of());
 
     /** @param found told of each transaction, by any thread */
     MempoolLookups(Chain chain, Consumer<ChainTransaction> found) {
@@ -60,9 +61,13 @@ final class MempoolLookups {
         chain.unconfirmedSpends(watched.get()).thenAccept(this::compare);
     }
 
+    /** A channel was told of it. If it is news, what it has replaced may be back by the next time, and is news then. */
+    void told(ChainTransaction spend) {
+        known.updateAndGet(txids -> txids.contains(spend.txid()) ? txids : Set.of());
+    }
+
     private void compare(List<ChainTransaction> spends) {
-        Set<Bytes32> before = known;
-        known = spends.stream().map(ChainTransaction::txid).collect(Collectors.toSet());
+        Set<Bytes32> before = known.getAndSet(spends.stream().map(ChainTransaction::txid).collect(Collectors.toSet()));
         spends.stream().filter(spend -> !before.contains(spend.txid())).forEach(found);
     }
 
@@ -102,7 +107,7 @@ final class MempoolLookups {
                 spends.forEach(found);
             } else {
                 // Next time all is told again: who has asked now may not have been there when something came.
-                known = Set.of();
+                known.set(Set.of());
                 LOG.warn("what spends {} outputs in the mempool is not known until it is looked up again: {}",
                         now.size(), failure.getMessage());
             }

@@ -34,6 +34,22 @@ class MempoolLookupsTest {
         assertThat(told).containsExactly(first, second);
     }
 
+    /** Between two looks another took its place, and the message that it is back was lost. */
+    @Test
+    void whatIsBackAfterAnotherWasToldIsToldAgain() {
+        MempoolLookups lookups = new MempoolLookups(chain, told::add, Duration.ZERO);
+        ChainTransaction first = ScriptedChain.transaction("first", OUTPUT);
+        chain.untold(first);
+        lookups.lookAgain(() -> Set.of(OUTPUT));
+
+        lookups.told(ScriptedChain.transaction("second", OUTPUT));
+        lookups.lookAgain(() -> Set.of(OUTPUT));
+        lookups.told(first);
+        lookups.lookAgain(() -> Set.of(OUTPUT));
+
+        assertThat(told).containsExactly(first, first);
+    }
+
     /** A channel that has started again asks anew what takes its outputs, and bitcoind may be away just then. */
     @Test
     void whoeverGotNoAnswerIsToldNextTime() {

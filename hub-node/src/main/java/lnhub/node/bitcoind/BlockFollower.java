@@ -1,8 +1,10 @@
 package lnhub.node.bitcoind;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -14,6 +16,7 @@ import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Tip;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +38,8 @@ final class BlockFollower implements Subscription {
     private final Duration longestPause;
     private final int firstHeight;
     private final Thread thread;
+    /** Of what was told of the mempool, the last one to spend each output. */
+    private final Map<OutPoint, Bytes32> spenders = new HashMap<>();
     private Optional<Tip> last;
     private Set<Bytes32> mempool = new HashSet<>();
     private Duration pause = FIRST_PAUSE;
@@ -177,7 +182,7 @@ final class BlockFollower implements Subscription {
     private void tellTransactions() {
         for (ChainTransaction transaction : inbox.takeTransactions()) {
             if (mempool.add(transaction.txid())) {
-                unlessClosed(() -> listener.unconfirmed(transaction));
+                tell(transaction);
             }
         }
     }
@@ -187,11 +192,21 @@ final class BlockFollower implements Subscription {
         Set<Bytes32> told = new HashSet<>();
         for (Bytes32 txid : current) {
             if (!mempool.contains(txid)) {
-                node.unconfirmed(txid).ifPresent(tx -> unlessClosed(() -> listener.unconfirmed(tx)));
+                node.unconfirmed(txid).ifPresent(this::tell);
             }
             told.add(txid);
         }
         mempool = told;
+        spenders.values().retainAll(told);
+    }
+
+    /** What it has replaced is news again: a child can bring that back, and a channel pays for what was told last. */
+    private void tell(ChainTransaction transaction) {
+        for (ChainTransaction.Input input : transaction.inputs()) {
+            Optional.ofNullable(spenders.put(input.outPoint(), transaction.txid()))
+                    .filter(former -> !former.equals(transaction.txid())).ifPresent(mempool::remove);
+        }
+        unlessClosed(() -> listener.unconfirmed(transaction));
     }
 
     private void deliver(Supplier<CompletionStage<?>> call) throws InterruptedException, ExecutionException {
