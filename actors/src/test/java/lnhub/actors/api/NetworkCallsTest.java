@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,8 +19,10 @@ import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
@@ -191,5 +194,25 @@ class NetworkCallsTest {
         answers(4, waiting.apply(new Event.FundingAbandoned("the operator has given it up")));
         hub.view.unheard();
         assertNotAbandoned(4, "has not caught up");
+    }
+
+    /** A full mempool has thrown out what pays for both, and the node has just started: the other will publish it. */
+    @Test
+    void aChannelIsNotAbandonedWhileTheOneThatHasItsTransactionSleeps() throws Exception {
+        ChannelState waiting = hub.show(4, TestStates.awaitingPublication(4));
+        answers(4, waiting.apply(new Event.FundingAbandoned("the operator has given it up")));
+        OutPoint other = new OutPoint(TestStates.funding(4).txid(), TestStates.funding(4).index() + 1);
+        hub.tables.directory().put(new ChannelDirectory.Listing(TestStates.ref(5).toHex(), 1,
+                ChannelParams.channelId(other), TestStates.PEER, Optional.empty(), 5, "AwaitingReady", false));
+        hub.awake = false;
+        assertNotAbandoned(4, "still waking up");
+
+        Event.FundingCreatedSent sent = (Event.FundingCreatedSent) TestStates.normalEvents(5).getFirst();
+        ChannelParams p = sent.params();
+        hub.show(5, ChannelState.NEW.apply(new Event.FundingCreatedSent(new ChannelParams(p.ref(),
+                ChannelParams.channelId(other), p.localNodeId(), p.remoteNodeId(), true, p.announced(), p.format(),
+                other, p.capacitySat(), p.local(), p.remote(), p.minimumDepth(), p.anySegwit(), p.closeScript()),
+                sent.opened(), Bytes.fromHex("02"))).apply(TestStates.normalEvents(5).get(1)));
+        assertNotAbandoned(4, "another channel of this node publishes the transaction");
     }
 }
