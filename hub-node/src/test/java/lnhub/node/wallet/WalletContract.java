@@ -279,4 +279,28 @@ abstract class WalletContract extends StuckCoinsContract {
         restart();
         check(get(wallet.fund(FUNDING, 4_000_000, 253)), 4_000_000, 253);
     }
+
+    /** As when the next block has the other commitment: nothing spends what the wallet's own transaction has spent. */
+    @Test
+    void norDoesOneWhoseCoinHasLostItsGrandparent() throws Exception {
+        deposit(5_000_000);
+        Transaction reward = TestMoney.of(
+                get(chain.block(get(chain.tip()).height() - 100)).orElseThrow().transactions().getFirst());
+        long rewardSat = reward.txOut.getFirst().amount.toLong();
+        Transaction first = TestMoney.spend(reward, TestMoney.pay(201_000), TestMoney.pay(rewardSat - 202_000));
+        get(chain.publish(TestMoney.raw(first)));
+        get(chain.publish(TestMoney.raw(TestMoney.spend(first, TestMoney.pay(200_000, get(wallet.closingScript()))))));
+        mine(1, TestMoney.ADDRESS);
+        balance(5_200_000, 0, 0);
+        get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
+        rpc.call("invalidateblock", get(chain.tip()).hash().reversed().toHex());
+        rpc.call("sendrawtransaction",
+                TestMoney.raw(TestMoney.spend(reward, TestMoney.pay(rewardSat - 50_000))).toHex());
+        mine(2, TestMoney.ELSEWHERE);
+        restart();
+        get(wallet.balance());
+        mine(ReservedCoins.ABANDONED + 1, TestMoney.ELSEWHERE);
+        balance(5_000_000, 0, 0);
+        check(get(wallet.fund(FUNDING, 4_000_000, 253)), 4_000_000, 253);
+    }
 }
