@@ -178,6 +178,21 @@ final class BitcoindLocks {
         known &= !reservedCoins.forgetFees(inChain, tipHeight);
     }
 
+    /**
+     * See there, and as above. bitcoind's wallet knows of a conflict only where it has the very transaction that was
+     * replaced: not of a commitment, nor of what came before a deposit.
+     */
+    void forgetStranded(int tipHeight) throws InterruptedException {
+        Set<Bytes32> mined = new HashSet<>();
+        for (Bytes32 parent : reservedCoins.funded().stream().flatMap(entry -> ReservedCoins.inputs(entry).stream())
+                .map(OutPoint::txid).distinct().toList()) {
+            if (rpc.confirmations(parent).orElse(0) > 0) {
+                mined.add(parent);
+            }
+        }
+        known &= !reservedCoins.forgetStranded(coin -> mined.contains(coin.txid()), tipHeight);
+    }
+
     /** @return those that are not free; then nothing has changed */
     List<OutPoint> lease(Bytes32 name, List<OutPoint> coins, long untilS) throws InterruptedException {
         set();

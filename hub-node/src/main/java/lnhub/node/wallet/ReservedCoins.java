@@ -227,8 +227,9 @@ final class ReservedCoins {
      * and would keep its other coins for ever. The coin gets a day to come back; the request stays known as paid.
      *
      * @param mined whether a block has the coin, spent or not
+     * @return whether any is free now
      */
-    void forgetStranded(Predicate<OutPoint> mined, int tipHeight) {
+    boolean forgetStranded(Predicate<OutPoint> mined, int tipHeight) {
         Set<Bytes32> stranded = new HashSet<>(funded.keySet());
         stranded.removeIf(txid -> inputs(funded.get(txid)).stream().allMatch(mined));
         strandedSince.keySet().retainAll(stranded);
@@ -236,6 +237,7 @@ final class ReservedCoins {
         if (funded.keySet().removeAll(stranded)) {
             save();
         }
+        return !stranded.isEmpty();
     }
 
     // --- the fees of claims ---
