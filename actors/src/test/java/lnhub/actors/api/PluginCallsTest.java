@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.NodeApi.Refused;
@@ -186,6 +187,32 @@ class PluginCallsTest {
             hub.feeds.held().tell(held(id));
         }
         expectTold(new Command.EndHeld(most, new Settlement.Rejected(BUSY)));
+    }
+
+    /** It has paid for one and waits for the preimage. Over its next stream the same sender fills the room first. */
+    @Test
+    void wantOfRoomEndsNothingThatItMayHavePaidFor() throws Exception {
+        Decider before = plugins.decideForwards(forwards);
+        ask(0, 0);
+        forwards.expect(held(0));
+        before.cancel();
+        Decider next = plugins.decideForwards(new RecordedUpdates<>());
+        ask(1, ForwardDecider.MOST * 4 / 5);
+        ask(0, 0);
+        next.settle(place(0), TestStates.PREIMAGE);
+        ask(0, 0);
+        expectTold(new Command.EndHeld(0, new Settlement.Fulfilled(TestStates.PREIMAGE)));
+    }
+
+    /** Returns when whoever has listened before has heard of all these HTLCs. */
+    private void ask(long firstId, long lastId) throws InterruptedException {
+        CountDownLatch unheard = new CountDownLatch((int) (lastId - firstId + 1));
+        Runnable unlisten = hub.feeds.held().listen(forward -> unheard.countDown());
+        for (long id = firstId; id <= lastId; id++) {
+            hub.feeds.held().tell(held(id));
+        }
+        assertThat(unheard.await(60, TimeUnit.SECONDS)).isTrue();
+        unlisten.run();
     }
 
     /** Reads only when the test says so. */
