@@ -96,8 +96,8 @@ final class ForwardDecider implements Decider {
         }
         switch (hear(forward)) {
             case NEW -> send();
-            case KNOWN -> { }
-            case TOO_MANY -> tell(forward.place().incoming(), new Command.EndHeld(forward.place().htlcId(), BUSY));
+            // What finds no room may have been paid for over an earlier stream. Its channel asks again.
+            case KNOWN, TOO_MANY -> { }
             case UNREAD -> {
                 updates.failed(new Refused(Refused.Code.RESOURCE_EXHAUSTED, "the stream has ended, since forwards were"
                         + " not read in time"));

@@ -180,13 +180,16 @@ class PluginCallsTest {
 
     /** One peer's HTLCs take at most four fifths of the room. */
     @Test
-    void noPeerKeepsTheOthersFromBeingDecidedOn() {
-        plugins.decideForwards(forwards);
+    void noPeerKeepsTheOthersFromBeingDecidedOn() throws Exception {
+        Decider decider = plugins.decideForwards(forwards);
         int most = ForwardDecider.MOST * 4 / 5;
-        for (long id = 0; id <= most; id++) {
-            hub.feeds.held().tell(held(id));
-        }
-        expectTold(new Command.EndHeld(most, new Settlement.Rejected(BUSY)));
+        ask(0, most);
+        assertThatThrownBy(() -> decider.resume(place(most), 0)).hasMessage("forward does not exist");
+        decider.resume(place(most - 1), 0);
+        expectTold(new Command.ResumeHeld(most - 1, 0));
+        ask(most, most);
+        decider.resume(place(most), 0);
+        expectTold(new Command.ResumeHeld(most, 0));
     }
 
     /** It has paid for one and waits for the preimage. Over its next stream the same sender fills the room first. */
