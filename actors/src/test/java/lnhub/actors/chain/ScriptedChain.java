@@ -33,6 +33,7 @@ final class ScriptedChain implements Chain {
     private int blocksFetched;
     private boolean reachable = true;
     private boolean slow;
+    private boolean mempoolLoads;
     private Optional<Published.Rejected> refusal = Optional.empty();
     private CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> blockGate = CompletableFuture.completedFuture(null);
@@ -127,6 +128,11 @@ final class ScriptedChain implements Chain {
 
     synchronized void reachable(boolean reachable) {
         this.reachable = reachable;
+    }
+
+    /** As after a start of bitcoind: all but the mempool can be asked. */
+    synchronized void mempoolLoads(boolean loads) {
+        mempoolLoads = loads;
     }
 
     /** Every answer comes by another thread. */
@@ -231,6 +237,9 @@ final class ScriptedChain implements Chain {
 
     @Override
     public synchronized CompletionStage<List<ChainTransaction>> unconfirmedSpends(Set<OutPoint> outputs) {
+        if (mempoolLoads) {
+            return CompletableFuture.failedFuture(new ChainException(ChainException.Kind.BUSY, "still loads"));
+        }
         return answer(mempool.stream().filter(tx -> tx.inputs().stream()
                 .anyMatch(input -> outputs.contains(input.outPoint()))).toList());
     }
