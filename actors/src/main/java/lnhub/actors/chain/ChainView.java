@@ -5,16 +5,20 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import lnhub.protocol.channel.Context;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The tip and the fee rates as this process saw them last, and when that was; read by anybody, written by the
  * {@link ChainWatcher}.
  */
 public final class ChainView implements Context.Feerates {
+    private static final Logger LOG = LoggerFactory.getLogger(ChainView.class);
     private static final int COMMITMENT_TARGET_BLOCKS = 6;
     private static final Duration BLOCK_INTERVAL = Duration.ofMinutes(10);
     /** Blocks come at random: twice as many as the mean are rarely exceeded, and a deadline is no place for luck. */
@@ -197,6 +201,17 @@ public final class ChainView implements Context.Feerates {
         atTip = false;
         asked = false;
         advanced = clock.instant();
+    }
+
+    void awaitFeeRates(CompletionStage<FeeRates> asked) {
+        asked.whenComplete((rates, failure) -> {
+            if (failure == null) {
+                feeRates(rates);
+            } else {
+                feeRatesAreOld();
+                LOG.warn("fee rates are not known anew, those of an earlier block hold on: {}", failure.getMessage());
+            }
+        });
     }
 
     void feeRates(FeeRates rates) {

@@ -64,6 +64,13 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private record Unconfirmed(ChainTransaction transaction) implements Message {
     }
 
+    private record MempoolUnknown(Inquiry inquiry) implements Message {
+    }
+
+    /** What it has was told for all outputs. */
+    private record MempoolKnown() implements Message {
+    }
+
     private record Placed(ChannelRef ref, Fundings.Found found) implements Message {
     }
 
@@ -143,9 +150,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             @Override
             public void upToDate(boolean recent) {
                 view.upToDate(recent);
-                mempool.lookAgain(outputs::all);
+                mempool.lookAgain(outputs::all).thenRun(() -> self.tell(new MempoolKnown()));
                 if (!view.areCurrent()) {
-                    askForFeeRates();
+                    view.awaitFeeRates(chain.feeRates());
                 }
             }
 
@@ -186,6 +193,11 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             case Unconfirmed seen -> outputs.spentBy(seen.transaction(), (ref, output) -> {
                 mempool.told(seen.transaction());
                 channels.accept(ref, new Command.OutputSpentUnconfirmed(output, seen.transaction().raw()));
+            });
+            case MempoolUnknown unknown -> unknown.inquiry().knowsMempool(false);
+            case MempoolKnown known -> inquiries.forEach((ref, inquiry) -> {
+                inquiry.knowsMempool(true);
+                tellIfCaughtUp(ref, inquiry);
             });
             case Connected connected -> {
                 connected(connected.block());
@@ -252,9 +264,12 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private void tellSelf(LookUp lookUp, CompletionStage<LookedUp> result) {
         ActorRef<Message> self = getContext().getSelf();
         // A later commitment or a preimage in the mempool must be known before the channel goes on.
-        CompletionStage<LookedUp> all =
-                result.thenCompose(found -> mempool.look(lookUp.outputs()).thenApply(told -> found));
-        all.whenComplete((found, failure) -> {
+        result.thenCompose(found -> mempool.look(lookUp.outputs()).thenApply(known -> {
+            if (!known) {
+                self.tell(new MempoolUnknown(lookUp.inquiry()));
+            }
+            return found;
+        })).whenComplete((found, failure) -> {
             if (failure != null) {
                 // Of an outage one line tells, not one for each channel.
                 boolean away = ChainException.is(failure, ChainException.Kind.UNREACHABLE, ChainException.Kind.BUSY);
@@ -369,21 +384,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             fundings.mined(transaction, block);
         }
         fundings.tellDeep(block.height());
-        askForFeeRates();
+        view.awaitFeeRates(chain.feeRates());
         listeners.stream().filter(ref -> !inquiries.containsKey(ref) || !inquiries.get(ref).holdsBlocksBack())
                 .forEach(ref -> channels.accept(ref, new Command.NewBlock(block.height())));
         inquiries.forEach(this::tellIfCaughtUp);
-    }
-
-    private void askForFeeRates() {
-        chain.feeRates().whenComplete((rates, failure) -> {
-            if (failure == null) {
-                view.feeRates(rates);
-            } else {
-                view.feeRatesAreOld();
-                LOG.warn("fee rates are not known anew, those of an earlier block hold on: {}", failure.getMessage());
-            }
-        });
     }
 
     private void disconnected(Block block) {

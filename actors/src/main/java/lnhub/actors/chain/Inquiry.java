@@ -17,6 +17,8 @@ final class Inquiry {
     private boolean mustAsk;
     private boolean compared;
     private int lookUps;
+    /** Whether the mempool could not be asked for some of its outputs, and has not been since. */
+    private boolean lacksMempool;
     /** Its outputs were looked up in a chain of this height, and it was not told that yet. */
     private OptionalInt reached = OptionalInt.empty();
 
@@ -57,6 +59,11 @@ final class Inquiry {
         reached = OptionalInt.of(Math.max(height, reached.orElse(height)));
     }
 
+    /** It may have a preimage for the outputs of a close. Nobody else waits for it. */
+    void knowsMempool(boolean knows) {
+        lacksMempool = !knows && knowsClose;
+    }
+
     void notLookedUp() {
         lookUps--;
         mustAsk = true;
@@ -87,6 +94,6 @@ final class Inquiry {
     }
 
     private boolean isAnswered() {
-        return !mustAsk && lookUps == 0;
+        return !mustAsk && lookUps == 0 && !lacksMempool;
     }
 }

@@ -30,7 +30,7 @@ final class MempoolLookups {
     private final Consumer<ChainTransaction> found;
     private final Duration pause;
     private Set<OutPoint> next = new HashSet<>();
-    private CompletableFuture<Void> nextTold = new CompletableFuture<>();
+    private CompletableFuture<Boolean> nextTold = new CompletableFuture<>();
     private boolean asking;
     private long askedAgainNanos;
     /** What was there when all were looked up last. */
@@ -49,16 +49,21 @@ final class MempoolLookups {
         this.askedAgainNanos = System.nanoTime() - pause.toNanos();
     }
 
-    /** To be called now and then. Tells of what has come since the last time. @param watched all outputs that are */
-    void lookAgain(Supplier<Set<OutPoint>> watched) {
+    /**
+     * To be called now and then. Tells of what has come since the last time.
+     *
+     * @param watched all outputs that are
+     * @return completes when all was told; not where the mempool was not asked, or gave no answer
+     */
+    CompletionStage<Void> lookAgain(Supplier<Set<OutPoint>> watched) {
         synchronized (this) {
             if (System.nanoTime() - askedAgainNanos < pause.toNanos()) {
-                return;
+                return new CompletableFuture<>();
             }
             askedAgainNanos = System.nanoTime();
         }
         // Of an outage others tell.
-        chain.unconfirmedSpends(watched.get()).thenAccept(this::compare);
+        return chain.unconfirmedSpends(watched.get()).thenAccept(this::compare);
     }
 
     /** A channel was told of it. If it is news, what it has replaced may be back by the next time, and is news then. */
@@ -71,12 +76,12 @@ final class MempoolLookups {
         spends.stream().filter(spend -> !before.contains(spend.txid())).forEach(found);
     }
 
-    /** @return completes when what spends them was told, or cannot be known now: a mempool may load for minutes */
-    CompletionStage<Void> look(Set<OutPoint> outputs) {
+    /** @return true when what spends them was told, false when it cannot be known now: a mempool loads for minutes */
+    CompletionStage<Boolean> look(Set<OutPoint> outputs) {
         if (outputs.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+            return CompletableFuture.completedFuture(true);
         }
-        CompletionStage<Void> told;
+        CompletionStage<Boolean> told;
         synchronized (this) {
             next.addAll(outputs);
             told = nextTold;
@@ -91,7 +96,7 @@ final class MempoolLookups {
 
     private void ask() {
         Set<OutPoint> now;
-        CompletableFuture<Void> told;
+        CompletableFuture<Boolean> told;
         synchronized (this) {
             now = next;
             told = nextTold;
@@ -111,7 +116,7 @@ final class MempoolLookups {
                 LOG.warn("what spends {} outputs in the mempool is not known until it is looked up again: {}",
                         now.size(), failure.getMessage());
             }
-            told.complete(null);
+            told.complete(failure == null);
             ask();
         });
     }
