@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
@@ -49,6 +50,10 @@ public record Normal(Funded funded) implements Live {
         Decision decision = Live.super.decide(command, link, context);
         if (!(command instanceof Command.PayDebts)) {
             return decision;
+        }
+        Optional<String> due = UnilateralClose.cannotWait(funded, link, context);
+        if (due.isPresent()) {
+            return UnilateralClose.fail(this, link, context, due.get());
         }
         Decision asked = decision.and(Holding.askAgain(this, decision.link(), context));
         return followFeerate(asked.and(CommitmentDance.waited(this, asked.link(), context)), context);

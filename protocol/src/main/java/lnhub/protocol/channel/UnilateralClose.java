@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
@@ -36,6 +37,9 @@ final class UnilateralClose {
      * Selection").
      */
     private static final int UNHEARD_BLOCKS = 6;
+
+    /** One for our commitment and one for the claim, after which a block may have the peer's. */
+    private static final int CLAIM_BLOCKS = 2;
 
     private UnilateralClose() {
     }
@@ -235,11 +239,24 @@ final class UnilateralClose {
                 return Optional.of("HTLC " + htlc.id() + " that we offered has expired at " + htlc.cltvExpiry());
             }
         }
+        return claimable(funded, link, expiry -> height >= expiry - policy.fulfillSafetyBlocks());
+    }
+
+    /**
+     * After a start no block is told until the next one is found, and the peer has until then to take a preimage. Not
+     * where that block is the last in which our commitment is in time; later it is a race in any case.
+     */
+    static Optional<String> cannotWait(Funded funded, Link link, Context context) {
+        return link.chainHeight().isEmpty() ? Optional.empty()
+                : claimable(funded, link, expiry -> expiry == context.blockHeight() + CLAIM_BLOCKS);
+    }
+
+    private static Optional<String> claimable(Funded funded, Link link, LongPredicate isDue) {
         for (Htlc.Received htlc : funded.commitments().received().htlcs()) {
             boolean fulfilled = htlc.removal().map(r -> r.settlement().isFulfilled()).orElse(false)
                     || htlc.settlement().map(Settlement::isFulfilled).orElse(false);
             if ((fulfilled || isFulfilling(link, htlc.id())) && mayHaveOutput(htlc, funded.commitments())
-                    && height >= htlc.cltvExpiry() - policy.fulfillSafetyBlocks()) {
+                    && isDue.test(htlc.cltvExpiry())) {
                 return Optional.of("HTLC " + htlc.id() + " that we can claim expires at " + htlc.cltvExpiry());
             }
         }
