@@ -41,8 +41,8 @@ final class AnchorPlan {
     /** Below it no child of a commitment would relay. */
     private static final long LEAST_BUDGET_SAT = 1_000;
 
-    /** A commitment that is signed. */
-    private record Waiting(Optional<Claim> anchor, long weight, long feeSat, Bytes transaction) {
+    /** A commitment that is signed. @param penaltySat what a revoked one gives us beyond our balance */
+    private record Waiting(Optional<Claim> anchor, long weight, long feeSat, Bytes transaction, long penaltySat) {
 
         static Waiting of(Commitment inForce, ChannelParams params, View view, Bytes transaction) {
             FundedChannel channel = ChainClaims.channel(params);
@@ -50,7 +50,7 @@ final class AnchorPlan {
                     ? AnchorClaim.of(channel, inForce, view.isLocal())
                     : AnchorClaim.substitute(channel, ChainTransaction.parse(transaction), Optional.empty());
             return new Waiting(anchor, params.format().commitmentWeight(inForce.htlcTransactions().size()),
-                    inForce.feeSat(), transaction);
+                    inForce.feeSat(), transaction, 0);
         }
     }
 
@@ -75,7 +75,7 @@ final class AnchorPlan {
             return List.of();
         }
         Optional<Waiting> peers = seen.flatMap(spend -> peers(commitments, spend.transaction())
-                .or(() -> revoked(state, spend.transaction(), context.signer())));
+                .or(() -> revoked(state, spend.transaction(), context)));
         boolean stuck = seen.filter(spend ->
                 context.blockHeight() - spend.height() >= FeePolicy.PATIENCE).isPresent();
         List<ClaimBatch> wanted = new ArrayList<>();
@@ -180,8 +180,8 @@ final class AnchorPlan {
      * In a block it gives us more than ours does; and with several children, however little they pay for their weight,
      * no mempool lets ours take its place.
      */
-    private static Optional<Waiting> revoked(OnChain state, Bytes transaction, Signer signer) {
-        if (!(UnilateralClose.kind(state, signer, transaction) instanceof FundingSpend.Revoked kind)) {
+    private static Optional<Waiting> revoked(OnChain state, Bytes transaction, Context context) {
+        if (!(UnilateralClose.kind(state, context.signer(), transaction) instanceof FundingSpend.Revoked kind)) {
             return Optional.empty();
         }
         ChannelParams params = state.funded().params();
@@ -189,8 +189,12 @@ final class AnchorPlan {
         long feeSat = params.capacitySat()
                 - parsed.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
         int htlcs = parsed.outputs().size() - (params.format().hasAnchors() ? 2 * BALANCES : BALANCES);
-        return anchor(ChainClaims.channel(params), parsed, kind).map(anchor ->
-                new Waiting(Optional.of(anchor), params.format().commitmentWeight(htlcs), feeSat, transaction));
+        // Outputs may be too small to be worth taking.
+        long eachSat = (long) params.format().htlcTxWeight(false) * context.feerateWithin().applyAsInt(1) / 1000;
+        long takenSat = parsed.outputs().stream().mapToLong(output -> Math.max(0, output.amountSat() - eachSat)).sum();
+        long penaltySat = Math.max(0, takenSat - state.funded().commitments().localMsat() / 1000);
+        return anchor(ChainClaims.channel(params), parsed, kind).map(anchor -> new Waiting(Optional.of(anchor),
+                params.format().commitmentWeight(htlcs), feeSat, transaction, penaltySat));
     }
 
     private static Optional<ClaimBatch> wanted(Waiting waiting, OnChain state, Hearsay chain, Context context) {
@@ -202,7 +206,7 @@ final class AnchorPlan {
         int within = chain.haste().isPresent() && blocksLeft >= RELAXED_BLOCKS ? FeePolicy.RELAXED_TARGET : 1;
         long patientSat = (weight + CHILD_WEIGHT) * context.feerateWithin().applyAsInt(within) / 1000;
         // So can the balance, always: an HTLC of a few satoshi that is due must not have it spent on haste.
-        long balanceSat = commitments.localMsat() / BALANCE_SHARE / 1000;
+        long balanceSat = commitments.localMsat() / BALANCE_SHARE / 1000 + waiting.penaltySat() / 2;
         long dueSat = htlcBudgetSat(commitments);
         long budgetSat = Math.max(blocksLeft < RELAXED_BLOCKS ? dueSat + Math.min(balanceSat, patientSat)
                         : Math.min(dueSat + balanceSat, patientSat),
