@@ -152,7 +152,7 @@ final class AnchorPlan {
         boolean waits = waited < FeePolicy.RELAXED_TARGET && chain.haste().isEmpty();
         return waits || batch.blocksLeft() < RELAXED_BLOCKS ? batch
                 : new ClaimBatch(batch.claims(), RELAXED_BLOCKS - 1, batch.budgetSat(), batch.unconfirmed(),
-                        batch.parent(), batch.leastPerKw());
+                        batch.parent(), batch.leastPerKw(), batch.promisedSat());
     }
 
     private static Optional<Waiting> ours(Commitments commitments, Bytes transaction, Context context) {
@@ -220,7 +220,22 @@ final class AnchorPlan {
         boolean paysEnough = ownPerKw(waiting.feeSat(), weight) >= wantedPerKw;
         return paysEnough ? Optional.empty() : waiting.anchor().map(anchor -> new ClaimBatch(List.of(anchor),
                 blocksLeft, budgetSat, new ClaimRequest.Unconfirmed(weight, waiting.feeSat()),
-                Optional.of(waiting.transaction()), isClimbing(anchor, state, context) ? hastePerKw : wantedPerKw));
+                Optional.of(waiting.transaction()), isClimbing(anchor, state, context) ? hastePerKw : wantedPerKw,
+                promisedSat(waiting, state, chain, context)));
+    }
+
+    /**
+     * HTLCs were taken on because the wallet pays for their transactions at the estimate. A child of our commitment
+     * that waits for a few blocks, as that estimate allows for, would take these coins with its steps. In the last
+     * blocks it may: the estimate is wrong then, and without the commitment all HTLCs are lost.
+     */
+    private static long promisedSat(Waiting waiting, OnChain state, Hearsay chain, Context context) {
+        Commitments commitments = state.funded().commitments();
+        int blocksLeft = blocksLeft(commitments, context.blockHeight() + 1);
+        boolean maySpare = blocksLeft > FeePolicy.PATIENCE && blocksLeft < FeePolicy.SECURITY_DELAY
+                && chain.haste().isEmpty() && state.transaction().filter(waiting.transaction()::equals).isPresent();
+        return !maySpare ? 0 : ClaimWeight.ofOwedHtlcs(commitments)
+                * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) / 1000;
     }
 
     /**

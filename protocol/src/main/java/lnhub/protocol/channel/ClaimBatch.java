@@ -21,9 +21,10 @@ import lnhub.protocol.units.Bytes32;
  *
  * @param parent the unconfirmed commitment that it pays for, if any
  * @param leastPerKw what it must pay from the beginning, because the commitment has waited already
+ * @param promisedSat what the HTLC transactions after that commitment cost, and its steps must leave of the coins
  */
 record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimRequest.Unconfirmed unconfirmed,
-        Optional<Bytes> parent, long leastPerKw) {
+        Optional<Bytes> parent, long leastPerKw, long promisedSat) {
     /** An input of a P2WPKH coin, at most. */
     static final int COIN_WEIGHT = 4 * 41 + FeeInput.P2WPKH_WITNESS_SIZE;
     /** Everything of a transaction but its inputs, with one output for the rest, at most. */
@@ -59,7 +60,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
 
     static ClaimBatch of(List<Claim> claims, int nextHeight) {
         return new ClaimBatch(claims, FeePolicy.blocksLeft(claims, nextHeight), FeePolicy.budgetSat(claims),
-                ClaimRequest.Unconfirmed.NONE, Optional.empty(), 0);
+                ClaimRequest.Unconfirmed.NONE, Optional.empty(), 0, 0);
     }
 
     boolean isPresigned() {
@@ -165,8 +166,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
         long feeSat = Math.max(feeratePerKw * weight / 1000 - unconfirmed.feeSat(),
                 replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000);
         long leftSat = precedesHtlcs(state) ? (feeSat + feeratePerKw * COIN_WEIGHT / 1000) / (SPARE_SHARE - 1) : 0;
-        return new Effect.ReserveCoins(purpose(), feeSat + leftSat + ShutdownScript.dustThresholdSat(script) + 1,
-                (int) feeratePerKw);
+        return new Effect.ReserveCoins(purpose(), feeSat + Math.max(leftSat, promisedSat)
+                + ShutdownScript.dustThresholdSat(script) + 1, (int) feeratePerKw);
     }
 
     /**
@@ -231,9 +232,16 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
      * transactions, at fees that nobody knows yet. Several claims leave a little, or none of them could take the place
      * of all when fees rise: a replacement pays more than what it replaces (BIP 125, rule 4).
      */
-    long leftSat(long coinsSat, OnChain state) {
+    private long leftSat(long coinsSat, OnChain state) {
         long shareSat = coinsSat / SPARE_SHARE;
         return precedesHtlcs(state) ? shareSat : claims.size() == 1 ? 0 : Math.min(shareSat, relayFeeSat());
+    }
+
+    /** The most that it pays with these coins. What is promised to HTLCs never keeps it below the estimate. */
+    long affordablePerKw(long coinsSat, int coins, OnChain state, Context context) {
+        long mostPerKw = ratePaidWith(coinsSat - leftSat(coinsSat, state), coins);
+        long neededPerKw = Math.max(estimatePerKw(context), context.feerates().mempoolMinimum());
+        return Math.min(mostPerKw, Math.max(neededPerKw, ratePaidWith(coinsSat - promisedSat, coins)));
     }
 
     private boolean precedesHtlcs(OnChain state) {

@@ -363,8 +363,7 @@ final class ClaimPlan {
         if (!wanted.needsCoins()) {
             return rate;
         }
-        long mostSat = spendableSat(given);
-        return Math.min(rate, wanted.ratePaidWith(mostSat - wanted.leftSat(mostSat, state), given.size()));
+        return Math.min(rate, wanted.affordablePerKw(spendableSat(given), given.size(), state, context));
     }
 
     /**

@@ -64,6 +64,16 @@ public final class ClaimWeight {
         return left <= 0 || !format.hasAnchors() ? 0 : left * ofEach(format);
     }
 
+    /** Of the transactions for what we offered or have a preimage of: a peer can add any number of others. */
+    static long ofOwedHtlcs(Commitments commitments) {
+        CommitmentFormat format = commitments.params().format();
+        long leastMsat = leastMsat(commitments);
+        long owed = commitments.offered().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count()
+                + commitments.received().htlcs().stream()
+                        .filter(htlc -> htlc.amountMsat() >= leastMsat && htlc.preimage().isPresent()).count();
+        return format.hasAnchors() ? owed * (format.htlcTxWeight(false) + ALONE_WEIGHT) : 0;
+    }
+
     static long ofCommitment(CommitmentFormat format) {
         return format.commitmentWeight(0) + AnchorPlan.CHILD_WEIGHT;
     }
