@@ -107,6 +107,34 @@ class OutsideFundingTest {
         assertThat(alice.state()).isInstanceOf(AwaitingReady.class);
     }
 
+    /**
+     * While Alice was down the funding came into a block, and so did Bob's commitment. bitcoind has no such output
+     * then, as if it had never been published: only a search through the blocks tells one from the other.
+     */
+    @Test
+    void itIsNotWithdrawnBeforeTheBlocksThatItHasMissedAreSearched() {
+        agree();
+        pair.disconnect();
+        pair.bob.tell(new Command.ForceClose("Alice is away"));
+        Bytes commitment = pair.bob.last(Effect.PublishTx.class).orElseThrow().transaction();
+        alice.crash();
+        alice.tell(new Command.PayDebts());
+        alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
+        alice.tell(new Command.OutputSpent(FUNDING, commitment, alice.node.height, Hashes.sha256(new byte[] {3})));
+        long claimedSat = alice.state() instanceof OnChain ended
+                ? OnChainBalances.of(ended, alice.node.signer(alice.ref)).orElseThrow().limboSat() : 0;
+        assertThat(claimedSat).isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
+    }
+
+    @Test
+    void itIsWithdrawnAfterARestartOnceTheBlocksWereSearchedInVain() {
+        agree();
+        alice.crash();
+        alice.tell(new Command.CaughtUp(alice.node.height));
+        alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
+        assertThat(alice.state()).isInstanceOf(Closed.class);
+    }
+
     /** What comes late finds nothing that it could fund. */
     @Test
     void itEndsBeforeThereIsATransaction() {
