@@ -128,9 +128,13 @@ final class UnilateralClose {
         return funded.awaitsFunding() && funded.commitments().localMsat() == 0;
     }
 
-    /** Whatever became of the channel meanwhile, nothing of it can be on chain. */
+    /**
+     * Whatever became of the channel meanwhile, nothing of it can be on chain. After a restart that is known only when
+     * the blocks have been searched: a funding output that the peer has spent looks like one that never was.
+     */
     static Decision withdrawn(Live state, Link link, String reason) {
-        if (!state.funded().awaitsPublication() || state.isLost()
+        boolean unsearched = link.chainHeight().isEmpty() && !link.isUp();
+        if (unsearched || !state.funded().awaitsPublication() || state.isLost()
                 || state instanceof OnChain onChain && onChain.spend().isPresent()) {
             return Decision.none(link);
         }
