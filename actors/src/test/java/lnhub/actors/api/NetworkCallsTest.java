@@ -215,4 +215,15 @@ class NetworkCallsTest {
                 sent.opened(), Bytes.fromHex("02"))).apply(TestStates.normalEvents(5).get(1)));
         assertNotAbandoned(4, "another channel of this node publishes the transaction");
     }
+
+    /** This process has all of its own; another one has thousands to wake up, or a shard is on its way there. */
+    @Test
+    void aChannelIsNotAbandonedWhileTheOneThatHasItsTransactionSleepsInAnotherProcess() throws Exception {
+        ChannelState waiting = hub.show(4, TestStates.awaitingPublication(4));
+        answers(4, waiting.apply(new Event.FundingAbandoned("the operator has given it up")));
+        OutPoint other = new OutPoint(TestStates.funding(4).txid(), TestStates.funding(4).index() + 1);
+        hub.tables.directory().put(new ChannelDirectory.Listing(TestStates.ref(5).toHex(), 1,
+                ChannelParams.channelId(other), TestStates.PEER, Optional.empty(), 5, "AwaitingReady", false));
+        assertNotAbandoned(4, "still waking up");
+    }
 }
