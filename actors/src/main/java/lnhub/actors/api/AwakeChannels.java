@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import lnhub.actors.directory.ShownChannel;
 
@@ -18,9 +19,21 @@ final class AwakeChannels {
     private static final int LOOKS_AGAIN = 4;
 
     private final ApiServices services;
+    /** Whether the directory need not be asked. */
+    private final BooleanSupplier awake;
 
     AwakeChannels(ApiServices services) {
+        this(services, services.channels().awake());
+    }
+
+    private AwakeChannels(ApiServices services, BooleanSupplier awake) {
         this.services = services;
+        this.awake = awake;
+    }
+
+    /** For what cannot be undone: a process knows only of its own channels whether they are awake. */
+    static CompletionStage<List<ShownChannel>> inEveryProcess(ApiServices services) {
+        return new AwakeChannels(services, () -> false).now();
     }
 
     /** Fails with UNAVAILABLE while some of them still wake up. */
@@ -35,7 +48,7 @@ final class AwakeChannels {
 
     /** Before the wallet spends: it keeps its reserve for fees only for the channels that have shown themselves. */
     CompletionStage<?> counted() {
-        return services.channels().awake().getAsBoolean() ? CompletableFuture.completedFuture(null) : soon();
+        return awake.getAsBoolean() ? CompletableFuture.completedFuture(null) : soon();
     }
 
     private CompletionStage<List<ShownChannel>> look(int again, long pauseMs) {
@@ -53,7 +66,7 @@ final class AwakeChannels {
     }
 
     private CompletionStage<Long> asleep(List<ShownChannel> shown) {
-        if (services.channels().awake().getAsBoolean()) {
+        if (awake.getAsBoolean()) {
             return CompletableFuture.completedFuture(0L);
         }
         Set<String> there = shown.stream().map(channel -> channel.ref().toHex()).collect(Collectors.toSet());

@@ -36,7 +36,7 @@ final class UnpublishedFunding {
                                 + " opened: try again in some minutes");
                     }
                     return null;
-                })).thenCompose(nothing -> new AwakeChannels(services).now()).thenAccept(channels -> {
+                })).thenCompose(nothing -> AwakeChannels.inEveryProcess(services)).thenAccept(channels -> {
                     if (channels.stream().anyMatch(channel -> channel.state() instanceof Live live
                             && live.funded().params().funding().txid().equals(funding.txid())
                             && live.funded().fundingTx().isPresent())) {
