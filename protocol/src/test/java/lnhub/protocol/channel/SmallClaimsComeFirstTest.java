@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A peer has large HTLCs paid on to a node of its own, and beside them small ones, no more than may be lost as dust. It
  * has the channel closed, and tells the preimages of the large ones when the wallet has paid for the small ones. Fees
- * stay as they are. The hub is Bob, with the settings and the least reserve of reference.conf.
+ * do not rise. The hub is Bob, with the settings and the least reserve of reference.conf.
  */
 class SmallClaimsComeFirstTest {
     private static final int HEIGHT = 1_000;
@@ -39,6 +39,17 @@ class SmallClaimsComeFirstTest {
     @ParameterizedTest
     @CsvSource({"12200, 55, false, true", "4000, 120, true, true", "4000, 120, true, false", "3400, 140, true, true"})
     void theLargeOnesAreClaimedAllTheSame(long smallSat, int small, boolean together, boolean largeFirst) {
+        attack(smallSat, small, together, largeFirst, 5_000);
+    }
+
+    /** The small ones are not even worth going along when they are taken on. The peer waits until they are. */
+    @ParameterizedTest
+    @CsvSource({"2100, 230, 3000", "2100, 230, 2500"})
+    void alsoWhenFeesHaveFallenSince(long smallSat, int small, int laterPerKw) {
+        attack(smallSat, small, true, true, laterPerKw);
+    }
+
+    private void attack(long smallSat, int small, boolean together, boolean largeFirst, int laterPerKw) {
         busy(5_000);
         List<Long> amounts = IntStream.range(0, LARGE + small).mapToObj(id ->
                 (largeFirst ? id < LARGE : id >= small) ? LARGE_SAT : smallSat).toList();
@@ -48,6 +59,7 @@ class SmallClaimsComeFirstTest {
         pair.exchange();
         List<Effect.Deliver> paidOn = hub.end.effects(Effect.Deliver.class).stream().distinct().toList();
         List<Effect.Deliver> large = paidOn.stream().filter(htlc -> htlc.amountMsat() == LARGE_SAT * 1000).toList();
+        busy(laterPerKw);
         chained.alice.mute = true;
         hub.tell(new Command.PeerError("no more"));
         pair.disconnect();
