@@ -23,8 +23,6 @@ final class SmallHtlcs {
     /** Funders leave their rate alone until estimates are a tenth above it. */
     private static final int LAG_PERCENT = 10;
 
-    /** From here on the wallet may pay for one. */
-    private final long claimedMsat;
     /** Below this one is claimed only together with others, and may be lost as well as cost the wallet. */
     private final long aloneMsat;
     private final long mostMsat;
@@ -32,7 +30,7 @@ final class SmallHtlcs {
     private final long outputMsat;
     /** What claims beyond these are worth is lost too. */
     private final long payable;
-    private final List<Long> worthClaimingMsat = new ArrayList<>();
+    private final List<Long> claimsMsat = new ArrayList<>();
     private final long dustMsat;
     private long atStakeMsat;
 
@@ -44,11 +42,10 @@ final class SmallHtlcs {
         // A claim may cost half of what it takes, see FeePolicy.budgetSat.
         long leastMsat = format.hasAnchors() ? 2 * feeratePerKw * format.htlcTxWeight(false)
                 : leastWithoutAnchorsMsat(commitments, link.proposed(), context);
-        this.claimedMsat = claimedMsat(commitments, context);
         this.aloneMsat = aloneMsat(leastMsat, commitments, context);
         this.outputMsat = format.hasAnchors()
                 ? feeratePerKw * (format.commitmentWeight(1) - format.commitmentWeight(0)) : 0;
-        this.dustMsat = commitments.params().local().dustLimitSat() * 1_000;
+        this.dustMsat = dustMsat(commitments);
         this.mostMsat = context.policy().maxDustExposureMsat();
         for (Htlc.Received htlc : commitments.received().htlcs()) {
             if (Holding.isTakenOn(htlc, link) && (htlc.assignment().isPresent() || !asked.contains(htlc))) {
@@ -56,8 +53,8 @@ final class SmallHtlcs {
             }
         }
         for (Htlc.Offered htlc : commitments.offered().htlcs()) {
-            if (htlc.amountMsat() >= claimedMsat) {
-                worthClaimingMsat.add(htlc.amountMsat());
+            if (htlc.amountMsat() >= dustMsat) {
+                claimsMsat.add(htlc.amountMsat());
             }
         }
         this.payable = payable(commitments, context);
@@ -73,11 +70,12 @@ final class SmallHtlcs {
                         * (ClaimBatch.FRAME_WEIGHT + ClaimBatch.COIN_WEIGHT);
     }
 
-    /** Beside a larger one an HTLC is claimed as soon as it brings more than it adds to the fee. */
-    private static long claimedMsat(Commitments commitments, Context context) {
-        long addedWeight = commitments.params().format().htlcTxWeight(true) - ClaimBatch.FRAME_WEIGHT;
-        return Math.max(commitments.params().local().dustLimitSat() * 1_000,
-                addedWeight * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY));
+    /**
+     * The wallet may pay for every HTLC that has an output, however small: it makes the commitment heavier, and is
+     * claimed beside a larger one once fees have fallen far enough.
+     */
+    private static long dustMsat(Commitments commitments) {
+        return commitments.params().local().dustLimitSat() * 1_000;
     }
 
     /** What a transaction must pay to which nothing can be added, to be in a block before an HTLC has expired. */
@@ -119,8 +117,8 @@ final class SmallHtlcs {
 
     private void add(long amountMsat) {
         atStakeMsat += atStakeMsat(amountMsat);
-        if (amountMsat >= claimedMsat) {
-            worthClaimingMsat.add(amountMsat);
+        if (amountMsat >= dustMsat) {
+            claimsMsat.add(amountMsat);
         }
     }
 
@@ -135,11 +133,11 @@ final class SmallHtlcs {
             return false;
         }
         add(htlc.amountMsat());
-        if (htlc.amountMsat() < claimedMsat || unpayableMsat(worthClaimingMsat, payable) <= mostMsat) {
+        if (htlc.amountMsat() < dustMsat || unpayableMsat(claimsMsat, payable) <= mostMsat) {
             return true;
         }
         atStakeMsat -= atStakeMsat(htlc.amountMsat());
-        worthClaimingMsat.removeLast();
+        claimsMsat.removeLast();
         return false;
     }
 
@@ -179,16 +177,16 @@ final class SmallHtlcs {
             return true;
         }
         int offered = commitments.offered().size() + proposed.size();
-        long claimedMsat = claimedMsat(commitments, context);
-        if (asked.amountMsat() < claimedMsat
+        long dustMsat = dustMsat(commitments);
+        if (asked.amountMsat() < dustMsat
                 || offered + commitments.received().size() <= payable(commitments, context)) {
             return false;
         }
         List<Long> alikeMsat =
-                new ArrayList<>(offeredMsat(commitments, proposed).filter(msat -> msat >= claimedMsat).toList());
+                new ArrayList<>(offeredMsat(commitments, proposed).filter(msat -> msat >= dustMsat).toList());
         long payable = payable(commitments, context);
         commitments.received().htlcs().stream()
-                .filter(htlc -> htlc.assignment().isPresent() && htlc.amountMsat() >= claimedMsat)
+                .filter(htlc -> htlc.assignment().isPresent() && htlc.amountMsat() >= dustMsat)
                 .forEach(htlc -> alikeMsat.add(htlc.amountMsat()));
         return unpayableMsat(alikeMsat, payable) > context.policy().maxDustExposureMsat();
     }
