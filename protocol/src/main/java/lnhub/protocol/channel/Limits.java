@@ -146,7 +146,7 @@ final class Limits {
         if (next.isDust(add.amountMsat()) && next.dustMsat() > policy.maxDustExposureMsat()) {
             return Optional.of("too much value in dust HTLCs");
         }
-        if (SmallHtlcs.areTooMany(add, commitments, proposing.proposed(), context)) {
+        if (SmallHtlcs.areTooMany(add, commitments, proposing, context)) {
             return Optional.of("too much value in HTLCs that are not worth taking back at today's fees");
         }
         if (!funder && mayBecomeDust(add, commitments, proposing.proposed(), policy)) {

@@ -52,11 +52,7 @@ final class SmallHtlcs {
                 add(htlc.amountMsat());
             }
         }
-        for (Htlc.Offered htlc : commitments.offered().htlcs()) {
-            if (htlc.amountMsat() >= dustMsat) {
-                claimsMsat.add(htlc.amountMsat());
-            }
-        }
+        offeredMsat(commitments, link.proposed()).filter(msat -> msat >= dustMsat).forEach(claimsMsat::add);
         this.payable = payable(commitments, context);
     }
 
@@ -165,12 +161,13 @@ final class SmallHtlcs {
      * The same of what we offer: it is failed upstream before it is worth taking back, or before a coin pays for that,
      * and the peer may still take it.
      *
-     * @param proposed with the one that is asked about
+     * @param proposing with the one that is asked about
      */
-    static boolean areTooMany(Update.Add asked, Commitments commitments, List<Update> proposed, Context context) {
+    static boolean areTooMany(Update.Add asked, Commitments commitments, Link proposing, Context context) {
         if (!(asked.origin().orElseThrow() instanceof Origin.Forwarded)) {
             return false;
         }
+        List<Update> proposed = proposing.proposed();
         long aloneMsat = aloneOfferedMsat(commitments, context);
         if (asked.amountMsat() < aloneMsat && offeredMsat(commitments, proposed).filter(msat -> msat < aloneMsat)
                 .mapToLong(Long::longValue).sum() > context.policy().maxDustExposureMsat()) {
@@ -186,7 +183,7 @@ final class SmallHtlcs {
                 new ArrayList<>(offeredMsat(commitments, proposed).filter(msat -> msat >= dustMsat).toList());
         long payable = payable(commitments, context);
         commitments.received().htlcs().stream()
-                .filter(htlc -> htlc.assignment().isPresent() && htlc.amountMsat() >= dustMsat)
+                .filter(htlc -> Holding.isTakenOn(htlc, proposing) && htlc.amountMsat() >= dustMsat)
                 .forEach(htlc -> alikeMsat.add(htlc.amountMsat()));
         return unpayableMsat(alikeMsat, payable) > context.policy().maxDustExposureMsat();
     }
