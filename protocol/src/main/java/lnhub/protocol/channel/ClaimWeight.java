@@ -58,10 +58,16 @@ public final class ClaimWeight {
     private static long ofHtlcs(Commitments commitments, long taken) {
         CommitmentFormat format = commitments.params().format();
         long leastMsat = leastMsat(commitments);
-        long offered = commitments.offered().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count();
-        long left = offered - taken
+        if (!format.hasAnchors() || count(commitments, leastMsat) <= taken) {
+            return 0;
+        }
+        // Beside a larger one the small ones are claimed too, and may be first at the wallet.
+        return (count(commitments, commitments.params().local().dustLimitSat() * 1_000) - taken) * ofEach(format);
+    }
+
+    private static long count(Commitments commitments, long leastMsat) {
+        return commitments.offered().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count()
                 + commitments.received().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count();
-        return left <= 0 || !format.hasAnchors() ? 0 : left * ofEach(format);
     }
 
     /** Of the transactions for what we offered or have a preimage of: a peer can add any number of others. */
