@@ -284,4 +284,23 @@ class BitcoindWalletTest extends WalletLeasesContract {
         assertThat(get(chain.unmined(payment.txid()))).isEmpty();
         assertThat(get(chain.unmined(TestMoney.txid(instead)))).isPresent();
     }
+
+    /** A block is undone, and miners leave what it paid to the wallet in the mempool for a day. */
+    @Test
+    void keepsATransactionWhoseCoinOnlyWaits() throws Exception {
+        deposit(5_000_000, 200_000);
+        FundedTransaction funded = get(wallet.fund(FUNDING, 5_100_000, 253));
+        rpc.call("invalidateblock", get(chain.tip()).hash().reversed().toHex());
+        mineEmpty(2);
+        restart();
+        mineEmpty(ReservedCoins.ABANDONED + 20);
+        assertThat(get(wallet.unseen())).containsExactly(funded);
+    }
+
+    private void mineEmpty(int blocks) throws Exception {
+        for (int i = 0; i < blocks; i++) {
+            rpc.call("generateblock", TestMoney.ELSEWHERE, JsonNodeFactory.instance.arrayNode());
+            get(wallet.leases());
+        }
+    }
 }

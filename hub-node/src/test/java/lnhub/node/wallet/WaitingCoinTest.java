@@ -1,0 +1,59 @@
+package lnhub.node.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import fr.acinq.bitcoin.Transaction;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import lnhub.actors.chain.Wallet;
+import lnhub.actors.chain.Wallet.FundedTransaction;
+import lnhub.node.bitcoind.TestMoney;
+import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.tables.Schema;
+import lnhub.persistence.tables.WalletTransactions;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.units.Bytes;
+import org.bitcoinj.base.BitcoinNetwork;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A block is undone, and what it paid to the wallet finds no room in the mempool for a day. It is valid still. */
+class WaitingCoinTest extends SeedWalletFixture {
+    /** Who does not find a payment among the wallet's transactions makes it again. The payee has kept the first. */
+    @Test
+    void aPaymentWhoseCoinOnlyWaitsIsNotMadeTwice(@TempDir Path folder) throws Exception {
+        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
+            Schema.migrate(database);
+            WalletTransactions table = new WalletTransactions(database);
+            wallet.close();
+            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
+            deposit(5_000_000, 200_000);
+            Bytes waiting = regtest.transactions(regtest.tip().hash()).getLast();
+            FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
+            regtest.invalidate(regtest.tip().hash());
+            regtest.mempoolMinimum(50_000);
+            regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
+            depositDearly(6_000_000);
+            if (table.find(payment.txid()).isEmpty()) {
+                get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 20_000));
+            }
+            regtest.mempoolMinimum(0);
+            regtest.submit(waiting);
+            regtest.submit(payment.signedTx());
+            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
+                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
+                    .filter(output -> output.scriptPubkey().equals(FUNDING))
+                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(5_100_000);
+        }
+    }
+
+    private void depositDearly(long amountSat) throws Exception {
+        Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
+        regtest.submit(TestMoney.spend(reward, TestMoney.pay(amountSat, get(wallet.closingScript())),
+                TestMoney.pay(reward.txOut.getFirst().amount.toLong() - amountSat - 20_000)));
+        regtest.generate(1, TestMoney.SCRIPT);
+        balance(shown -> shown.confirmedSat() >= amountSat);
+    }
+}
