@@ -2,18 +2,22 @@ package lnhub.node.wallet;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.RpcError;
 import lnhub.node.wallet.WalletState.Funded;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -182,7 +186,7 @@ final class BitcoindLocks {
      * See there, and as above. bitcoind's wallet knows of a conflict only where it has the very transaction that was
      * replaced: not of a commitment, nor of what came before a deposit.
      */
-    void forgetStranded(int tipHeight) throws InterruptedException {
+    void forgetStranded(Chain chain, int tipHeight) throws InterruptedException {
         Set<Bytes32> mined = new HashSet<>();
         for (Bytes32 parent : reservedCoins.funded().stream().flatMap(entry -> ReservedCoins.inputs(entry).stream())
                 .map(OutPoint::txid).distinct().toList()) {
@@ -190,7 +194,16 @@ final class BitcoindLocks {
                 mined.add(parent);
             }
         }
-        known &= !reservedCoins.forgetStranded(coin -> mined.contains(coin.txid()), tipHeight);
+        for (Funded entry : reservedCoins.stranded(coin -> mined.contains(coin.txid()), tipHeight)) {
+            Map<Bytes32, Optional<Bytes>> parents = new HashMap<>();
+            for (OutPoint coin : ReservedCoins.inputs(entry)) {
+                parents.put(coin.txid(), rpc.raw(coin.txid()));
+            }
+            if (BitcoindWallet.await(LostCoins.anyOf(entry, chain, parents::get))) {
+                known = false;
+                reservedCoins.forgetStranded(entry);
+            }
+        }
     }
 
     /** @return those that are not free; then nothing has changed */

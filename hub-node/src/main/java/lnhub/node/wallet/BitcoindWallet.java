@@ -135,7 +135,7 @@ public final class BitcoindWallet implements Wallet {
             reservedCoins.save();
         }
         Tip tip = await(chain.tip());
-        locks.forgetStranded(tip.height());
+        locks.forgetStranded(chain, tip.height());
         abandonLostClaims(tip);
         Set<OutPoint> inChain = fees.inChain(reservedCoins.feeCoins());
         locks.forgetFees(inChain::contains, tip.height());

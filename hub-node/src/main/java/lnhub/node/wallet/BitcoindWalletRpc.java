@@ -217,6 +217,12 @@ final class BitcoindWalletRpc implements AutoCloseable {
         }
     }
 
+    /** A transaction that the wallet has seen. */
+    Optional<Bytes> raw(Bytes32 txid) throws InterruptedException {
+        return confirmations(txid).isEmpty() ? Optional.empty()
+                : Optional.of(Bytes.fromHex(call("gettransaction", txid.reversed().toHex()).path("hex").asText()));
+    }
+
     /** Transactions in no block that spend coins of the wallet, whether or not a mempool has them. */
     Set<Bytes32> unconfirmed(Bytes32 tip) throws InterruptedException {
         return unconfirmed(tip, "send").map(OutPoint::txid).collect(Collectors.toSet());

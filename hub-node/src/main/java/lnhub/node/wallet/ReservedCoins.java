@@ -27,6 +27,8 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a wallet's coins are reserved for: transactions that it made and that are not buried yet, and the fees of
@@ -36,6 +38,7 @@ import lnhub.protocol.units.Bytes32;
 final class ReservedCoins {
     /** What is so deep needs no reservation any more: the chain itself says that its coins are spent. */
     static final int BURIED = 6;
+    private static final Logger LOG = LoggerFactory.getLogger(ReservedCoins.class);
     /**
      * Whoever needs coins for fees asks for them every few seconds. So nobody has to see to it that they are given
      * back, whatever dies or is away just then: that only makes them free sooner. After a start blocks come in seconds,
@@ -224,20 +227,27 @@ final class ReservedCoins {
 
     /**
      * To be called with each block. What spends a coin that a reorganisation has taken away for good is never buried,
-     * and would keep its other coins for ever. The coin gets a day to come back; the request stays known as paid.
+     * and would keep its other coins for ever. The coin gets a day to come back.
      *
      * @param mined whether a block has the coin, spent or not
-     * @return whether any is free now
+     * @return those whose day is over: ask {@link LostCoins} about them
      */
-    boolean forgetStranded(Predicate<OutPoint> mined, int tipHeight) {
+    List<Funded> stranded(Predicate<OutPoint> mined, int tipHeight) {
         Set<Bytes32> stranded = new HashSet<>(funded.keySet());
         stranded.removeIf(txid -> inputs(funded.get(txid)).stream().allMatch(mined));
         strandedSince.keySet().retainAll(stranded);
         stranded.removeIf(txid -> tipHeight - strandedSince.computeIfAbsent(txid, first -> tipHeight) < ABANDONED);
-        if (funded.keySet().removeAll(stranded)) {
-            save();
+        return stranded.stream().map(funded::get).toList();
+    }
+
+    /** Its request stays known as paid. */
+    void forgetStranded(Funded entry) {
+        Bytes32 txid = entry.tx().txid();
+        if (funded.remove(txid, entry)) {
+            saveOr(() -> funded.put(txid, entry));
+            LOG.warn("transaction {} is given up and its coins are free: a reorganisation has taken one of them away."
+                    + " Its request id still finds it: see whether a block has it", txid.reversed());
         }
-        return !stranded.isEmpty();
     }
 
     // --- the fees of claims ---

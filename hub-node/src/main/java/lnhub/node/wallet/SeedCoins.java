@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.ChosenCoins;
@@ -117,7 +119,6 @@ final class SeedCoins {
         }
         if (caughtUp) {
             reservedCoins.forgetFees(this::isInChain, tipHeight);
-            reservedCoins.forgetStranded(this::isMined, tipHeight);
         }
     }
 
@@ -142,11 +143,15 @@ final class SeedCoins {
 
     /** In a block, and not spent in one. */
     private boolean isInChain(OutPoint coin) {
-        return isMined(coin) && ledger.spentAt(coin).isEmpty();
+        return ledger.isMined(coin) && ledger.spentAt(coin).isEmpty();
     }
 
-    private boolean isMined(OutPoint coin) {
-        return ledger.own(coin).filter(output -> output.height() > 0).isPresent();
+    synchronized void stranded(BiConsumer<WalletState.Funded, Function<Bytes32, Optional<Bytes>>> each) {
+        reservedCoins.stranded(ledger::isMined, tipHeight).forEach(entry -> each.accept(entry, ledger::raw));
+    }
+
+    synchronized void forgetStranded(WalletState.Funded entry) {
+        reservedCoins.forgetStranded(entry);
     }
 
     synchronized void disconnect(Block block) {

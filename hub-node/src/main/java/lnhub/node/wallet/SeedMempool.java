@@ -31,6 +31,12 @@ final class SeedMempool {
         chain.unconfirmedSpends(Stream.concat(spent.keySet().stream(), coins.unspent().stream()
                 .map(OwnOutput::outPoint)).collect(Collectors.toSet())).thenAccept(all -> all.forEach(coins::see));
         forgetGone(spent);
+        coins.stranded((entry, known) -> LostCoins.anyOf(entry, chain, known).thenAccept(lost -> {
+            if (lost) {
+                coins.forgetStranded(entry);
+                forgetGone(coins.spentUnconfirmed());
+            }
+        }));
     }
 
     /** Whether coins that were given back are whole again: another claim may need them before the next block. */

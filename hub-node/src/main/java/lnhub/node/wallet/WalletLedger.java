@@ -16,6 +16,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -74,8 +75,17 @@ final class WalletLedger {
         return entries.containsKey(txid);
     }
 
+    Optional<Bytes> raw(Bytes32 txid) {
+        return Optional.ofNullable(entries.get(txid)).map(entry -> entry.tx.raw());
+    }
+
     boolean isConfirmed(Bytes32 txid) {
         return has(txid) && entries.get(txid).height > 0;
+    }
+
+    /** Whether a block has an output of ours, spent or not. */
+    boolean isMined(OutPoint coin) {
+        return own(coin).filter(output -> output.height > 0).isPresent();
     }
 
     /** The height of the block in which an output of ours is spent, if it is in one. */
