@@ -128,6 +128,11 @@ public final class ChainView implements Context.Feerates {
         return Duration.between(since, clock.instant()).compareTo(RECOVERS_WITHIN) >= 0;
     }
 
+    /** Whether it was not heard for longer than when all is well. */
+    boolean isSilent() {
+        return silent().compareTo(GRACE) > 0;
+    }
+
     private Duration silent() {
         return Duration.between(heard, clock.instant());
     }

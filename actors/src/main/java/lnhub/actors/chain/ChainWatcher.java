@@ -14,11 +14,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import lnhub.actors.StageFailure;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.ChainTransaction;
@@ -295,23 +293,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             Optional<Fundings.Found> known = Fundings.known(watch, unspent.get());
             known.ifPresent(place -> self.tell(new Placed(ref, place)));
             return known.isPresent() ? CompletableFuture.completedFuture(tip)
-                    : isIn(unspent.get().height(), ref, watch.funding())
+                    : Fundings.isIn(chain.block(unspent.get().height()), watch.funding(),
+                                    place -> self.tell(new Placed(ref, place)), () -> self.tell(new Pruned(ref)))
                             .thenApply(found -> found ? tip : OptionalInt.empty());
-        });
-    }
-
-    private CompletionStage<Boolean> isIn(int height, ChannelRef ref, OutPoint funding) {
-        ActorRef<Message> self = getContext().getSelf();
-        return chain.block(height).handle((block, failure) -> {
-            if (ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK)) {
-                self.tell(new Pruned(ref));
-            } else if (failure != null) {
-                throw new CompletionException(StageFailure.cause(failure));
-            }
-            Optional<Fundings.Found> found = failure == null ? block.flatMap(b -> Fundings.in(b, funding))
-                    : Optional.empty();
-            found.ifPresent(place -> self.tell(new Placed(ref, place)));
-            return failure != null || found.isPresent();
         });
     }
 
@@ -379,6 +363,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     private void connected(Block block) {
         view.advance(block.tip());
+        if (view.isSilent()) {
+            inquiries.values().forEach(inquiry -> inquiry.missed(block.height()));
+        }
         for (ChainTransaction transaction : block.transactions()) {
             outputs.spentBy(transaction, (ref, output) -> tellSpent(ref, output, transaction, block.tip()));
             fundings.mined(transaction, block);

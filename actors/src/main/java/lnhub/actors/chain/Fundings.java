@@ -5,7 +5,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import lnhub.actors.StageFailure;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.ChainTransaction;
@@ -149,5 +153,20 @@ final class Fundings {
                 + " until that is deep in the chain again", ref, watch.wanted().funding());
         channels.accept(ref, new Command.FundingUnconfirmed());
         return new Watch(watch.wanted(), Optional.empty(), false);
+    }
+
+    /** Whether the block has this output, or is pruned: then it is believed. Where it is, is told before. */
+    static CompletionStage<Boolean> isIn(CompletionStage<Optional<Block>> asked, OutPoint funding,
+            Consumer<Found> placed, Runnable pruned) {
+        return asked.handle((block, failure) -> {
+            if (ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK)) {
+                pruned.run();
+            } else if (failure != null) {
+                throw new CompletionException(StageFailure.cause(failure));
+            }
+            Optional<Found> found = failure == null ? block.flatMap(b -> in(b, funding)) : Optional.empty();
+            found.ifPresent(placed);
+            return failure != null || found.isPresent();
+        });
     }
 }

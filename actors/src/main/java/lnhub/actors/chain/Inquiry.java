@@ -64,6 +64,14 @@ final class Inquiry {
         lacksMempool = !knows && knowsClose;
     }
 
+    /** This block is of an outage, in which nothing was heard of the mempool either. */
+    void missed(int height) {
+        if (knowsClose) {
+            lacksMempool = true;
+            reached = OptionalInt.of(Math.max(height, reached.orElse(height)));
+        }
+    }
+
     void notLookedUp() {
         lookUps--;
         mustAsk = true;
