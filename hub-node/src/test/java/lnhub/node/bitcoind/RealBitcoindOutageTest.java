@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -168,6 +169,32 @@ class RealBitcoindOutageTest {
                 mine(bitcoind, 2, TestMoney.ADDRESS);
                 until(() -> view.heightForDeadlines() == tip + 2);
                 assertThat(forwards(view, tip + 42)).isTrue();
+            } finally {
+                watcher.terminate();
+                watcher.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
+            }
+        }
+    }
+
+    /**
+     * It was off for two hours, or without peers: its last block passed for a recent one, so it was heard a moment ago.
+     * At a block that is taken for the last an HTLC is failed upstream, whose preimage the next one may have.
+     */
+    @Test
+    void noneOfTheBlocksThatItCatchesUpWithIsTakenForTheLast() throws Exception {
+        Instant now = Instant.ofEpochSecond(1_700_000_000);
+        try (RealBitcoind bitcoind = RealBitcoind.start(); Chain chain = new BitcoindChain(bitcoind.config())) {
+            mine(bitcoind, 5, TestMoney.ADDRESS);
+            ChainView view = new ChainView(get(chain.tip()), get(chain.feeRates()), () -> now, Duration.ofHours(1));
+            int last = view.height() + 12;
+            List<Integer> reckoned = new CopyOnWriteArrayList<>();
+            view.onBlock(tip -> reckoned.add(view.heightForDeadlines()));
+            mine(bitcoind, 12, TestMoney.ADDRESS);
+            ActorSystem<ChainWatcher.Message> watcher = ActorSystem.create(
+                    ChainWatcher.create(chain, view, (channel, command) -> { }, Assertions::fail), "watcher");
+            try {
+                until(() -> reckoned.size() == 12);
+                assertThat(reckoned).containsOnly(last);
             } finally {
                 watcher.terminate();
                 watcher.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
