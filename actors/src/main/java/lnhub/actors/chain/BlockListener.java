@@ -31,6 +31,10 @@ public interface BlockListener {
     default void upToDate(boolean recent) {
     }
 
+    /** More blocks are to come than the next one: the chain has their headers, up to this height. */
+    default void behind(int height) {
+    }
+
     /** The chain could not be reached or made no sense. The subscription goes on trying by itself. */
     default void interrupted(ChainException cause) {
     }

@@ -35,7 +35,7 @@ public final class ChainView implements Context.Feerates {
     private volatile Tip tip;
     private volatile FeeRates feeRates;
     private volatile Instant heard;
-    /** The tip's at that moment: a chain that is read again from further down has been so high. */
+    /** The tip's at that moment, or that of headers which have come since: the chain has been so high. */
     private volatile int heardHeight;
     private volatile int followedSince;
     /** Whether the chain has had nothing after the tip since we know that. */
@@ -184,6 +184,11 @@ public final class ChainView implements Context.Feerates {
         }
         atTip = recent;
         asked = true;
+    }
+
+    /** A bitcoind that lacks two hours of blocks passes for heard, and gets them all within the next minute. */
+    void behind(int height) {
+        heardHeight = Math.max(heardHeight, height);
     }
 
     /** Told of every block that is connected, not of those that are abandoned; never to block, nor to fail. */

@@ -147,11 +147,12 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
             @Override
             public void upToDate(boolean recent) {
-                view.upToDate(recent);
-                mempool.lookAgain(outputs::all).thenRun(() -> self.tell(new MempoolKnown()));
-                if (!view.areCurrent()) {
-                    view.awaitFeeRates(chain.feeRates());
-                }
+                heard(recent, self);
+            }
+
+            @Override
+            public void behind(int height) {
+                view.behind(height);
             }
 
             @Override
@@ -165,6 +166,15 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 Optional.of(cause).filter(view::hasLostTrack).ifPresent(blind);
             }
         };
+    }
+
+    /** Called by the chain's thread. */
+    private void heard(boolean recent, ActorRef<Message> self) {
+        view.upToDate(recent);
+        mempool.lookAgain(outputs::all).thenRun(() -> self.tell(new MempoolKnown()));
+        if (!view.areCurrent()) {
+            view.awaitFeeRates(chain.feeRates());
+        }
     }
 
     @Override

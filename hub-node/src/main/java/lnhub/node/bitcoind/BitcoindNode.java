@@ -109,6 +109,11 @@ final class BitcoindNode implements AutoCloseable {
         return info.path("headers").asInt() <= info.path("blocks").asInt() + 1;
     }
 
+    /** The height of the best block of which it knows, whether or not it has it yet. */
+    int headers() throws InterruptedException {
+        return ask("getblockchaininfo").path("headers").asInt();
+    }
+
     Tip tip() throws InterruptedException {
         JsonNode info = ask("getblockchaininfo");
         return new Tip(info.path("blocks").asInt(), hash(info.path("bestblockhash")));

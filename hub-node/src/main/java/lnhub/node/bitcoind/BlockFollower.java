@@ -44,6 +44,8 @@ final class BlockFollower implements Subscription {
     private Set<Bytes32> mempool = new HashSet<>();
     private Duration pause = FIRST_PAUSE;
     private long mempoolAskedNanos = System.nanoTime();
+    /** The height of bitcoind's best header when it was asked last: not for each block of a long way. */
+    private int headers;
     private boolean waitedInVain;
     private boolean saidOutdated;
     private boolean closed;
@@ -113,6 +115,7 @@ final class BlockFollower implements Subscription {
         if (!header.active()) {
             back(at);
         } else if (header.next().isPresent()) {
+            tellIfBehind(at.height() + 1);
             connect(node.block(new Tip(at.height() + 1, header.next().get())));
         } else {
             tellUpToDate(header);
@@ -120,9 +123,20 @@ final class BlockFollower implements Subscription {
         }
     }
 
+    /** Whoever takes the next block for the last gives up HTLCs whose preimages the one after it may have. */
+    private void tellIfBehind(int next) throws InterruptedException {
+        if (next >= headers) {
+            headers = node.headers();
+        }
+        if (headers > next) {
+            unlessClosed(() -> listener.behind(headers));
+        }
+    }
+
     /** An old block stops nothing but the judgement of deadlines: it may be our clock that is wrong. */
     private void tellUpToDate(BitcoindNode.Header header) throws InterruptedException {
         boolean recent = node.isCurrent(header);
+        headers = 0;
         if (!recent && !saidOutdated) {
             LOG.warn("bitcoind's last block is of {}: it catches up, or this machine's clock is wrong. Until there is "
                     + "a newer one no HTLC is taken for in time", header.time());
