@@ -100,6 +100,35 @@ class BothDirectionsShareTheWalletTest {
         assertLittleIsLost(held.size() * 250_000L);
     }
 
+    /** The peer is the payee, or on the way to it, and holds the parts. */
+    @Test
+    void paymentsOfTheHubCount() {
+        estimates(5_000);
+        pay(13, 600_000);
+        pair.exchange();
+        payInParts(16, 30_000);
+
+        List<Effect.Deliver> paidOn = paidOn();
+        fallSilent();
+        settle(paidOn);
+        assertLittleIsLost(paidOn.size() * 600_000L);
+    }
+
+    /** Whoever takes them has shown the preimage, and nobody else has paid for them. */
+    @Test
+    void whereNothingElseIsAtStakeTheHubPaysWhateverItsWalletHas() {
+        estimates(5_000);
+        payInParts(40, 30_000);
+        assertThat(pair.bob.commitments().offered().size()).isEqualTo(40);
+    }
+
+    private void payInParts(int parts, long amountSat) {
+        for (int part = 0; part < parts; part++) {
+            pair.pay(pair.bob, 1_000 + part, amountSat * 1000, HEIGHT + 40 + part);
+        }
+        pair.exchange();
+    }
+
     private void estimates(int perKw) {
         pair.hold = true;
         // That chain takes transactions for heavier than they are.
