@@ -165,7 +165,7 @@ final class SmallHtlcs {
      */
     static boolean areTooMany(Update.Add asked, Commitments commitments, Link proposing, Context context) {
         if (!(asked.origin().orElseThrow() instanceof Origin.Forwarded)) {
-            return false;
+            return takesPromisedCoins(asked, commitments, proposing, context);
         }
         List<Update> proposed = proposing.proposed();
         long aloneMsat = aloneOfferedMsat(commitments, context);
@@ -181,11 +181,33 @@ final class SmallHtlcs {
         }
         List<Long> alikeMsat =
                 new ArrayList<>(offeredMsat(commitments, proposed).filter(msat -> msat >= dustMsat).toList());
+        takenOnMsat(commitments, proposing).forEach(alikeMsat::add);
+        return unpayableMsat(alikeMsat, payable(commitments, context)) > context.policy().maxDustExposureMsat();
+    }
+
+    /**
+     * A payment of our own is not lost for want of a coin: whoever takes it shows the preimage. But to take it back
+     * costs one, which an HTLC that we answer for may lack then.
+     */
+    private static boolean takesPromisedCoins(Update.Add asked, Commitments commitments, Link proposing,
+            Context context) {
+        long dustMsat = dustMsat(commitments);
         long payable = payable(commitments, context);
-        commitments.received().htlcs().stream()
-                .filter(htlc -> Holding.isTakenOn(htlc, proposing) && htlc.amountMsat() >= dustMsat)
-                .forEach(htlc -> alikeMsat.add(htlc.amountMsat()));
-        return unpayableMsat(alikeMsat, payable) > context.policy().maxDustExposureMsat();
+        if (asked.amountMsat() < dustMsat || commitments.offered().size() + proposing.proposed().size()
+                + commitments.received().size() <= payable) {
+            return false;
+        }
+        List<Long> claimsMsat = Stream.concat(takenOnMsat(commitments, proposing),
+                commitments.proposing(proposing.proposed(), List.of()).offered().htlcs().stream()
+                        .filter(htlc -> htlc.amountMsat() >= dustMsat)
+                        .map(htlc -> htlc.origin() instanceof Origin.Forwarded ? htlc.amountMsat() : 0)).toList();
+        return unpayableMsat(claimsMsat, payable) > context.policy().maxDustExposureMsat();
+    }
+
+    /** Those of the peer's that have an output. */
+    private static Stream<Long> takenOnMsat(Commitments commitments, Link link) {
+        return commitments.received().htlcs().stream().filter(htlc -> Holding.isTakenOn(htlc, link))
+                .map(Htlc::amountMsat).filter(msat -> msat >= dustMsat(commitments));
     }
 
     private static Stream<Long> offeredMsat(Commitments commitments, List<Update> proposed) {
