@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -13,9 +15,12 @@ import lnhub.actors.api.TestStates;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Tip;
+import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
@@ -30,6 +35,11 @@ class WalletShareTest {
 
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, Long.MAX_VALUE));
     private final WalletShare share = new WalletShare(channels, 50_000, false);
+    private final ChainView view = new ChainView(new Tip(HEIGHT, Bytes32.ZEROES),
+            new FeeRates(new TreeMap<>(Map.of(1, FEERATE_PER_KW)), FEERATE_PER_KW), InstantSource.system(),
+            Duration.ofHours(1));
+    /** Of the wallet, by method. */
+    private final Map<String, Object> answers = new HashMap<>(Map.of("unseen", List.of(), "leases", List.of()));
 
     private void open(int count) {
         for (int i = 0; i < count; i++) {
@@ -56,9 +66,6 @@ class WalletShareTest {
         AtomicBoolean counted = new AtomicBoolean();
         Wallet wallet = (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
                 (proxy, balance, none) -> CompletableFuture.completedFuture(new Wallet.Balance(WALLET_SAT, 0, 0, 0)));
-        ChainView view = new ChainView(new Tip(HEIGHT, Bytes32.ZEROES),
-                new FeeRates(new TreeMap<>(Map.of(1, FEERATE_PER_KW)), FEERATE_PER_KW), InstantSource.system(),
-                Duration.ofHours(1));
         Runnable look = share.follow(view, wallet, counted::get);
 
         look.run();
@@ -66,6 +73,53 @@ class WalletShareTest {
         counted.set(true);
         look.run();
         assertThat(view.claimSat(0)).isEqualTo(WALLET_SAT);
+    }
+
+    /** Every peer sees the payment in its mempool, and the next block may be an hour away. */
+    @Test
+    void whatWasSpentSinceTheLastBlockIsNotPromised() {
+        Runnable look = following(new Wallet.Balance(10_000_000, 0, 0, 300_000));
+        answers.put("balance", new Wallet.Balance(0, 300_000, 0, 300_000));
+        look.run();
+        assertThat(view.claimSat(0)).isEqualTo(300_000);
+    }
+
+    /** Its peer chooses when it signs, and has HTLCs paid on over another channel until then. */
+    @Test
+    void norWhatIsAboutToFundAChannel() {
+        Bytes funding = Bytes.fromHex("02000000" + "01" + "11".repeat(36) + "00" + "fdffffff" + "02"
+                + "b8fa930000000000" + "220020" + "22".repeat(32)
+                + "e093040000000000" + "160014" + "33".repeat(20) + "00000000");
+        answers.put("unseen", List.of(new Wallet.FundedTransaction(funding, Bytes32.ZEROES, 0, 2_024)));
+        assertThat(promisedOfLocked(10_000_000)).as("its change").isEqualTo(300_000);
+    }
+
+    /** No claim gets it, and whoever has it may spend it at any moment. What is kept for fees comes back. */
+    @Test
+    void norWhatIsLeased() {
+        OutPoint leased = new OutPoint(Bytes32.ZEROES, 1);
+        answers.put("leases", List.of(new Wallet.Lease(Bytes32.ZEROES, leased, Long.MAX_VALUE)));
+        answers.put("utxos", List.of(locked(leased, 9_700_000), locked(new OutPoint(Bytes32.ZEROES, 2), 300_000)));
+        assertThat(promisedOfLocked(10_000_000)).isEqualTo(300_000);
+    }
+
+    private static Wallet.Coin locked(OutPoint coin, long sat) {
+        return new Wallet.Coin(new Unspent(coin, sat, Bytes.EMPTY, HEIGHT, 1), "", true);
+    }
+
+    private long promisedOfLocked(long sat) {
+        following(new Wallet.Balance(0, 0, sat, 300_000));
+        return view.claimSat(0);
+    }
+
+    private Runnable following(Wallet.Balance balance) {
+        open(1);
+        answers.put("balance", balance);
+        Wallet wallet = (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
+                (proxy, method, none) -> CompletableFuture.completedFuture(answers.get(method.getName())));
+        Runnable look = share.follow(view, wallet, () -> true);
+        look.run();
+        return look;
     }
 
     /** Any peer knows an address of ours: it pays to it, has large HTLCs paid on, and replaces the payment. */
