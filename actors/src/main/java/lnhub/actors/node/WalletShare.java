@@ -2,11 +2,18 @@ package lnhub.actors.node;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import lnhub.actors.chain.ChainView;
+import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeePolicy;
+import lnhub.protocol.transactions.OutPoint;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,26 +53,55 @@ final class WalletShare {
 
     /**
      * @param counted whether all channels are awake: only then it is known how many there are
-     * @return what to run every few seconds: until the wallet's coins are known few large HTLCs are taken on
+     * @return what to run every few seconds: coins are spent between blocks too, and until they are known few large
+     *         HTLCs are taken on
      */
     Runnable follow(ChainView view, Wallet wallet, BooleanSupplier counted) {
         view.claimsMayCost(ownWeight -> of(ownWeight, view.feerateWithin(FeePolicy.SECURITY_DELAY)));
         view.onBlock(tip -> ask(wallet, tip.height(), counted));
         return () -> {
             count();
-            if (walletSat == UNKNOWN && counted.getAsBoolean()) {
+            if (counted.getAsBoolean()) {
                 ask(wallet, view.height(), counted);
             }
         };
     }
 
     private void ask(Wallet wallet, int height, BooleanSupplier counted) {
-        wallet.balance().whenComplete((has, failure) -> {
+        wallet.balance().thenCompose(all -> staying(wallet, all)).whenComplete((has, failure) -> {
             if (failure == null && counted.getAsBoolean()) {
                 has(height, has);
             } else {
                 walletSat = UNKNOWN;
             }
+        });
+    }
+
+    /** Without the locked coins that no claim gets: what is leased, and what a funding will take when it is signed. */
+    private static CompletionStage<Wallet.Balance> staying(Wallet wallet, Wallet.Balance all) {
+        if (all.lockedSat() == 0) {
+            return CompletableFuture.completedFuture(all);
+        }
+        return wallet.unseen().thenApply(unseen -> unseen.stream().mapToLong(WalletShare::takenSat).sum())
+                .thenCombine(leasedSat(wallet), Long::sum)
+                .thenApply(goneSat -> new Wallet.Balance(all.confirmedSat(), all.unconfirmedSat(),
+                        Math.max(0, all.lockedSat() - goneSat), all.feeReserveSat()));
+    }
+
+    /** One transaction may fund several channels. Their scripts are alike in length, and unlike that of change. */
+    private static long takenSat(Wallet.FundedTransaction funding) {
+        int length = funding.script().length();
+        return funding.feeSat() + ChainTransaction.parse(funding.signedTx()).outputs().stream()
+                .filter(output -> output.scriptPubkey().length() == length)
+                .mapToLong(ChainTransaction.Output::amountSat).sum();
+    }
+
+    private static CompletionStage<Long> leasedSat(Wallet wallet) {
+        return wallet.leases().thenCompose(leases -> {
+            Set<OutPoint> leased = leases.stream().map(Wallet.Lease::coin).collect(Collectors.toSet());
+            return leased.isEmpty() ? CompletableFuture.completedFuture(0L) : wallet.utxos().thenApply(coins ->
+                    coins.stream().map(Wallet.Coin::output).filter(coin -> leased.contains(coin.outPoint()))
+                            .mapToLong(Unspent::amountSat).sum());
         });
     }
 
@@ -82,7 +118,7 @@ final class WalletShare {
             lately.add(new Sure(height, knownSat));
         }
         long sureSat = balance.confirmedSat() + balance.lockedSat();
-        lately.removeIf(before -> height - before.height > SOON);
+        lately.removeIf(before -> height - before.height > SOON || before.sat <= sureSat);
         lately.add(new Sure(height, sureSat));
         long beforeSat = Math.min(knownSat, lately.stream().mapToLong(Sure::sat).max().orElseThrow());
         long allSat = Math.max(sureSat, Math.min(beforeSat, sureSat + balance.unconfirmedSat()));
