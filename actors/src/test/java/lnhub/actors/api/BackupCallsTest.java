@@ -198,6 +198,21 @@ class BackupCallsTest {
         }
     }
 
+    /** Its funding may have come after all. */
+    @Test
+    void whatWasAbandonedIsRestored() throws Exception {
+        try (TestHub before = start(1); TestHub hub = start("later")) {
+            List<Bytes> backup = List.of(TestHub.get(before.api.channelBackups().backups()).all().bytes());
+            CompletionStage<Integer> restored = hub.api.channelBackups().restore(backup);
+            ChannelState abandoned =
+                    TestStates.awaitingReady(1).apply(new Event.FundingAbandoned("the operator has given it up"));
+            answer(hub, abandoned);
+            var told = (Command.Restore) hub.channel.expectMessageClass(ChannelCommand.Tell.class).command();
+            answer(hub, abandoned.apply(new Event.Restored(told.params(), told.place(), told.openedAtHeight())));
+            assertThat(TestHub.get(restored)).isEqualTo(1);
+        }
+    }
+
     @Test
     void whoFollowsIsToldOfAllAndThenOfEachChange() throws Exception {
         try (TestHub hub = start(1)) {

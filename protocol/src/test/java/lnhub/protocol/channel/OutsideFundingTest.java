@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -133,6 +134,44 @@ class OutsideFundingTest {
         alice.tell(new Command.CaughtUp(alice.node.height));
         alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
         assertThat(alice.state()).isInstanceOf(Closed.class);
+    }
+
+    /**
+     * It was published, and full mempools have thrown it out: nothing tells it from one that never was. Somebody has
+     * kept it, and it gets into a block after the operator has given the channel up.
+     */
+    @Test
+    void whatIsFundedAfterItWasAbandonedComesBackWithItsBackup() {
+        agree();
+        pair.disconnect();
+        Command.Restore backup = new Command.Restore(alice.commitments().params(), Optional.empty(), alice.node.height);
+        alice.tell(new Command.CaughtUp(alice.node.height));
+        alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
+        assertThat(alice.state()).isInstanceOf(Closed.class);
+        pair.bob.tell(new Command.FundingDeep(pair.scid));
+        pair.bob.tell(new Command.ForceClose("Alice knows nothing of it"));
+        alice.tell(backup);
+        assertThat(claimedSat(pair.bob.last(Effect.PublishTx.class).orElseThrow().transaction()))
+                .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
+        assertThat(alice.journal.replay()).isEqualTo(alice.state());
+    }
+
+    /** Bob may have forgotten it too. */
+    @Test
+    void whoAbandonsItIsLeftWhatClosesItWithoutThePeer() {
+        agree();
+        Command.Restore backup = new Command.Restore(alice.commitments().params(), Optional.empty(), alice.node.height);
+        alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
+        String told = alice.last(Effect.Alert.class).orElseThrow().text();
+        alice.tell(backup);
+        assertThat(claimedSat(Bytes.fromHex(told.substring(told.lastIndexOf(' ') + 1))))
+                .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
+    }
+
+    private long claimedSat(Bytes commitment) {
+        alice.tell(new Command.OutputSpent(FUNDING, commitment, alice.node.height, Hashes.sha256(new byte[] {3})));
+        return alice.state() instanceof OnChain ended
+                ? OnChainBalances.of(ended, alice.node.signer(alice.ref)).orElseThrow().limboSat() : 0;
     }
 
     /** What comes late finds nothing that it could fund. */
