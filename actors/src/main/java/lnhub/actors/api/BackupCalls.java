@@ -25,6 +25,7 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.crypto.PublicKey;
@@ -164,7 +165,7 @@ final class BackupCalls implements ChannelBackupApi {
         List<SavedChannel> channels = backups.stream().flatMap(backup -> open(backup).stream()).toList();
         return states(channels).thenCompose(before -> {
             List<SavedChannel> lost = channels.stream()
-                    .filter(channel -> before.get(channel.ref()) instanceof Unfunded).toList();
+                    .filter(channel -> isForgotten(before.get(channel.ref()))).toList();
             if (lost.isEmpty()) {
                 requireNoneInUse(channels, before);
             }
@@ -185,8 +186,12 @@ final class BackupCalls implements ChannelBackupApi {
                 .tell(new PeerCommand.Recall(channel.addresses()));
     }
 
+    private static boolean isForgotten(ChannelState state) {
+        return state instanceof Unfunded || state instanceof Closed closed && closed.mayBeFunded();
+    }
+
     private static boolean isLost(ChannelState state) {
-        return state instanceof Unfunded || state instanceof Live live && live.isLost();
+        return isForgotten(state) || state instanceof Live live && live.isLost();
     }
 
     private static boolean isInUse(ChannelState state) {

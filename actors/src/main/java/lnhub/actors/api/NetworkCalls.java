@@ -136,7 +136,7 @@ final class NetworkCalls implements NetworkApi {
                 return tell(known.ref(), new Command.Abandon());
             }
             return new UnpublishedFunding(services).require(funding).thenCompose(so ->
-                    tell(known.ref(), new Command.FundingWithdrawn("the operator has given it up")));
+                    tell(known.ref(), new Command.FundingWithdrawn(Closed.GIVEN_UP)));
         }).thenApply(now -> {
             if (!(now.state() instanceof Closed)) {
                 throw Refusals.precondition("the channel is not abandoned, since there may be money in it: close it,"

@@ -14,9 +14,16 @@ import lnhub.protocol.wire.ChannelReestablish;
  * @param lost whether the peer may have had HTLCs of ours of which we do not know any more
  */
 public record Closed(ChannelParams params, Debts debts, String how, boolean lost) implements ChannelState {
+    /** How an abandoned channel has ended. It is in journals: it stays as it is. */
+    public static final String GIVEN_UP = "the operator has given it up";
 
     static Closed of(Live state, String how) {
         return new Closed(state.funded().params(), state.funded().debts(), how, state.isLost());
+    }
+
+    /** Whether our money may come all the same: anybody who has kept the funding transaction can publish it. */
+    public boolean mayBeFunded() {
+        return params.funder() && how.equals(GIVEN_UP);
     }
 
     private Closed with(Debts debts) {
@@ -39,6 +46,7 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
                     new Effect.Send(Channel.error(params.channelId(), "the channel is closed")));
             // The wallet was slow.
             case Command.CoinsReserved late -> Decision.of(link, new Effect.ReleaseCoins(late.purpose()));
+            case Command.Restore backup when mayBeFunded() -> NEW.decide(backup, link, context);
             case Command.Close close -> refused(link);
             case Command.ForceClose close -> refused(link);
             default -> Decision.none(link);
@@ -89,6 +97,7 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
             case Event.OfferRefused refused -> with(debts.answering(
                     Map.of(refused.incoming(), List.of(refused.htlcId())),
                     Map.of(refused.incoming(), refused.floor())));
+            case Event.Restored backup -> NEW.apply(backup);
             default -> throw new IllegalStateException("cannot happen to a closed channel: " + event);
         };
     }

@@ -112,7 +112,7 @@ final class UnilateralClose {
 
     static Decision abandon(Live state, Link link, Context context) {
         return state instanceof AwaitingReady waiting && isNothingToLose(waiting.funded())
-                ? forget(waiting, link, context, "the operator has given it up") : Decision.none(link);
+                ? forget(waiting, link, context, Closed.GIVEN_UP) : Decision.none(link);
     }
 
     /** Without us: but a funder that has lost its data gets its money back only with our commitment. */
@@ -132,7 +132,7 @@ final class UnilateralClose {
      * Whatever became of the channel meanwhile, nothing of it can be on chain. After a restart that is known only when
      * the blocks have been searched: a funding output that the peer has spent looks like one that never was.
      */
-    static Decision withdrawn(Live state, Link link, String reason) {
+    static Decision withdrawn(Live state, Link link, Context context, String reason) {
         boolean unsearched = link.chainHeight().isEmpty() && !link.isUp();
         if (unsearched || !state.funded().awaitsPublication() || state.isLost()
                 || state instanceof OnChain onChain && onChain.spend().isPresent()) {
@@ -142,6 +142,12 @@ final class UnilateralClose {
         draft.event(new Event.FundingAbandoned(reason));
         draft.effect(new Effect.Send(Channel.error(state.funded().params().channelId(), reason)));
         draft.effect(new Effect.Answer(new Effect.Outcome.Refused(reason)));
+        if (reason.equals(Closed.GIVEN_UP)) {
+            // The peer may forget it too, and nothing else spends the output. No later commitment revokes this one.
+            draft.effect(new Effect.Alert("it is abandoned. Should its funding get into a block after all, restore it"
+                    + " from a backup and publish "
+                    + CommitmentTransactions.signedLocal(state.funded().commitments(), context.signer()).toHex()));
+        }
         return draft.decision();
     }
 
