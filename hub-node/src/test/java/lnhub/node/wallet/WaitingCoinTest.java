@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import fr.acinq.bitcoin.Transaction;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.TestMoney;
@@ -47,6 +48,49 @@ class WaitingCoinTest extends SeedWalletFixture {
                     .filter(output -> output.scriptPubkey().equals(FUNDING))
                     .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(5_100_000);
         }
+    }
+
+    /** What has paid the wallet spends what waits: to bitcoind that is the same as an input that is gone for good. */
+    @Test
+    void norIsOneWhoseCoinHasAGrandparentThatWaits(@TempDir Path folder) throws Exception {
+        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
+            Schema.migrate(database);
+            WalletTransactions table = new WalletTransactions(database);
+            wallet.close();
+            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
+            deposit(5_000_000);
+            List<Bytes> waiting = depositInTwoSteps(200_000);
+            FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
+            regtest.invalidate(regtest.tip().hash());
+            regtest.mempoolMinimum(50_000);
+            regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
+            depositDearly(6_000_000);
+            balance(shown -> shown.confirmedSat() == 11_000_000);
+            if (table.find(payment.txid()).isEmpty()) {
+                get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 20_000));
+            }
+            regtest.mempoolMinimum(0);
+            waiting.forEach(regtest::submit);
+            regtest.submit(payment.signedTx());
+            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
+                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
+                    .filter(output -> output.scriptPubkey().equals(FUNDING))
+                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(5_100_000);
+        }
+    }
+
+    private List<Bytes> depositInTwoSteps(long amountSat) throws Exception {
+        long sumSat = get(wallet.balance()).confirmedSat() + amountSat;
+        Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
+        Transaction first = TestMoney.spend(reward, TestMoney.pay(amountSat + 1_000),
+                TestMoney.pay(reward.txOut.getFirst().amount.toLong() - amountSat - 2_000));
+        List<Bytes> both = List.of(TestMoney.raw(first),
+                TestMoney.raw(TestMoney.spend(first, TestMoney.pay(amountSat, get(wallet.closingScript())))));
+        both.forEach(regtest::submit);
+        regtest.generate(1, TestMoney.SCRIPT);
+        balance(sumSat, 0, 0);
+        return both;
     }
 
     private void depositDearly(long amountSat) throws Exception {
