@@ -34,7 +34,6 @@ final class SeedMempool {
         coins.stranded((entry, known) -> LostCoins.anyOf(entry, chain, known).thenAccept(lost -> {
             if (lost) {
                 coins.forgetStranded(entry);
-                forgetGone(coins.spentUnconfirmed());
             }
         }));
     }

@@ -218,10 +218,24 @@ final class WalletLedger {
 
     /** With all that spend its outputs. */
     void forget(Bytes32 txid) {
-        Entry entry = entries.remove(txid);
-        if (entry == null) {
-            return;
+        if (has(txid)) {
+            drop(entries.remove(txid));
+            listener.gone(txid);
         }
+    }
+
+    /**
+     * Its coins are free, but it stays listed, or its payer would pay again: an input that waits for lower fees further
+     * up looks like one that is gone for good.
+     */
+    void giveUp(Bytes32 txid) {
+        if (has(txid) && !isConfirmed(txid)) {
+            drop(entries.remove(txid));
+        }
+    }
+
+    private void drop(Entry entry) {
+        Bytes32 txid = entry.tx.txid();
         entry.tx.inputs().forEach(input -> spenders.remove(input.outPoint(), txid));
         for (int i = 0; i < entry.tx.outputs().size(); i++) {
             Bytes32 child = spenders.get(entry.tx.outPoint(i));
@@ -230,7 +244,6 @@ final class WalletLedger {
             }
             outputs.remove(entry.tx.outPoint(i));
         }
-        listener.gone(txid);
     }
 
     /** Drops what no longer matters: transactions all of whose outputs to us were spent long ago. */
