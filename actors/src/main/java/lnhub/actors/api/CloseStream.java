@@ -166,7 +166,9 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         Refusals.check(!request.force() || request.feeratePerKw().isEmpty(), "the fee of a commitment transaction is "
                 + "fixed by its signatures; the node adds to it by itself where a deadline asks for that");
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
-        if (request.feeratePerKw().isPresent() && !isWanted(request, state)) {
+        boolean otherLimit = request.highestPerKw().isPresent()
+                && !request.highestPerKw().equals(state.funded().highestClosingPerKw());
+        if ((request.feeratePerKw().isPresent() || otherLimit) && !isWanted(request, state)) {
             throw Refusals.precondition("the channel is being closed already, and a fee rate can only be chosen when "
                     + "that begins: leave it out to hear how the closing goes on");
         }

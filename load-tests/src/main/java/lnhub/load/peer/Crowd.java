@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -238,7 +239,8 @@ public final class Crowd implements AutoCloseable {
     private static Normal normal(SyntheticChannel channel) {
         return new Normal(new Funded(channel.commitments(), new Debts(Map.of(), Map.of(), Map.of(),
                 new RevokedQueue(0, List.of())), Optional.empty(), Optional.of(channel.place()), true, Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty(), channel.place().blockHeight()));
+                Optional.empty(), Optional.empty(), Optional.empty(), channel.place().blockHeight(),
+                OptionalInt.empty()));
     }
 
     private static void await(String what, List<? extends CompletableFuture<?>> all) throws InterruptedException {

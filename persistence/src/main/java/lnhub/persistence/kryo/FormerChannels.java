@@ -3,6 +3,7 @@ package lnhub.persistence.kryo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import lnhub.protocol.channel.AnsweredOffers;
 import lnhub.protocol.channel.ChainFacts;
 import lnhub.protocol.channel.Closed;
@@ -16,6 +17,7 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.RevokedQueue;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -24,6 +26,7 @@ import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
 
 /**
  * What channels recorded in former versions, most of it before the hub claimed anything on chain. What a spend of the
@@ -105,12 +108,31 @@ final class FormerChannels {
         }
     }
 
+    /** Before the operator's limit for a mutual close outlasted a restart. */
+    record FundedV1(Commitments commitments, Debts debts, Optional<Bytes> fundingTx,
+            Optional<ShortChannelId> shortChannelId, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
+            Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown,
+            Optional<Bytes> remoteShutdown, int openedAtHeight) {
+        Funded now() {
+            return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
+                    localShutdown, remoteShutdown, openedAtHeight, OptionalInt.empty());
+        }
+    }
+
+    record ShutdownDecidedV1(Bytes script) {
+        Event.ShutdownDecided now() {
+            return new Event.ShutdownDecided(script);
+        }
+    }
+
     static void register(KryoRegistry.Builder table) {
         table.former(Htlc.Offered.class, 1, OfferedV1.class, OfferedV1::now);
         table.former(Htlc.Received.class, 1, ReceivedV1.class, ReceivedV1::now);
         table.former(Htlc.Received.class, 2, ReceivedV2.class, ReceivedV2::now);
         table.former(Update.Add.class, 1, AddV1.class, AddV1::now);
         table.former(Debts.class, 1, DebtsV1.class, DebtsV1::now);
+        table.former(Funded.class, 1, FundedV1.class, FundedV1::now);
+        table.former(Event.ShutdownDecided.class, 1, ShutdownDecidedV1.class, ShutdownDecidedV1::now);
         table.former(Closing.class, 1, ClosingV1.class, ClosingV1::now);
         table.former(DataLost.class, 1, DataLostV1.class, DataLostV1::now);
         table.former(OnChain.class, 1, OnChainV1.class, OnChainV1::now);

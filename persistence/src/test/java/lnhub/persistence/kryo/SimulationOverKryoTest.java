@@ -80,7 +80,7 @@ class SimulationOverKryoTest {
                 funded.debts().revoked());
         return live.with(new Funded(funded.commitments(), debts, funded.fundingTx(), funded.shortChannelId(),
                 funded.remoteReady(), funded.remoteAlias(), funded.remoteHalf(), funded.localShutdown(),
-                funded.remoteShutdown(), funded.openedAtHeight()));
+                funded.remoteShutdown(), funded.openedAtHeight(), funded.highestClosingPerKw()));
     }
 
     private static void isNoticed(UnaryOperator<Event.Recorded> events, UnaryOperator<ChannelState> snapshots) {

@@ -102,7 +102,7 @@ public record AwaitingReady(Funded funded) implements Live {
         return switch (event) {
             case Event.FundingConfirmed confirmed -> next(funded.confirmed(confirmed.shortChannelId()));
             case Event.ChannelReadyReceived ready -> next(funded.remoteReady(ready));
-            case Event.ShutdownDecided shutdown -> new AwaitingReady(funded.shutdownDecided(shutdown.script()));
+            case Event.ShutdownDecided shutdown -> new AwaitingReady(funded.shutdownDecided(shutdown));
             case Event.ShutdownReceived shutdown -> new AwaitingReady(funded.shutdownReceived(shutdown.script()));
             case Event.NegotiationStarted started -> new NegotiatingClose(funded);
             case Event.FundingSpent spent -> OnChain.spent(this, spent);

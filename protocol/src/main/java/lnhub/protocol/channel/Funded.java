@@ -1,6 +1,7 @@
 package lnhub.protocol.channel;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.units.Bytes;
@@ -17,11 +18,12 @@ import lnhub.protocol.units.ShortChannelId;
  * @param localShutdown the script of our shutdown, once we want to close; the peer may not have been told yet
  * @param remoteShutdown the script of the peer's shutdown, once received
  * @param openedAtHeight block height when the channel was made
+ * @param highestClosingPerKw the most that the operator lets a mutual close pay
  */
 public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundingTx,
         Optional<ShortChannelId> shortChannelId, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
         Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown, Optional<Bytes> remoteShutdown,
-        int openedAtHeight) {
+        int openedAtHeight, OptionalInt highestClosingPerKw) {
 
     public ChannelParams params() {
         return commitments.params();
@@ -29,38 +31,38 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
 
     Funded with(Commitments commitments) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, remoteShutdown, openedAtHeight);
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
     }
 
     Funded with(Debts debts) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, remoteShutdown, openedAtHeight);
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
     }
 
     /** Once it is in the chain for good there is no need to keep the funding transaction. */
     Funded confirmed(ShortChannelId id) {
         return new Funded(commitments, debts, Optional.empty(), Optional.of(id), remoteReady, remoteAlias,
-                remoteHalf, localShutdown, remoteShutdown, openedAtHeight);
+                remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
     }
 
     Funded remoteReady(Event.ChannelReadyReceived event) {
         return new Funded(commitments.withRemoteNextPoint(event.nextPoint()), debts, fundingTx, shortChannelId, true,
-                event.alias(), remoteHalf, localShutdown, remoteShutdown, openedAtHeight);
+                event.alias(), remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
     }
 
     Funded announced(Event.AnnouncementSigned half) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, Optional.of(half),
-                localShutdown, remoteShutdown, openedAtHeight);
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
     }
 
-    Funded shutdownDecided(Bytes script) {
+    Funded shutdownDecided(Event.ShutdownDecided decided) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                Optional.of(script), remoteShutdown, openedAtHeight);
+                Optional.of(decided.script()), remoteShutdown, openedAtHeight, decided.highestPerKw());
     }
 
     Funded shutdownReceived(Bytes script) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, Optional.of(script), openedAtHeight);
+                localShutdown, Optional.of(script), openedAtHeight, highestClosingPerKw);
     }
 
     /** A fundee has nothing but the peer's word that there will be a funding transaction. */

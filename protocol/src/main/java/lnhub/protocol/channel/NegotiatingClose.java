@@ -140,7 +140,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     private Decision offer(long leastSat, Link link, Context context) {
         int feeratePerKw = link.closingFees().chosenPerKw().orElse(context.feeratePerKw());
         long rightSat = Math.max(relayingSat(context), feeSat(feeratePerKw));
-        long feeSat = Math.min(highestSat(link, context), Math.max(rightSat, leastSat));
+        long feeSat = Math.min(highestSat(context), Math.max(rightSat, leastSat));
         boolean due = funded.params().funder() && link.isUp() && !link.closingFees().isPausing()
                 && feeSat > link.closingFees().sentSat() && feeSat >= relayingSat(context);
         return due ? propose(feeSat, link, context) : Decision.none(link);
@@ -192,7 +192,7 @@ public record NegotiatingClose(Funded funded) implements Live {
             return begin(link, context);
         }
         Link heard = link.with(fees.receiving(fee));
-        long next = Math.min(highestSat(link, context), Math.max(relayingSat(context), fees.towards(fee)));
+        long next = Math.min(highestSat(context), Math.max(relayingSat(context), fees.towards(fee)));
         if (next == fee) {
             return agree(closing, message, heard, context);
         }
@@ -285,9 +285,9 @@ public record NegotiatingClose(Funded funded) implements Live {
     }
 
     /** As funder, the most that we pay: what the operator allows, too, as long as that is relayed. */
-    private long highestSat(Link link, Context context) {
+    private long highestSat(Context context) {
         long usualSat = feeSat(Math.max(HIGHEST_FEERATE_PER_KW, context.feeratePerKw()));
-        OptionalInt allowed = link.closingFees().highestPerKw();
+        OptionalInt allowed = funded.highestClosingPerKw();
         return Math.min(affordableSat(), allowed.isEmpty() ? usualSat
                 : Math.min(usualSat, Math.max(feeSat(allowed.getAsInt()), relayingSat(context))));
     }

@@ -173,7 +173,7 @@ public record Normal(Funded funded) implements Live {
             case Event.ForwardAssigned assigned -> with(commitments.withReceived(commitments.received().change(
                     assigned.htlcId(), htlc -> htlc.assigned(assigned.assignment()))));
             case Event.AnnouncementSigned half -> new Normal(funded.announced(half));
-            case Event.ShutdownDecided shutdown -> new Normal(funded.shutdownDecided(shutdown.script()));
+            case Event.ShutdownDecided shutdown -> new Normal(funded.shutdownDecided(shutdown));
             case Event.ShutdownReceived shutdown -> new Normal(funded.shutdownReceived(shutdown.script()));
             case Event.NegotiationStarted started -> new NegotiatingClose(funded);
             case Event.FundingSpent spent -> OnChain.spent(this, spent);

@@ -1,6 +1,7 @@
 package lnhub.protocol.channel;
 
 import java.util.List;
+import java.util.OptionalInt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
@@ -18,7 +19,7 @@ final class ShuttingDown {
     private ShuttingDown() {
     }
 
-    /** The operator wants to close. The fee rate is remembered as long as the process lives. */
+    /** The operator wants to close. Its limit is recorded, the fee rate to begin with is not. */
     static Decision close(Live state, Command.Close close, Link link) {
         if (state.funded().localShutdown().isPresent()) {
             return Decision.none(link);
@@ -28,13 +29,13 @@ final class ShuttingDown {
                     "the peer is not connected; close with force, or wait for it")));
         }
         DecisionDraft draft = new DecisionDraft(link.with(link.closingFees().choosing(close)));
-        sayIfDue(decide(state, draft), draft);
+        sayIfDue(decide(state, close.highestPerKw(), draft), draft);
         return draft.decision();
     }
 
     /** Recorded first: neither a lost connection nor a crash loses what the operator wants. */
-    private static Live decide(Live state, DecisionDraft draft) {
-        Event event = new Event.ShutdownDecided(state.funded().params().closeScript());
+    private static Live decide(Live state, OptionalInt highestPerKw, DecisionDraft draft) {
+        Event event = new Event.ShutdownDecided(state.funded().params().closeScript(), highestPerKw);
         draft.event(event);
         draft.link(draft.link().shutdown(Link.ShutdownDue.SOON));
         return (Live) state.apply(event);
@@ -110,7 +111,8 @@ final class ShuttingDown {
      */
     static Live answer(Live state, DecisionDraft draft) {
         Funded funded = state.funded();
-        return funded.remoteShutdown().isEmpty() || funded.localShutdown().isPresent() ? state : decide(state, draft);
+        return funded.remoteShutdown().isEmpty() || funded.localShutdown().isPresent() ? state
+                : decide(state, OptionalInt.empty(), draft);
     }
 
     /** Peers learn of new forms after the opening, and lnd sends old ones where its operator asks for them. */

@@ -41,7 +41,7 @@ class ForgottenShutdownTest {
             lnd.wantsDisconnect = false;
             Live before = (Live) lnd.state();
             lnd.entity.state = before.with(before.funded().shutdownDecided(
-                    Bytes.fromHex("0014" + ("b" + connections).repeat(20))));
+                    new Event.ShutdownDecided(Bytes.fromHex("0014" + ("b" + connections).repeat(20)))));
             pair.connect();
             for (int tick = 0; tick < TICKS && !isAgreed(hub) && !hub.wantsDisconnect && !lnd.wantsDisconnect; tick++) {
                 while (!hub.wantsDisconnect && !lnd.wantsDisconnect && step(pair, hub, lnd)) { }
@@ -72,7 +72,8 @@ class ForgottenShutdownTest {
         }
         pair.disconnect();
         Live before = (Live) lnd.state();
-        lnd.entity.state = before.with(before.funded().shutdownDecided(Bytes.fromHex("0014" + "b1".repeat(20))));
+        lnd.entity.state = before.with(before.funded().shutdownDecided(
+                new Event.ShutdownDecided(Bytes.fromHex("0014" + "b1".repeat(20)))));
         pair.connect();
         while (!isAgreed(hub)) {
             boolean sameAddress = ((Live) hub.state()).funded().remoteShutdown()
