@@ -237,10 +237,18 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
         return precedesHtlcs(state) ? shareSat : claims.size() == 1 ? 0 : Math.min(shareSat, relayFeeSat());
     }
 
-    /** The most that it pays with these coins. What is promised to HTLCs never keeps it below the estimate. */
+    /**
+     * The most that it pays with these coins. What is promised to HTLCs never keeps it below the estimate, nor from the
+     * least step: blocks may ask just a little more, and all steps that it has missed would be taken at once.
+     */
     long affordablePerKw(long coinsSat, int coins, OnChain state, Context context) {
         long mostPerKw = ratePaidWith(coinsSat - leftSat(coinsSat, state), coins);
         long neededPerKw = Math.max(estimatePerKw(context), context.feerates().mempoolMinimum());
+        for (PublishedClaim child : state.claims()) {
+            if (child.spends(claims.getFirst().outPoint()) && context.blocksWaited(child.height()) > 0) {
+                neededPerKw = Math.max(neededPerKw, child.feeratePerKw() + child.feeratePerKw() / 10 + 1);
+            }
+        }
         return Math.min(mostPerKw, Math.max(neededPerKw, ratePaidWith(coinsSat - promisedSat, coins)));
     }
 
