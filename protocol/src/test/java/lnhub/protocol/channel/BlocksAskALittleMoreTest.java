@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,13 @@ class BlocksAskALittleMoreTest {
     void aChildDoesNotWaitUntilItTakesAllStepsAtOnce() {
         hub.earn(1, RESERVE_SAT);
         allAreClaimed(List.of(paidOn(20)), 12_000, 13_000);
+    }
+
+    @Test
+    void theFirstChildrenLeaveTheCoinsOfOtherChannels() {
+        int channels = 6;
+        hub.earn(channels, RESERVE_SAT / channels);
+        allAreClaimed(Stream.generate(() -> paidOn(10)).limit(channels).toList(), 4_000, 4_400);
     }
 
     private Pair paidOn(int htlcs) {
