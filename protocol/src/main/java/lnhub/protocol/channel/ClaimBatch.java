@@ -160,13 +160,18 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
         return FeeCoins.purpose(first);
     }
 
-    /** What it asks of the wallet. @param replacedFeeSat of the transaction that it is to take the place of */
+    /**
+     * What it asks of the wallet. What is promised to HTLCs holds back only its steps, and is not asked for before
+     * them: it would spend the coins that other channels need for their first child.
+     *
+     * @param replacedFeeSat of the transaction that it is to take the place of
+     */
     Effect.ReserveCoins coins(long feeratePerKw, long replacedFeeSat, Bytes script, OnChain state) {
         long weight = weight(0);
         long feeSat = Math.max(feeratePerKw * weight / 1000 - unconfirmed.feeSat(),
                 replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000);
         long leftSat = precedesHtlcs(state) ? (feeSat + feeratePerKw * COIN_WEIGHT / 1000) / (SPARE_SHARE - 1) : 0;
-        return new Effect.ReserveCoins(purpose(), feeSat + Math.max(leftSat, promisedSat)
+        return new Effect.ReserveCoins(purpose(), feeSat + Math.max(leftSat, replacedFeeSat > 0 ? promisedSat : 0)
                 + ShutdownScript.dustThresholdSat(script) + 1, (int) feeratePerKw);
     }
 
