@@ -136,7 +136,7 @@ public final class HubNode implements RunningNode {
         ChainView view = view(chain, feeRates, config.chain().longestOutage());
 
         system = ActorSystem.create("hub", ActorSystemSetup.create(BootstrapSetup.create(journal),
-                AkkaKryoSerializer.setup(NodeRegistry.create())));
+                AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest()));
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
                 tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
         own(this::stopActors);

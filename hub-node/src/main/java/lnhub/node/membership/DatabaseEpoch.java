@@ -20,6 +20,7 @@ import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.messages.Entities;
 import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.ops.access.DataFiles;
+import lnhub.persistence.journal.LatestDatabase;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Processes;
 import lnhub.protocol.units.ChannelRef;
@@ -43,7 +44,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     private final DataSource tables;
     private final Set<String> lost;
     private final Consumer<String> older;
-    private long last;
+    private volatile long last;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("epoch").unstarted(task));
 
@@ -167,6 +168,11 @@ public final class DatabaseEpoch implements AutoCloseable {
             LOG.warn("The database's epoch is not noted in {}, so that an older one may not be recognised: {}", file,
                     failed.toString());
         }
+    }
+
+    /** For the journal, which cannot wait until the epoch advances next. */
+    public LatestDatabase latest() {
+        return new LatestDatabase(connection -> Epoch.follows(connection, last));
     }
 
     /** Whether what the database knows of this channel may be older than what was signed. */

@@ -10,6 +10,7 @@ import akka.stream.Materializer;
 import akka.stream.scaladsl.Source;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import scala.Tuple2;
@@ -20,8 +21,10 @@ import scala.concurrent.Future;
 import scala.runtime.BoxedUnit;
 import scala.util.Failure;
 import scala.util.Try;
+import slick.dbio.DBIOAction;
 import slick.jdbc.JdbcBackend;
 import slick.jdbc.JdbcProfile;
+import slick.jdbc.SimpleJdbcAction;
 
 /**
  * The journal's way to the database, which counts what this process writes, and how long that takes.
@@ -40,6 +43,7 @@ public final class CountedJournal extends DefaultJournalDao {
     private static volatile long lastNanos;
 
     private final ExecutionContext threads;
+    private final Optional<LatestDatabase> latest;
 
     /** Since this process began. @param bytes of the events alone, without what the database adds */
     public record Written(long transactions, long events, long bytes) {
@@ -50,6 +54,7 @@ public final class CountedJournal extends DefaultJournalDao {
             Serialization serialization, ExecutionContext threads, Materializer streams) {
         super(database, profile, config, serialization, threads, streams);
         this.threads = threads;
+        this.latest = serialization.system().settings().setup().get(LatestDatabase.class);
     }
 
     public static Written written() {
@@ -106,6 +111,25 @@ public final class CountedJournal extends DefaultJournalDao {
             return UNDER_WAY.remove(transaction);
         }, threads);
         return written;
+    }
+
+    /**
+     * Whoever is read begins with this, and can write on only from the number that it gets. A backup may have taken the
+     * database's place a moment ago: a channel read from it would publish a commitment that was revoked since.
+     */
+    @Override
+    public Future<Object> highestSequenceNr(String id, long from) {
+        Future<Object> highest = super.highestSequenceNr(id, from);
+        return latest.isEmpty() ? highest : highest.flatMap(number -> ifLatest(latest.get(), number), threads);
+    }
+
+    /** Java does not know Scala's variance. */
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    private Future<Object> ifLatest(LatestDatabase database, Object answer) {
+        return db().run((DBIOAction) new SimpleJdbcAction<Object>(session -> {
+            database.require(session.connection());
+            return answer;
+        }));
     }
 
     /**

@@ -65,6 +65,12 @@ public final class Epoch {
         return latest ? Optional.of(current(connection)) : Optional.empty();
     }
 
+    /** Whether one who has seen that may go on with this database. Changes nothing. */
+    public static boolean follows(Connection connection, long seen) throws SQLException {
+        long now = current(connection);
+        return now >= seen && !wasAccepted(seen, now);
+    }
+
     /** Whether between these two another process was told that an older database is to be used. */
     public static boolean wasAccepted(long before, long now) {
         return now - before >= YEARS / 2;
