@@ -94,4 +94,28 @@ class RecoverAsToldTest {
             }
         }
     }
+
+    /** Process b has been off for a day when the machine with a and the database is lost. The backup is younger. */
+    @Test
+    void recoverHoldsInTheFolderOfAProcessThatWasOffWhenTheBackupWasMade() throws Exception {
+        assertThat(isLostAfterOthersWentOn(8_640)).as("nothing is signed or published").isTrue();
+    }
+
+    @Test
+    void whoWasNotTheLastToStopLosesNoChannel() throws Exception {
+        assertThat(isLostAfterOthersWentOn(30)).isFalse();
+    }
+
+    private boolean isLostAfterOthersWentOn(int epochs) throws Exception {
+        Path b = Files.createDirectory(folder.resolve("b"));
+        try (HikariDataSource tables = database()) {
+            DatabaseEpoch.open(b, tables, OlderDatabase.REFUSE, told::add).close();
+            try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
+                statement.execute("UPDATE hub_epoch SET epoch = epoch + " + epochs);
+            }
+            try (DatabaseEpoch epoch = DatabaseEpoch.open(b, tables, OlderDatabase.RECOVER, told::add)) {
+                return epoch.isLost(CHANNEL);
+            }
+        }
+    }
 }
