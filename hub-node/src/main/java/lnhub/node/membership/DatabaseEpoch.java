@@ -38,6 +38,8 @@ public final class DatabaseEpoch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     /** After an outage of the database, by whoever waits for its answer or for a connection when it comes back. */
     private static final Duration HEARD_WITHIN = Duration.ofSeconds(20);
+    /** Epochs by which processes differ that were stopped one after the other: ten minutes of a single one. */
+    private static final long STOPPED_TOGETHER = 60;
     private static final String FILE = "epoch";
 
     private final Path file;
@@ -65,8 +67,10 @@ public final class DatabaseEpoch implements AutoCloseable {
             throws IOException, SQLException {
         Path file = folder.resolve(FILE);
         long known = read(file);
-        if (policy == OlderDatabase.RECOVER && !Files.exists(file) && Epoch.current(tables) > 0 && isAlone(tables)) {
-            judge(tables, policy, "this data folder is new and cannot tell whether the database is the latest one");
+        if (policy == OlderDatabase.RECOVER && Epoch.current(tables) > (known == 0 ? 0 : known + STOPPED_TOGETHER)
+                && isAlone(tables)) {
+            judge(tables, policy, "this data folder is new, or the node has gone on without it, and it cannot tell "
+                    + "whether the database is the latest one");
         }
         Optional<Long> next = Epoch.advance(tables, known);
         while (next.isEmpty()) {
