@@ -43,7 +43,7 @@ final class EarlyNodes {
 
     void hold(GossipPeer peer, NodeAnnouncement m) {
         if (isWanted(m)) {
-            held.put(m.nodeId(), new GossipInbox.Received(peer, m));
+            held.put(m.nodeId(), new GossipInbox.Received(peer.name(), m));
         }
     }
 

@@ -46,4 +46,9 @@ final class GossipPeer {
         this.outbox = new GossipOutbox(connection);
         this.earlyChannels = new EarlyChannels(room);
     }
+
+    /** Who it is and no more, for what may outlast the connection: this one holds megabytes. */
+    GossipPeer name() {
+        return new GossipPeer(connection, nodeId, queries, new EarlyChannels.Room());
+    }
 }
