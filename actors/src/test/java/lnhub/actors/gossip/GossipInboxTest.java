@@ -79,6 +79,21 @@ class GossipInboxTest {
         assertThat(inbox.totalBytes()).isZero();
     }
 
+    /** Whoever is asked for channels may end his answer after each message, with what he likes behind it. */
+    @Test
+    void longEndsCountAsSuch() {
+        GossipInbox inbox = new GossipInbox(4 << 20, 128 << 20);
+        GossipPeer flooder = peer();
+        ReplyShortChannelIdsEnd padded =
+                new ReplyShortChannelIdsEnd(Party.CHAIN, true, TlvStream.of(1, Bytes.wrap(new byte[65_000])));
+        for (int i = 0; i < 5_000; i++) {
+            inbox.offer(flooder, UPDATE);
+            inbox.offer(flooder, padded);
+        }
+        assertThat(flooder.received.stream().filter(padded::equals).count() * 65_000 >> 20).as("megabytes")
+                .isLessThanOrEqualTo(4);
+    }
+
     private static GossipPeer peer() {
         return new GossipPeer(null, A.id(), true, new EarlyChannels.Room());
     }
