@@ -14,13 +14,13 @@ import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.MessageCodec;
 
 /** A peer made of a blocking socket and the pure protocol alone, which can misbehave. */
-final class RawPeer implements AutoCloseable {
+public final class RawPeer implements AutoCloseable {
     final Socket socket;
     final DataInputStream in;
     final OutputStream out;
     private TransportCipher cipher;
 
-    RawPeer(InetSocketAddress address) throws IOException {
+    public RawPeer(InetSocketAddress address) throws IOException {
         socket = new Socket();
         socket.setTcpNoDelay(true);
         socket.connect(address);
@@ -30,7 +30,7 @@ final class RawPeer implements AutoCloseable {
     }
 
     /** The handshake; act three is returned for the caller to send, with whatever he likes behind it. */
-    byte[] actThree(PrivateKey key, PublicKey remote) throws Exception {
+    public byte[] actThree(PrivateKey key, PublicKey remote) throws Exception {
         NoiseHandshake.Initiator noise = new NoiseHandshake.Initiator(key, remote, RecordingPeer.secret(99));
         out.write(noise.actOne());
         byte[] actTwo = new byte[NoiseHandshake.ACT_TWO_SIZE];
@@ -41,17 +41,21 @@ final class RawPeer implements AutoCloseable {
         return actThree;
     }
 
-    byte[] frame(Message message) {
+    public byte[] frame(Message message) {
         return frame(MessageCodec.encode(message));
     }
 
-    byte[] frame(byte[] message) {
+    public byte[] frame(byte[] message) {
         byte[] frame = new byte[message.length + TransportCipher.OVERHEAD];
         cipher.encrypt(message, frame, 0);
         return frame;
     }
 
-    Message read() throws Exception {
+    public void send(byte[] bytes) throws IOException {
+        out.write(bytes);
+    }
+
+    public Message read() throws Exception {
         byte[] header = new byte[TransportCipher.HEADER_SIZE];
         in.readFully(header);
         byte[] body = new byte[cipher.decryptLength(header) + TransportCipher.MAC_SIZE];
