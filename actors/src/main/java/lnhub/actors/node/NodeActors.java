@@ -49,6 +49,7 @@ import lnhub.actors.forward.NotingRelay;
 import lnhub.actors.gossip.GossipActor;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.gossip.GossipLimits;
+import lnhub.actors.gossip.GossipMailbox;
 import lnhub.actors.gossip.GossipServices;
 import lnhub.actors.gossip.GraphView;
 import lnhub.actors.messages.ChannelCommand;
@@ -177,7 +178,7 @@ public final class NodeActors {
                 tables.program().isThere());
         directory.onPolicy(ref -> entities.channel(ref).tell(new ChannelCommand.PolicyChanged()));
         this.portrait = new OwnPortrait(settings.portrait(), feeds.portraits());
-        this.gossip = system.systemActorOf(GossipActor.create(gossipServices()), "gossip", Props.empty());
+        this.gossip = system.systemActorOf(GossipActor.create(gossipServices()), "gossip", GossipMailbox.PROPS);
         ChannelGateway gateway = this::tell;
         this.ledger = NodeLedger.of(outside.database(), codec, system.dispatchers().lookup(ASKING), settings.clock());
         this.invoices = Invoices.start(system, new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets), gateway,
@@ -328,8 +329,7 @@ public final class NodeActors {
     public Transport.Inbound accept(PeerConnection connection) {
         ConnectionServices services = new ConnectionServices(InitMessages.OURS, settings.chainHash(), gossip,
                 settings.heartbeat(), peerConnections, localEntities.waking()::connected);
-        ActorRef<ConnectionCommand> actor = system.systemActorOf(
-                ConnectionActor.create(connection, services, entities),
+        ActorRef<ConnectionCommand> actor = system.systemActorOf(ConnectionActor.create(connection, services, entities),
                 "connection-" + connections.incrementAndGet(), Props.empty());
         return new Transport.Inbound() {
             @Override

@@ -1,0 +1,97 @@
+package lnhub.actors.gossip;
+
+import akka.actor.ActorRef;
+import akka.actor.ActorSystem;
+import akka.actor.typed.MailboxSelector;
+import akka.actor.typed.Props;
+import akka.dispatch.Envelope;
+import akka.dispatch.MailboxType;
+import akka.dispatch.MessageQueue;
+import com.typesafe.config.Config;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.wire.ChannelUpdate;
+import scala.Option;
+
+/**
+ * What waits for the gossip actor. Peers can say more than it takes in, so theirs is dropped at a bound, as in
+ * {@link GossipInbox}; all else is kept. To stop reading instead would let strangers, who can keep the actor busy, hold
+ * up the HTLCs of every peer that gossips.
+ */
+public final class GossipMailbox implements MailboxType {
+    public static final Props PROPS = MailboxSelector.fromConfig("hub-gossip-mailbox");
+
+    private static final long MAX_BYTES = 4L << 20;
+    private static final long MAX_TOTAL_BYTES = 64L << 20;
+    /** So much of each account finds room however much others say. */
+    private static final long SURE_BYTES = 4L << 10;
+
+    /** As Akka calls it. */
+    public GossipMailbox(ActorSystem.Settings settings, Config config) {
+    }
+
+    @Override
+    public MessageQueue create(Option<ActorRef> owner, Option<ActorSystem> system) {
+        return new Waiting();
+    }
+
+    /** Queries and their answers are counted apart: somebody waits for them, and news must not crowd them out. */
+    private record Account(akka.actor.typed.ActorRef<ConnectionCommand> connection, boolean news) {
+        Account(GossipCommand.FromPeer m) {
+            this(m.connection(), m.message().type() <= ChannelUpdate.TYPE);
+        }
+    }
+
+    static final class Waiting implements MessageQueue {
+        private final Queue<Envelope> queue = new ArrayDeque<>();
+        private final Map<Account, Long> bytes = new HashMap<>();
+        private long totalBytes;
+
+        @Override
+        public synchronized void enqueue(ActorRef receiver, Envelope envelope) {
+            if (envelope.message() instanceof GossipCommand.FromPeer m) {
+                int size = GossipSize.of(m.message());
+                long own = bytes.getOrDefault(new Account(m), 0L) + size;
+                if (own > MAX_BYTES || own > SURE_BYTES && totalBytes + size > MAX_TOTAL_BYTES) {
+                    return;
+                }
+                count(m, size);
+            }
+            queue.add(envelope);
+        }
+
+        @Override
+        public synchronized Envelope dequeue() {
+            Envelope envelope = queue.poll();
+            if (envelope != null && envelope.message() instanceof GossipCommand.FromPeer m) {
+                count(m, -GossipSize.of(m.message()));
+            }
+            return envelope;
+        }
+
+        private void count(GossipCommand.FromPeer m, long more) {
+            bytes.merge(new Account(m), more, (before, added) -> before + added == 0 ? null : before + added);
+            totalBytes += more;
+        }
+
+        @Override
+        public synchronized int numberOfMessages() {
+            return queue.size();
+        }
+
+        @Override
+        public synchronized boolean hasMessages() {
+            return !queue.isEmpty();
+        }
+
+        @Override
+        public void cleanUp(ActorRef owner, MessageQueue deadLetters) {
+            for (Envelope envelope = dequeue(); envelope != null; envelope = dequeue()) {
+                deadLetters.enqueue(owner, envelope);
+            }
+        }
+    }
+}
