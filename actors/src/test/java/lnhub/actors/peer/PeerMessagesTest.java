@@ -53,4 +53,13 @@ class PeerMessagesTest {
         messages.heard(PEER, new UnknownMessage(40_004, HALF));
         assertThat(heard).extracting(PeerMessage::type).containsExactly(40_000, 40_001, 40_003, 40_004);
     }
+
+    /** Each waits in a mailbox, and on its way to another process in the queue that the channels use. */
+    @Test
+    void emptyMessagesCountToo() {
+        for (int i = 0; i < 1_000_000; i++) {
+            messages.heard(PEER, new UnknownMessage(40_000, Bytes.EMPTY));
+        }
+        assertThat(heard.size()).isLessThanOrEqualTo(1_024);
+    }
 }
