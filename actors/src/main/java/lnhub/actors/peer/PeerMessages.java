@@ -17,6 +17,8 @@ public final class PeerMessages {
     static final long MAX_UNREAD_BYTES = 1 << 18;
     /** What one peer may say in a while: it must not drown what others say. */
     static final long MAX_HEARD_BYTES = 1 << 18;
+    /** What a message counts however short it is. */
+    private static final long LEAST_BYTES = 256;
     private static final long WHILE_NANOS = 30_000_000_000L;
 
     private final Connections connections;
@@ -51,7 +53,7 @@ public final class PeerMessages {
             heardBytes.clear();
             since = nanoTime.getAsLong();
         }
-        return heardBytes.merge(peer, (long) bytes, Long::sum) <= MAX_HEARD_BYTES;
+        return heardBytes.merge(peer, Math.max(bytes, LEAST_BYTES), Long::sum) <= MAX_HEARD_BYTES;
     }
 
     /** Nothing, when the peer is connected to another process. */
