@@ -19,12 +19,14 @@ import lnhub.protocol.wire.Pong;
 import lnhub.protocol.wire.QueryChannelRange;
 import lnhub.protocol.wire.ReplyChannelRange;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One stranger keeps gossip busy with the answer that he is asked for, and says much more meanwhile. */
 @Timeout(600)
+@Tag("proof")
 class GossipFloodIT {
     private static final int REPLIES = 1_999;
     private static final int IDS = 8_000;
