@@ -122,4 +122,17 @@ class ChainViewTest {
     void blocksThatABitcoindCatchesUpWithAreNotFollowed() {
         assertThat(followedSinceAfter(80, "PT2S")).isEqualTo(80);
     }
+
+    /** On a small machine, or over Tor. Claims would pay more with each of them, up to their whole budget. */
+    @Test
+    void norAreTheyWhereItTakesMinutesForEach() {
+        view.behind(HEIGHT + 18);
+        assertThat(followedSinceAfter(18, "PT70S")).isEqualTo(18);
+    }
+
+    @Test
+    void whatComesAfterThemIsFollowedByAClockThatIsAheadToo() {
+        view.behind(HEIGHT + 18);
+        assertThat(followedSinceAfter(80, "PT10M")).isLessThanOrEqualTo(18);
+    }
 }
