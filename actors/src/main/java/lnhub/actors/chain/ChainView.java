@@ -204,7 +204,9 @@ public final class ChainView implements Context.Feerates {
             listeners.forEach(listener -> listener.accept(next));
         }
         // Missed blocks come one after the other. By a clock that is hours ahead none is recent, and each comes alone.
-        boolean alone = asked && Duration.between(advanced, clock.instant()).compareTo(GRACE) > 0;
+        // So does each that a slow bitcoind catches up with, but its header was known before.
+        boolean alone = asked && next.height() > heardHeight
+                && Duration.between(advanced, clock.instant()).compareTo(GRACE) > 0;
         if (!atTip && !alone) {
             followedSince = next.height();
         }
