@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorSystem;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import fr.acinq.bitcoin.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import lnhub.actors.chain.Block;
+import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainException.Kind;
@@ -199,6 +203,41 @@ class RealBitcoindOutageTest {
                 watcher.terminate();
                 watcher.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
             }
+        }
+    }
+
+    /** The hub reads blocks faster than bitcoind gets and checks them, so it asks between the last two as well. */
+    @Test
+    void norIsTheOneBeforeTheLastWhileThatIsOnItsWay() throws Exception {
+        try (RealBitcoind bitcoind = RealBitcoind.start(); Chain chain = new BitcoindChain(bitcoind.config());
+                BitcoindRpc rpc = new BitcoindRpc(bitcoind.config())) {
+            mine(bitcoind, 5, TestMoney.ADDRESS);
+            Tip before = get(chain.tip());
+            mine(bitcoind, 11, TestMoney.ADDRESS);
+            String last = rpc.call("generateblock", TestMoney.ADDRESS, JsonNodeFactory.instance.arrayNode(), false)
+                    .path("hex").asText();
+            rpc.call("submitheader", last.substring(0, 160));
+            List<Boolean> heard = new CopyOnWriteArrayList<>();
+            chain.resume(before, new BlockListener() {
+                @Override
+                public CompletionStage<Void> connected(Block block) {
+                    return CompletableFuture.completedFuture(null);
+                }
+
+                @Override
+                public CompletionStage<Void> disconnected(Block block) {
+                    return CompletableFuture.completedFuture(null);
+                }
+
+                @Override
+                public void upToDate(boolean recent) {
+                    heard.add(recent);
+                }
+            });
+            until(() -> !heard.isEmpty());
+            assertThat(heard).containsOnly(false);
+            rpc.call("submitblock", last);
+            until(() -> heard.contains(true));
         }
     }
 
