@@ -133,10 +133,17 @@ final class BlockFollower implements Subscription {
         }
     }
 
+    /** One header beyond the tip is usually a block that is being found; not at the end of those that were missed. */
+    private boolean lacksAnnounced(int height) throws InterruptedException {
+        if (headers > height) {
+            headers = node.headers();
+        }
+        return headers > height;
+    }
+
     /** An old block stops nothing but the judgement of deadlines: it may be our clock that is wrong. */
     private void tellUpToDate(BitcoindNode.Header header) throws InterruptedException {
-        boolean recent = node.isCurrent(header);
-        headers = 0;
+        boolean recent = !lacksAnnounced(header.tip().height()) && node.isCurrent(header);
         if (!recent && !saidOutdated) {
             LOG.warn("bitcoind's last block is of {}: it catches up, or this machine's clock is wrong. Until there is "
                     + "a newer one no HTLC is taken for in time", header.time());
