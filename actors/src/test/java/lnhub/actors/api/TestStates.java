@@ -159,6 +159,12 @@ public final class TestStates {
                 .apply(revoked(0)).apply(received());
     }
 
+    /** How HTLC 0 of ours gets into both commitments for good. */
+    public static List<Event> offered(long amountMsat, long expiry) {
+        return List.of(sent(new Update.Add(0, amountMsat, HASH, expiry, Bytes.EMPTY,
+                Optional.of(new Origin.Local(HASH, 1)))), revoked(0), received());
+    }
+
     /** Both sides have let go of HTLC 0 of ours, which the peer fulfilled. @param revocations before */
     static ChannelState outgoingFulfilled(ChannelState state, int revocations) {
         return state.apply(received(new Update.Remove(0, new Settlement.Fulfilled(PREIMAGE)))).apply(sent())

@@ -69,6 +69,9 @@ abstract class ChannelEntityFixture {
     Entities entities;
     final LocalChannelEntities localEntities = new LocalChannelEntities();
     final NodeChannels directory = new NodeChannels(new RelayPolicy(0, 0, 40, 1, 1_000_000));
+    final ChainView view = new ChainView(new Tip(600, Bytes32.ZEROES),
+            new FeeRates(new TreeMap<>(Map.of(6, FEERATE_PER_KW)), 253), InstantSource.system(), Duration.ofHours(1));
+    Publisher publisher = new Publisher(null, null);
     /** How much later it is for the channel. */
     volatile Duration later = Duration.ZERO;
     final OnionKey onionKey = new OnionKey(SEED.nodeKey());
@@ -160,16 +163,13 @@ abstract class ChannelEntityFixture {
             public void settled(Origin.Local payment, ChannelRef by, Settlement outcome) {
             }
         };
-        ChainView view = new ChainView(new Tip(600, Bytes32.ZEROES),
-                new FeeRates(new TreeMap<>(Map.of(6, FEERATE_PER_KW)), 253), InstantSource.system(),
-                Duration.ofHours(1));
         return new ChannelServices(
                 new ChannelServices.Identity(SEED.nodeKey().publicKey(), TestStates.bytes32(8), onionKey,
                         ref -> new LocalSigner(ChannelKeys.derive(SEED,
                                 ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)))),
                 new ChannelServices.Settings(ChannelPolicy.DEFAULT, Duration.ofMillis(100), Duration.ZERO,
                         () -> Instant.now().plus(later), OPEN_WITHIN),
-                new ChannelServices.ChainAccess(view, chain.ref(), new Publisher(null, null), new FakeWallet()),
+                new ChannelServices.ChainAccess(view, chain.ref(), publisher, new FakeWallet()),
                 new ChannelServices.Surroundings(relay, nobody, directory, localEntities,
                         kit.<GossipCommand>createTestProbe().ref(), forward -> { }),
                 new ChannelServices.Tables(kit.<ForwardLog.Store>createTestProbe().ref(),

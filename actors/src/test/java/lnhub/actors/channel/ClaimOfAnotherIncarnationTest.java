@@ -1,0 +1,98 @@
+package lnhub.actors.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.chain.Block;
+import lnhub.actors.chain.BlockListener;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.ChainException;
+import lnhub.actors.chain.ChainWatcher;
+import lnhub.actors.chain.Publisher;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.PublishedClaim;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A claim is recorded and reaches no mempool: the answer of the database is lost, or the bitcoind of its process is
+ * away. Hours later the channel comes to life in a process that has followed the chain all the time.
+ */
+@Timeout(60)
+class ClaimOfAnotherIncarnationTest extends ChannelEntityFixture {
+    private static final int EXPIRY = 610;
+    private static final long HTLC_SAT = 500_000;
+
+    private final CompletableFuture<BlockListener> follower = new CompletableFuture<>();
+    private final Chain takesNothing = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(),
+            new Class<?>[] {Chain.class}, (proxy, method, arguments) -> {
+                if (method.getName().equals("resume")) {
+                    follower.complete((BlockListener) arguments[1]);
+                    return null;
+                }
+                return CompletableFuture.failedFuture(new ChainException(ChainException.Kind.UNREACHABLE, "away"));
+            });
+
+    @Test
+    void blocksBeforeTheChannelCameHereDoNotCountAsWaited() {
+        publisher = new Publisher(takesNothing, null);
+        kit.spawn(ChainWatcher.create(takesNothing, view, (ref, command) -> { }, failure -> { }));
+        followUntil(EXPIRY);
+        ActorRef<ChannelCommand> channel = closedByThePeer();
+        long firstSat = feeSat(channel);
+        kit.stop(channel);
+
+        followUntil(EXPIRY + 17);
+        channel = spawned(REF);
+        assertThat(feeSat(channel)).as("fee for an HTLC of %d sat", HTLC_SAT).isEqualTo(firstSat);
+
+        followUntil(EXPIRY + 18);
+        assertThat(feeSat(channel)).as("after a block in which it has waited").isGreaterThan(firstSat);
+    }
+
+    private void followUntil(int height) {
+        for (int next = view.height() + 1; next <= height; next++) {
+            follower.join().upToDate(true);
+            follower.join().connected(new Block(next, Bytes32.ZEROES, Bytes32.ZEROES, 0, List.of()))
+                    .toCompletableFuture().join();
+        }
+    }
+
+    private ActorRef<ChannelCommand> closedByThePeer() {
+        List<Event> events = new ArrayList<>(TestStates.normalEvents(1));
+        events.addAll(TestStates.offered(HTLC_SAT * 1000, EXPIRY));
+        Commitments commitments = ((Live) ChannelState.NEW.apply(new Event.Recorded(events))).funded().commitments();
+        Bytes peers = CommitmentTransactions.remote(commitments, commitments.remote().point(),
+                commitments.remote().number(), View.REMOTE).unsignedTransaction();
+        ActorRef<ChannelCommand> channel = recovered(events);
+        channel.tell(new ChannelCommand.Tell(new Command.OutputSpent(TestStates.funding(1), peers, 601,
+                Bytes32.ZEROES)));
+        return channel;
+    }
+
+    /** Of its dearest claim, once it has looked at the chain as that is now. */
+    private long feeSat(ActorRef<ChannelCommand> channel) {
+        channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(view.height())));
+        channel.tell(new ChannelCommand.Tell(new Command.PayDebts()));
+        TestProbe<ChannelCommand.Snapshot> shown = kit.createTestProbe();
+        channel.tell(new ChannelCommand.Query(shown.ref()));
+        return ((OnChain) shown.receiveMessage(SOON).state()).claims().stream().mapToLong(PublishedClaim::feeSat)
+                .max().orElseThrow();
+    }
+}
