@@ -52,6 +52,8 @@ final class ChannelEffects {
     private OptionalInt registered = OptionalInt.empty();
     /** The operator wants the network to leave it alone. */
     private boolean disabled;
+    /** The chain's height when the channel was read from the journal. */
+    private int recoveredAt;
 
     ChannelEffects(ChannelRef ref, ChannelServices services, Entities entities,
             ActorContext<ChannelCommand> context, TimerScheduler<ChannelCommand> timers, PeerLink peer) {
@@ -85,7 +87,13 @@ final class ChannelEffects {
         return answered;
     }
 
+    /** What an earlier incarnation has recorded may have reached no mempool, whatever this process has followed. */
+    int followedSince() {
+        return Math.max(services.chain().view().followedSince(), recoveredAt);
+    }
+
     void recovered(ChannelState state) {
+        recoveredAt = services.chain().view().height();
         ChannelEntity.channelId(state).ifPresent(id -> {
             if (state instanceof Live live) {
                 register(live, id);

@@ -343,7 +343,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private Context world() {
         ChannelServices.Identity identity = services.identity();
         ChainView chain = services.chain().view();
-        return new Context(identity.nodeId(), chain.height(), chain.heightForDeadlines(), chain.followedSince(),
+        return new Context(identity.nodeId(), chain.height(), chain.heightForDeadlines(), effects.followedSince(),
                 services.settings().clock().millis(), chain.feeratePerKw(), chain, identity.chainHash(),
                 services.settings().policy(), signer, identity.nodeKey(), services.node().relay().from(ref),
                 effects.walletScript());
