@@ -1,6 +1,7 @@
 package lnhub.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
@@ -15,11 +16,15 @@ import java.util.List;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.tables.Epoch;
+import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The operator restores last night's backup and says so: {@code hub.journal.older-database = recover} is to mean that
@@ -36,16 +41,20 @@ class RecoverAsToldTest {
         HikariDataSource tables = JournalConfig.dataSource(
                 JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 2);
         Schema.migrate(tables);
+        add(CHANNEL, tables);
+        return tables;
+    }
+
+    private static void add(ChannelRef channel, HikariDataSource tables) throws SQLException {
         String sql = """
                 INSERT INTO "snapshot" ("persistence_id", "sequence_number", "created", "snapshot_ser_id",
                 "snapshot_ser_manifest", "snapshot_payload") VALUES (?, 1, 1, 1, '', ?)""";
         try (Connection connection = tables.getConnection();
                 PreparedStatement insert = connection.prepareStatement(sql)) {
-            insert.setString(1, ChannelEntity.persistenceId(CHANNEL));
+            insert.setString(1, ChannelEntity.persistenceId(channel));
             insert.setBytes(2, new byte[1]);
             insert.executeUpdate();
         }
-        return tables;
     }
 
     /** The node runs for a while; then its database is replaced by last night's backup. */
@@ -91,6 +100,47 @@ class RecoverAsToldTest {
             runAndRestore(lost, tables);
             try (DatabaseEpoch epoch = DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add)) {
                 assertThat(epoch.isLost(CHANNEL)).as("nothing is signed or published").isTrue();
+            }
+        }
+    }
+
+    /** The node was recovered on a new machine, and has a new channel. Then one of its old machines is back. */
+    @ParameterizedTest
+    @EnumSource(names = {"REFUSE", "RECOVER"})
+    void whatWasDecidedInANewFolderHoldsForAProcessThatComesBackLater(OlderDatabase policy) throws Exception {
+        Path b = Files.createDirectory(folder.resolve("b"));
+        Path freshA = Files.createDirectory(folder.resolve("a"));
+        ChannelRef opened = new ChannelRef(Bytes32.fromHex("cd".repeat(32)));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(b, tables);
+            try (DatabaseEpoch running = DatabaseEpoch.open(freshA, tables, OlderDatabase.RECOVER, told::add)) {
+                new Processes(tables).start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
+                new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                add(opened, tables);
+
+                Throwable refused = catchThrowable(() -> DatabaseEpoch.open(b, tables, policy, told::add).close());
+                running.advance();
+
+                assertThat(Epoch.lost(tables)).containsExactly(ChannelEntity.persistenceId(CHANNEL));
+                assertThat(told).as("why the process that runs ends").isEmpty();
+                assertThat(refused).isNull();
+            }
+        }
+    }
+
+    /** Both machines are new and start together. The one that was not told to recover is no member yet. */
+    @Test
+    void aProcessThatStillStartsReadsNoChannelThatIsLostMeanwhile() throws Exception {
+        Path freshA = Files.createDirectory(folder.resolve("a"));
+        Path freshB = Files.createDirectory(folder.resolve("b"));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(Files.createDirectory(folder.resolve("lost")), tables);
+            try (DatabaseEpoch starting = DatabaseEpoch.open(freshB, tables, OlderDatabase.REFUSE, told::add)) {
+                DatabaseEpoch.open(freshA, tables, OlderDatabase.RECOVER, told::add).close();
+                starting.advance();
+
+                assertThat(starting.isLost(CHANNEL) || !told.isEmpty())
+                        .as("b knows that the channel is lost, or ends").isTrue();
             }
         }
     }
