@@ -15,6 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import lnhub.persistence.journal.TestDatabase;
@@ -138,6 +139,28 @@ class WhoEndsTest extends ProcessesFixture {
             CompletableFuture.delayedExecutor(12, TimeUnit.SECONDS).execute(
                     () -> akka.cluster.Cluster.get(stays).down(address(dies)));
             assertThat(CompletableFuture.anyOf(ended, joined).get(60, TimeUnit.SECONDS)).isEqualTo("goes on");
+        }
+    }
+
+    /** They cannot go on without it, and found a cluster at their next start: until then the node stands still. */
+    @Test
+    void thoseWhoWereLetInEndWhenTheLastMemberDies() throws Exception {
+        TestDatabase database = TestDatabase.fresh(Dialect.POSTGRESQL, folder);
+        Config away = away(database.config());
+        try (HikariDataSource tables = database.dataSource()) {
+            Schema.migrate(tables);
+            ActorSystem<Void> last = member(away, tables);
+            member(away, tables).terminate();
+            List<ActorSystem<Void>> fresh = List.of(process(database.config()), process(database.config()));
+            CompletableFuture<Void> ended = CompletableFuture.allOf(end(fresh.getFirst(), "one"),
+                    end(fresh.getLast(), "two"));
+            fresh.forEach(system -> join(system, address(last)));
+            await(() -> fresh.stream().allMatch(system ->
+                    akka.cluster.Cluster.get(system).state().members().size() == 4));
+
+            last.terminate();
+
+            assertThat(ended).succeedsWithin(Duration.ofSeconds(40));
         }
     }
 }
