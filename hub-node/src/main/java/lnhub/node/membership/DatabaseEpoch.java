@@ -69,8 +69,12 @@ public final class DatabaseEpoch implements AutoCloseable {
         long known = read(file);
         if (policy == OlderDatabase.RECOVER && Epoch.current(tables) > (known == 0 ? 0 : known + STOPPED_TOGETHER)
                 && isAlone(tables)) {
-            judge(tables, policy, "this data folder is new, or the node has gone on without it, and it cannot tell "
-                    + "whether the database is the latest one");
+            String finding = "this data folder is new, or the node has gone on without it, and it cannot tell "
+                    + "whether the database is the latest one";
+            // Only for news: processes that start together would end each other again and again.
+            if (declareLost(tables, finding)) {
+                Epoch.accept(tables, Epoch.current(tables));
+            }
         }
         Optional<Long> next = Epoch.advance(tables, known);
         while (next.isEmpty()) {
@@ -121,12 +125,14 @@ public final class DatabaseEpoch implements AutoCloseable {
                     + " another one. To publish an old channel state would lose the channel's money. Bring the latest"
                     + " database, or set hub.journal.older-database to recover (the peers are asked to close all"
                     + " channels) or to trust (nothing was signed since the backup)");
-            case RECOVER -> {
-                LOG.error("{}: all channels in it are only closed by their peers from now on", finding);
-                Epoch.declareLost(tables, Entities.CHANNEL.name() + "|");
-            }
+            case RECOVER -> declareLost(tables, finding);
             case TRUST -> LOG.warn("{}: trusted as configured", finding);
         }
+    }
+
+    private static boolean declareLost(DataSource tables, String finding) throws SQLException {
+        LOG.error("{}: all channels in it are only closed by their peers from now on", finding);
+        return Epoch.declareLost(tables, Entities.CHANNEL.name() + "|");
     }
 
     private static long read(Path file) throws IOException {

@@ -86,8 +86,12 @@ public final class Epoch {
         }
     }
 
-    /** From now on every persistent entity whose id begins so is lost, see {@link #lost}. */
-    public static void declareLost(DataSource dataSource, String prefix) throws SQLException {
+    /**
+     * From now on every persistent entity whose id begins so is lost, see {@link #lost}.
+     *
+     * @return whether one of them was not before
+     */
+    public static boolean declareLost(DataSource dataSource, String prefix) throws SQLException {
         // Akka's names are lower case in every database: H2 finds them only in quotes, and PostgreSQL also then.
         String known = """
                 INSERT INTO hub_lost_channel (persistence_id)
@@ -98,7 +102,7 @@ public final class Epoch {
         try (Connection connection = dataSource.getConnection()) {
             // A large journal takes its time.
             connection.setNetworkTimeout(Runnable::run, 0);
-            Sql.update(connection, known, prefix + "%");
+            return Sql.update(connection, known, prefix + "%") > 0;
         }
     }
 
