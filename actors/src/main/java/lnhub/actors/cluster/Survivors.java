@@ -129,7 +129,7 @@ public final class Survivors extends DowningProvider {
             Duration patience = isSmaller(members()) ? SMALLER : STABLE;
             if (lost.isEmpty()) {
                 unansweredSince = OptionalLong.empty();
-            } else if (!asked && (isAlone() || isUp()) && System.nanoTime() - sinceNanos >= patience.toNanos()) {
+            } else if (!asked && mayAsk() && System.nanoTime() - sinceNanos >= patience.toNanos()) {
                 asked = true;
                 getContext().pipeToSelf(ask(), (answer, failed) -> failed == null ? answer : failed);
             }
@@ -167,10 +167,16 @@ public final class Survivors extends DowningProvider {
             return !lost.isEmpty() && lost.size() + 1 >= members().size();
         }
 
-        /** Who is only just let in is not listed as a member yet: it is for the others to say who goes on. */
-        private boolean isUp() {
-            MemberStatus status = cluster.selfMember().status();
-            return status != MemberStatus.joining() && status != MemberStatus.weaklyUp();
+        /** Who is only just let in is not listed as a member yet: others say who goes on, while there are any. */
+        private boolean mayAsk() {
+            Set<Address> reached = members();
+            reached.removeAll(lost);
+            return isUp(cluster.selfMember()) || StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                    .noneMatch(member -> isUp(member) && reached.contains(member.address()));
+        }
+
+        private static boolean isUp(Member member) {
+            return member.status() != MemberStatus.joining() && member.status() != MemberStatus.weaklyUp();
         }
 
         private boolean isSmaller(Set<Address> members) {
