@@ -3,15 +3,18 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.OptionalInt;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ClosingSigned;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The operator has said what a mutual close may cost. Bob answers no proposal, and could publish any of them. */
+/** The operator has said what a mutual close may cost. */
 class ClosingLimitTest {
     private static final int TEN_PER_VBYTE = 2_500;
 
+    /** Bob answers no proposal, and could publish any of them. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nothingDearerIsSigned(boolean restart) {
@@ -30,5 +33,30 @@ class ClosingLimitTest {
             pair.alice.tell(new Command.PayDebts());
         }
         assertThat(pair.alice.sent(ClosingSigned.class).getLast().feeSat()).isLessThan(2_000);
+    }
+
+    /** That is why the operator has named a limit: blocks ask for twenty times as much, and there is no hurry. */
+    @Test
+    void noChildPaysWhatTheCloseMustNot() {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 0);
+        pair.alice.node.feeratePerKw = 20 * TEN_PER_VBYTE;
+        pair.alice.tell(new Command.Close(OptionalInt.of(TEN_PER_VBYTE / 5), OptionalInt.of(TEN_PER_VBYTE)));
+        pair.exchange();
+        pair.alice.tell(new Command.PayDebts());
+        assertThat(paidSatAfterAnHour(pair.alice)).isLessThan(500);
+        pair.alice.node.feeratePerKw = TEN_PER_VBYTE;
+        assertThat(paidSatAfterAnHour(pair.alice)).as("what is allowed suffices now").isBetween(2_000L, 3_000L);
+        pair.alice.tell(new Command.Hasten(10 * TEN_PER_VBYTE, 50_000));
+        assertThat(paidSatAfterAnHour(pair.alice)).as("the operator is in a hurry after all").isGreaterThan(20_000);
+    }
+
+    /** By the close, which pays Alice alone, and its last child. */
+    private static long paidSatAfterAnHour(End alice) {
+        for (int block = 0; block < 6; block++) {
+            alice.tell(new Command.NewBlock(++alice.node.height));
+        }
+        return alice.commitments().params().capacitySat() - ChainTransaction.parse(
+                alice.last(Effect.PublishClaimAgain.class).map(child -> child.publication().transaction())
+                        .orElse(((Closing) alice.state()).transaction())).outputs().getFirst().amountSat();
     }
 }
