@@ -53,12 +53,14 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
                 : Decision.of(link, child(link.chain().haste(), context));
     }
 
-    /** None where the close pays enough by itself, or a child would cost too much. */
+    /** None where the close pays enough by itself, or a child would cost too much, or more than the operator allows. */
     private Effect.Unbinding[] child(Optional<Command.Hasten> haste, Context context) {
         ChainTransaction close = ChainTransaction.parse(transaction);
         int dayPerKw = context.feerateWithin().applyAsInt(FeePolicy.RELAXED_TARGET);
+        boolean allowed = dayPerKw <= funded.highestClosingPerKw().orElse(dayPerKw);
         return haste.flatMap(wanted -> hastyChild(wanted, dayPerKw))
-                .or(() -> ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), dayPerKw))
+                .or(() -> ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), dayPerKw)
+                        .filter(child -> allowed))
                 .map(child -> new Effect.PublishClaimAgain(new Publication(child, Optional.of(transaction), true)))
                 .stream().toArray(Effect.Unbinding[]::new);
     }
