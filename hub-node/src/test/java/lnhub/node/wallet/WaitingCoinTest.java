@@ -15,6 +15,7 @@ import lnhub.persistence.tables.Schema;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +78,40 @@ class WaitingCoinTest extends SeedWalletFixture {
                     .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
                     .filter(output -> output.scriptPubkey().equals(FUNDING))
                     .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(5_100_000);
+        }
+    }
+
+    /** The second payment spends the change of the first. With these amounts the first is given up first. */
+    @Test
+    void norIsOneThatSpendsTheChangeOfSuchAPayment(@TempDir Path folder) throws Exception {
+        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
+            Schema.migrate(database);
+            WalletTransactions table = new WalletTransactions(database);
+            wallet.close();
+            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
+            regtest.generate(110, TestMoney.SCRIPT);
+            List<Bytes> waiting = depositInTwoSteps(5_000_000);
+            Bytes32 undone = regtest.tip().hash();
+            FundedTransaction first = get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 100_000, 253));
+            regtest.generate(1, TestMoney.SCRIPT);
+            balance(4_900_000 - first.feeSat(), 0, 0);
+            FundedTransaction second = get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 253));
+            regtest.invalidate(undone);
+            regtest.mempoolMinimum(50_000);
+            regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
+            depositDearly(6_000_000);
+            if (table.find(second.txid()).isEmpty()) {
+                get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 20_000));
+            }
+            regtest.mempoolMinimum(0);
+            waiting.forEach(regtest::submit);
+            regtest.submit(first.signedTx());
+            regtest.submit(second.signedTx());
+            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
+                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
+                    .filter(output -> output.scriptPubkey().equals(FUNDING))
+                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(3_000_000);
         }
     }
 
