@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import lnhub.actors.chain.Block;
@@ -219,28 +220,28 @@ final class WalletLedger {
     /** With all that spend its outputs. */
     void forget(Bytes32 txid) {
         if (has(txid)) {
-            drop(entries.remove(txid));
+            drop(entries.remove(txid), this::forget);
             listener.gone(txid);
         }
     }
 
     /**
      * Its coins are free, but it stays listed, or its payer would pay again: an input that waits for lower fees further
-     * up looks like one that is gone for good.
+     * up looks like one that is gone for good. So it is with all that spend its outputs.
      */
     void giveUp(Bytes32 txid) {
         if (has(txid) && !isConfirmed(txid)) {
-            drop(entries.remove(txid));
+            drop(entries.remove(txid), this::giveUp);
         }
     }
 
-    private void drop(Entry entry) {
+    private void drop(Entry entry, Consumer<Bytes32> children) {
         Bytes32 txid = entry.tx.txid();
         entry.tx.inputs().forEach(input -> spenders.remove(input.outPoint(), txid));
         for (int i = 0; i < entry.tx.outputs().size(); i++) {
             Bytes32 child = spenders.get(entry.tx.outPoint(i));
             if (child != null) {
-                forget(child);
+                children.accept(child);
             }
             outputs.remove(entry.tx.outPoint(i));
         }
