@@ -127,6 +127,23 @@ class OutsideFundingTest {
         assertThat(claimedSat).isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
     }
 
+    /** A channel that is being closed hears its peer before the search: that it is connected says nothing then. */
+    @Test
+    void norIsOneWhosePeerHasBegunToCloseIt() {
+        agree();
+        pair.bob.tell(new Command.Close());
+        pair.deliver(pair.bob);
+        assertThat(alice.state()).isInstanceOf(NegotiatingClose.class);
+        pair.disconnect();
+        alice.crash();
+        pair.connect();
+        pair.deliver(pair.bob);
+        pair.bob.tell(new Command.ForceClose("a block has had this for days"));
+        alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
+        assertThat(claimedSat(pair.bob.last(Effect.PublishTx.class).orElseThrow().transaction()))
+                .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
+    }
+
     @Test
     void itIsWithdrawnAfterARestartOnceTheBlocksWereSearchedInVain() {
         agree();
