@@ -133,7 +133,8 @@ final class UnilateralClose {
      * the blocks have been searched: a funding output that the peer has spent looks like one that never was.
      */
     static Decision withdrawn(Live state, Link link, Context context, String reason) {
-        boolean unsearched = link.chainHeight().isEmpty() && !link.isUp();
+        // One that is being closed hears its peer before that.
+        boolean unsearched = link.chainHeight().isEmpty() && !(state instanceof AwaitingReady && link.isUp());
         if (unsearched || !state.funded().awaitsPublication() || state.isLost()
                 || state instanceof OnChain onChain && onChain.spend().isPresent()) {
             return Decision.none(link);
