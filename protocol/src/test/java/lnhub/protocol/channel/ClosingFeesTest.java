@@ -274,6 +274,18 @@ class ClosingFeesTest {
         assertThat(pair.alice.effects(Effect.PublishClaimAgain.class)).isNotEmpty();
     }
 
+    /** Bob is honest: he signs what he is offered, and mempools take it in the place of the first. */
+    @Test
+    void norIsItAgreedAnewAtTheRateOfASpike() {
+        pair.alice.tell(new Command.Close());
+        pair.exchange();
+        long agreedSat = pair.alice.sent(ClosingSigned.class).getLast().feeSat();
+        pair.alice.node.feeratePerKw = 125_000;
+        pair.reconnect();
+        assertThat(pair.bob.sent(ClosingSigned.class).getLast().feeSat()).isEqualTo(agreedSat);
+        assertThat(pair.bob.effects(Effect.PublishTx.class).stream().distinct()).hasSize(1);
+    }
+
     /** Fees rise after the agreement, and the funder is gone. A commitment is paid for with the wallet's coins. */
     @Test
     void aCloseThatNoMempoolTakesAnyMoreIsClosedByForce() {
