@@ -114,7 +114,8 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
         watch(draft);
         Forwarding.repeatDebts(this, draft, context);
         // The peer may have missed our last closing_signed, and a fundee waits for the funder to speak.
-        return draft.decision().and(new NegotiatingClose(funded).begin(draft.link(), context));
+        return draft.decision().and(
+                new NegotiatingClose(funded).again(ChainTransaction.parse(transaction), draft.link(), context));
     }
 
     @Override

@@ -123,7 +123,16 @@ public record NegotiatingClose(Funded funded) implements Live {
      * was offered its own fee with a signature for the former address.
      */
     Decision begin(Link link, Context context) {
-        return offer(link.closingFees().wantedSat(), link, context);
+        return offer(link.closingFees().wantedSat(), highestSat(context), link, context);
+    }
+
+    /** No more than this close pays, as long as that is relayed: in a spike a new one would take its place. */
+    Decision again(ChainTransaction agreed, Link link, Context context) {
+        long leftSat = agreed.outputs().stream()
+                .filter(output -> output.scriptPubkey().equals(funded.localShutdown().orElseThrow()))
+                .mapToLong(ChainTransaction.Output::amountSat).sum();
+        long mostSat = Math.min(highestSat(context), Math.max(relayingSat(context), balanceSat(true) - leftSat));
+        return offer(link.closingFees().wantedSat(), mostSat, link, context);
     }
 
     /** A peer that says nothing may want more. That is not remembered: it may as well have been away. */
@@ -133,14 +142,14 @@ public record NegotiatingClose(Funded funded) implements Live {
         }
         ClosingFees fees = link.closingFees().ticking();
         return fees.ticks() > 0 ? Decision.none(link.with(fees))
-                : offer(Math.max(2 * fees.sentSat(), fees.wantedSat()), link.with(fees), context);
+                : offer(Math.max(2 * fees.sentSat(), fees.wantedSat()), highestSat(context), link.with(fees), context);
     }
 
     /** As funder: proposes what we hold for right, or {@code leastSat}, unless that says nothing new. */
-    private Decision offer(long leastSat, Link link, Context context) {
+    private Decision offer(long leastSat, long mostSat, Link link, Context context) {
         int feeratePerKw = link.closingFees().chosenPerKw().orElse(context.feeratePerKw());
         long rightSat = Math.max(relayingSat(context), feeSat(feeratePerKw));
-        long feeSat = Math.min(highestSat(context), Math.max(rightSat, leastSat));
+        long feeSat = Math.min(mostSat, Math.max(rightSat, leastSat));
         boolean due = funded.params().funder() && link.isUp() && !link.closingFees().isPausing()
                 && feeSat > link.closingFees().sentSat() && feeSat >= relayingSat(context);
         return due ? propose(feeSat, link, context) : Decision.none(link);
