@@ -30,6 +30,7 @@ package lnhub.protocol.channel;
  * Closing            DataLost                 DataLost
  * Live               FundingAbandoned         Closed
  * OnChain            ChannelClosed            Closed
+ * Closed             Restored                 DataLost
  * </pre>
  *
  * {@link #decide} has no effect of its own; {@link #apply} is total, does no cryptography and cannot fail on an event
