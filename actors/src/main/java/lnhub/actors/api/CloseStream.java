@@ -139,7 +139,8 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         ChannelState now = services.channels().all().seen(channel.ref()).map(NodeChannels.Seen::state)
                 .orElse(channel.state());
         pending(ClosingTransactions.known(now));
-        asked = !(now instanceof Live live) || isWanted(request, live);
+        asked = !(now instanceof Live live) || isWanted(request, live)
+                || hasOtherLimit(request, live) && mayChangeLimit(live);
         if (asked) {
             Command command = request.force() ? new Command.ForceClose("the operator asked for it")
                     : new Command.Close(request.feeratePerKw(), request.highestPerKw());
@@ -161,14 +162,23 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         };
     }
 
+    private static boolean hasOtherLimit(CloseChannel request, Live state) {
+        return request.highestPerKw().isPresent()
+                && !request.highestPerKw().equals(state.funded().highestClosingPerKw());
+    }
+
+    /** Until a fee is agreed: the first limit may be too low for the peer. */
+    private static boolean mayChangeLimit(Live state) {
+        return state instanceof Normal || state instanceof NegotiatingClose;
+    }
+
     /** @throws Refused saying what is possible */
     private static void check(ApiServices services, CloseChannel request, Live state) {
         Refusals.check(!request.force() || request.feeratePerKw().isEmpty(), "the fee of a commitment transaction is "
                 + "fixed by its signatures; the node adds to it by itself where a deadline asks for that");
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
-        boolean otherLimit = request.highestPerKw().isPresent()
-                && !request.highestPerKw().equals(state.funded().highestClosingPerKw());
-        if ((request.feeratePerKw().isPresent() || otherLimit) && !isWanted(request, state)) {
+        boolean tooLate = hasOtherLimit(request, state) && !mayChangeLimit(state);
+        if ((request.feeratePerKw().isPresent() || tooLate) && !isWanted(request, state)) {
             throw Refusals.precondition("the channel is being closed already, and a fee rate can only be chosen when "
                     + "that begins: leave it out to hear how the closing goes on");
         }

@@ -81,7 +81,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     @Override
     public Decision decideHere(Command command, Link link, Context context) {
         return switch (command) {
-            case Command.Close close -> Decision.none(link);
+            case Command.Close close -> ShuttingDown.close(this, close, link);
             case Command.PeerWarning warning ->
                     begin(link.with(link.closingFees().refused(warning.text())), context);
             case Command.FromPeer message when message.message() instanceof ClosingSigned signed ->
@@ -324,6 +324,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     public ChannelState applyHere(Event event) {
         return switch (event) {
             case Event.ClosingSignedSent sent -> this;
+            case Event.ShutdownDecided limit -> new NegotiatingClose(funded.shutdownDecided(limit));
             case Event.ShutdownReceived again -> new NegotiatingClose(funded.shutdownReceived(again.script()));
             case Event.ClosingAgreed agreed -> new Closing(funded, agreed.transaction());
             case Event.CommitmentReceived received -> new Normal(funded).applyHere(received);

@@ -19,10 +19,13 @@ final class ShuttingDown {
     private ShuttingDown() {
     }
 
-    /** The operator wants to close. Its limit is recorded, the fee rate to begin with is not. */
+    /** The operator wants to close. Its limit is recorded, and may be changed until a fee is agreed. */
     static Decision close(Live state, Command.Close close, Link link) {
-        if (state.funded().localShutdown().isPresent()) {
-            return Decision.none(link);
+        Funded funded = state.funded();
+        if (funded.localShutdown().isPresent()) {
+            return close.highestPerKw().isEmpty() || close.highestPerKw().equals(funded.highestClosingPerKw())
+                    ? Decision.none(link) : Decision.recorded(link,
+                            new Event.ShutdownDecided(funded.localShutdown().orElseThrow(), close.highestPerKw()));
         }
         if (!link.isUp()) {
             return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(

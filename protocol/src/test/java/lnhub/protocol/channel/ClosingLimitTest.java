@@ -35,6 +35,20 @@ class ClosingLimitTest {
         assertThat(pair.alice.sent(ClosingSigned.class).getLast().feeSat()).isLessThan(2_000);
     }
 
+    @Test
+    void aLimitThatIsTooLowForThePeerCanBeRaised() {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT / 2 * 1000);
+        pair.alice.tell(new Command.Close(OptionalInt.empty(), OptionalInt.of(TEN_PER_VBYTE)));
+        pair.deliver(pair.alice);
+        pair.deliver(pair.bob);
+        pair.alice.tell(new Command.Close(OptionalInt.empty(), OptionalInt.of(3 * TEN_PER_VBYTE)));
+        pair.alice.tell(new Command.Close());
+        for (int tick = 0; tick < 30; tick++) {
+            pair.alice.tell(new Command.PayDebts());
+        }
+        assertThat(pair.alice.sent(ClosingSigned.class).getLast().feeSat()).isBetween(4_000L, 6_000L);
+    }
+
     /** That is why the operator has named a limit: blocks ask for twenty times as much, and there is no hurry. */
     @Test
     void noChildPaysWhatTheCloseMustNot() {
