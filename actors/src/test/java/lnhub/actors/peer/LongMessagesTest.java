@@ -12,12 +12,14 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ConnectionCommand;
@@ -30,6 +32,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.MessageCodec;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.Warning;
@@ -116,8 +119,8 @@ class LongMessagesTest {
         assertThat(waiting >> 20).as("megabytes of a hundred strangers").isLessThan(20);
     }
 
-    /** @return how many bytes a new peer can say to its channel until it is not read any more */
-    private long readOf(Bytes32 name, ConnectionServices services) throws InterruptedException {
+    /** A new peer, who speaks from now on. @return what is asked of its socket */
+    private BlockingQueue<Object> greet(Bytes32 name, ConnectionServices services) throws InterruptedException {
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
         connection = kit.spawn(ConnectionActor.create(
                 new FakeSocket(PrivateKey.wrap(name.toArray()).publicKey(), heard, () -> 0), services,
@@ -125,6 +128,12 @@ class LongMessagesTest {
         assertThat(heard.take()).isInstanceOf(Init.class);
         said = 0;
         say(new Init(InitMessages.OURS, List.of(ID), TlvStream.EMPTY), 100);
+        return heard;
+    }
+
+    /** @return how many bytes a new peer can say to its channel until it is not read any more */
+    private long readOf(Bytes32 name, ConnectionServices services) throws InterruptedException {
+        BlockingQueue<Object> heard = greet(name, services);
         connection.tell(new ConnectionCommand.Attach(Map.of(ID, new ChannelRef(name)),
                 kit.spawn(Behaviors.<PeerCommand>ignore())));
         do {
@@ -133,6 +142,29 @@ class LongMessagesTest {
             connection.tell(new ConnectionCommand.Send(SOMETHING));
         } while (heard.take() == SOMETHING);
         return said;
+    }
+
+    /** A record of one byte takes five on the wire and sixty in memory. The entity is silent as without a database. */
+    @Test
+    void littleWaitsOfStrangersWhoseMessagesAreAllRecords() throws Exception {
+        byte[] wire = MessageCodec.encode(new Shutdown(ID, Bytes.EMPTY, new TlvStream(IntStream.range(0, 1_000)
+                .mapToObj(i -> new TlvStream.Tlv(2 * i + 1, Bytes.wrap(new byte[1]))).toList())));
+        ConnectionServices services = new ConnectionServices(InitMessages.OURS, ID, kit.spawn(Behaviors.ignore()),
+                Duration.ofHours(1), new Connections(anybody -> false), (peer, introduce) -> () -> { });
+        long before = megabytesAlive();
+        for (int stranger = 0; stranger < 100; stranger++) {
+            BlockingQueue<Object> heard = greet(Hashes.sha256(new byte[] {2, (byte) stranger}), services);
+            do {
+                say(MessageCodec.decode(wire), wire.length);
+                connection.tell(new ConnectionCommand.Send(SOMETHING));
+            } while (heard.take() == SOMETHING);
+        }
+        assertThat(megabytesAlive() - before).as("megabytes of a hundred strangers").isLessThan(20);
+    }
+
+    private static long megabytesAlive() {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
     }
 
     /** It can have reading paused as often as it likes: only so many warnings are logged between two heartbeats. */
