@@ -167,6 +167,33 @@ class LongMessagesTest {
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
     }
 
+    /**
+     * A channel whose funding is made up costs nothing. Once its close is agreed it answers each wrong message with a
+     * warning, and a thousand strangers can have one.
+     */
+    @Test
+    void aStrangerIsPartedWhoDoesNotReadWhatHisChannelSays() throws Exception {
+        assertThat(afterAWarningBehindAMegabyte(false)).asString().startsWith("closed: ");
+    }
+
+    @Test
+    void muchMayWaitForAPeerWithAnOpenChannel() throws Exception {
+        assertThat(afterAWarningBehindAMegabyte(true)).isInstanceOf(Warning.class);
+    }
+
+    private Object afterAWarningBehindAMegabyte(boolean hasOpenChannel) throws InterruptedException {
+        BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+        FakeSocket unread = new FakeSocket(PrivateKey.wrap(ID.toArray()).publicKey(), heard, () -> 0);
+        unread.unflushedBytes = 1 << 20;
+        connection = kit.spawn(ConnectionActor.create(unread,
+                new ConnectionServices(InitMessages.OURS, ID, kit.spawn(Behaviors.ignore()), Duration.ofHours(1),
+                        new Connections(anybody -> hasOpenChannel), (peer, introduce) -> () -> { }),
+                new Entities(ClusterSharding.get(system))));
+        assertThat(heard.take()).isInstanceOf(Init.class);
+        connection.tell(new ConnectionCommand.FromChannel(new ChannelRef(ID), 1, new Warning(ID, Bytes.EMPTY)));
+        return heard.take();
+    }
+
     /** It can have reading paused as often as it likes: only so many warnings are logged between two heartbeats. */
     @Test
     void ofManyWarningsFewAreLogged() throws Exception {
