@@ -23,6 +23,8 @@ final class ChannelTraffic {
      * by open_channel, and strangers have as many names as they like.
      */
     private static final int MAX_OF_STRANGERS = 32;
+    /** What such a peer may leave unread: his channel answers as often as he asks. Gossip alone stays below it. */
+    private static final long MAX_UNREAD_OF_STRANGERS = 256 * 1024;
     /** For each of these a message counts once more: a channel may sleep, and 4,096 long ones would fill our memory. */
     private static final int LONG_KILOBYTES = 4;
     /**
@@ -111,6 +113,12 @@ final class ChannelTraffic {
     /** @return whether this is the message that follows on the last one of the channel's */
     boolean receive(ChannelRef ref, long number) {
         return number == ++counts(ref).received;
+    }
+
+    /** @return why no more is said to a peer for whom so many bytes wait, if so */
+    Optional<String> tooMuch(long unreadBytes) {
+        return unreadBytes > MAX_UNREAD_OF_STRANGERS && limit() == MAX_OF_STRANGERS
+                ? Optional.of("the peer does not read what its channels say") : Optional.empty();
     }
 
     /** @return whether the channel has said something since the peer warned last: more warnings tell it nothing */

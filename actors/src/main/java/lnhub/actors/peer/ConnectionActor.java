@@ -292,7 +292,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void fromChannel(ConnectionCommand.FromChannel from) {
         if (traffic.receive(from.ref(), from.number())) {
-            peer.send(from.message());
+            traffic.tooMuch(peer.unflushedBytes()).ifPresentOrElse(peer::close, () -> peer.send(from.message()));
         } else {
             // The peer must not hear what comes after without what came before.
             peer.close("messages of a channel were lost inside this node");
