@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.Message;
 
 /**
@@ -27,6 +28,8 @@ final class ChannelTraffic {
     private static final long MAX_UNREAD_OF_STRANGERS = 256 * 1024;
     /** For each of these a message counts once more: a channel may sleep, and 4,096 long ones would fill our memory. */
     private static final int LONG_KILOBYTES = 4;
+    /** What a TLV record takes in memory beside what it has on the wire. */
+    private static final long RECORD_BYTES = 64;
     /**
      * Once in so many times quiet channels are asked, too. One that seems so may have said something that was lost, or
      * have left this connection for an older one of which it heard late.
@@ -66,7 +69,8 @@ final class ChannelTraffic {
 
     /** The peer has said something, for a channel or not. */
     Message heard(ConnectionCommand.Received received) {
-        kilobytes = 1 + (int) ((received.end() - heardBytes) / 1_024);
+        int records = received.message() instanceof ChannelMessage m ? m.tlvs().records().size() : 0;
+        kilobytes = 1 + (int) ((received.end() - heardBytes + records * RECORD_BYTES) / 1_024);
         heardBytes = received.end();
         return received.message();
     }

@@ -18,4 +18,7 @@ public sealed interface ChannelMessage extends Message permits OpenChannel,
 
     /** The channel it speaks of: the temporary id until funding is known, the permanent one from then on. */
     Bytes32 channelId();
+
+    /** Its extension. */
+    TlvStream tlvs();
 }
