@@ -232,8 +232,8 @@ final class AnchorPlan {
     private static long promisedSat(Waiting waiting, OnChain state, Hearsay chain, Context context) {
         Commitments commitments = state.funded().commitments();
         int blocksLeft = blocksLeft(commitments, context.blockHeight() + 1);
-        boolean maySpare = blocksLeft > FeePolicy.PATIENCE && blocksLeft < FeePolicy.SECURITY_DELAY
-                && chain.haste().isEmpty() && state.transaction().filter(waiting.transaction()::equals).isPresent();
+        boolean maySpare = blocksLeft > FeePolicy.PATIENCE && chain.haste().isEmpty()
+                && state.transaction().filter(waiting.transaction()::equals).isPresent();
         return !maySpare ? 0 : ClaimWeight.ofOwedHtlcs(commitments)
                 * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) / 1000;
     }

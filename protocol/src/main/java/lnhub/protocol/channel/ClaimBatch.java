@@ -162,7 +162,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
 
     /**
      * What it asks of the wallet. What is promised to HTLCs holds back only its steps, and is not asked for before
-     * them: it would spend the coins that other channels need for their first child.
+     * them, nor before it is urgent: it would spend the coins that other channels need for their first child.
      *
      * @param replacedFeeSat of the transaction that it is to take the place of
      */
@@ -171,7 +171,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
         long feeSat = Math.max(feeratePerKw * weight / 1000 - unconfirmed.feeSat(),
                 replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000);
         long leftSat = precedesHtlcs(state) ? (feeSat + feeratePerKw * COIN_WEIGHT / 1000) / (SPARE_SHARE - 1) : 0;
-        return new Effect.ReserveCoins(purpose(), feeSat + Math.max(leftSat, replacedFeeSat > 0 ? promisedSat : 0)
+        boolean steps = replacedFeeSat > 0 && blocksLeft < FeePolicy.SECURITY_DELAY;
+        return new Effect.ReserveCoins(purpose(), feeSat + Math.max(leftSat, steps ? promisedSat : 0)
                 + ShutdownScript.dustThresholdSat(script) + 1, (int) feeratePerKw);
     }
 
@@ -244,17 +245,25 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
 
     /**
      * The most that it pays with these coins. What is promised to HTLCs never keeps it below the estimate, nor from the
-     * least step: blocks may ask just a little more, and all steps that it has missed would be taken at once.
+     * least step: blocks may ask just a little more, and all steps that it has missed would be taken at once. But such
+     * steps add up: beyond the first they take only what the HTLCs save by going together.
      */
     long affordablePerKw(long coinsSat, int coins, OnChain state, Context context) {
         long mostPerKw = ratePaidWith(coinsSat - leftSat(coinsSat, state), coins);
         long neededPerKw = Math.max(estimatePerKw(context), context.feerates().mempoolMinimum());
+        long savedSat = ClaimWeight.savedTogether(state.funded().commitments())
+                * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) / 1000;
+        long stepsPerKw = Math.max(leastStep(neededPerKw), ratePaidWith(coinsSat - promisedSat + savedSat, coins));
         for (PublishedClaim child : state.claims()) {
             if (child.spends(claims.getFirst().outPoint()) && context.blocksWaited(child.height()) > 0) {
-                neededPerKw = Math.max(neededPerKw, child.feeratePerKw() + child.feeratePerKw() / 10 + 1);
+                neededPerKw = Math.max(neededPerKw, Math.min(stepsPerKw, leastStep(child.feeratePerKw())));
             }
         }
         return Math.min(mostPerKw, Math.max(neededPerKw, ratePaidWith(coinsSat - promisedSat, coins)));
+    }
+
+    private static long leastStep(long feeratePerKw) {
+        return feeratePerKw + feeratePerKw / 10 + 1;
     }
 
     private boolean precedesHtlcs(OnChain state) {

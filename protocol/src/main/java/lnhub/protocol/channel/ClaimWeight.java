@@ -70,14 +70,24 @@ public final class ClaimWeight {
                 + commitments.received().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count();
     }
 
-    /** Of the transactions for what we offered or have a preimage of: a peer can add any number of others. */
+    /**
+     * Of the transactions for what we offered, have a preimage of, or may be told one for when the peer likes. Not for
+     * what he has only begun to add, or was refused: he can have any number of those.
+     */
     static long ofOwedHtlcs(Commitments commitments) {
         CommitmentFormat format = commitments.params().format();
         long leastMsat = leastMsat(commitments);
         long owed = commitments.offered().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count()
-                + commitments.received().htlcs().stream()
-                        .filter(htlc -> htlc.amountMsat() >= leastMsat && htlc.preimage().isPresent()).count();
+                + commitments.received().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat
+                        && (htlc.preimage().isPresent() || htlc.isCommitted() && htlc.settlement().isEmpty())).count();
         return format.hasAnchors() ? owed * (format.htlcTxWeight(false) + ALONE_WEIGHT) : 0;
+    }
+
+    /** What of that is saved because those whose preimages are known already go together, with one coin. */
+    static long savedTogether(Commitments commitments) {
+        long leastMsat = leastMsat(commitments);
+        return ALONE_WEIGHT * Math.max(0, commitments.received().htlcs().stream()
+                .filter(htlc -> htlc.amountMsat() >= leastMsat && htlc.preimage().isPresent()).count() - 1);
     }
 
     static long ofCommitment(CommitmentFormat format) {
