@@ -44,6 +44,9 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
     /** In blocks: so long at least HTLCs upstream outlive ours once the end of a channel is in a block. */
     private static final int UPSTREAM_LEFT = 60;
 
+    /** Before a deadline: the last one may come before a transaction has reached its miner. */
+    private static final int LAST_BLOCKS = 2;
+
     /**
      * Who asks first may get the only coin: what somebody else can take for good, soon or now; then HTLCs of ours that
      * have expired, for which there is time until those upstream do; then what has more time than that.
@@ -226,6 +229,15 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
 
     private long sumSat() {
         return claims.stream().mapToLong(Claim::amountSat).sum();
+    }
+
+    /**
+     * What those that stay must pay in the last blocks before the peer can take all, where six have passed over the
+     * same transaction: it has no more coins, and the estimate is wrong. Until then fees may fall, and all be saved.
+     */
+    long lastTryPerKw(PublishedClaim published, int blocksWaited, Context context) {
+        boolean isLast = blocksLeft <= LAST_BLOCKS && !claims.getFirst().isContested(context.blockHeight() + 1);
+        return isLast && blocksWaited >= FeePolicy.PATIENCE ? published.feeratePerKw() * 3 / 2 : 0;
     }
 
     /** Whether some can be left out, and others are lost by waiting for them. */

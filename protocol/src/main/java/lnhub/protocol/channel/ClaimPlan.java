@@ -141,7 +141,7 @@ final class ClaimPlan {
         long rate = wanted.rate(given.size(), script, context);
         if (!wanted.needsCoins() || reserved.isPresent() && rate >= wanted.leastWorthACoin(context)) {
             // Many small coins may use up the budget: no block would take that, and no large coin could outbid it.
-            ClaimBatch payable = payable(wanted, given, 0);
+            ClaimBatch payable = payable(wanted, given, 0, 0);
             build(payable, given, affordable(payable, given, rate), 0, List.of());
         } else if (reserved.isPresent()) {
             draft.link(draft.link().tooDear(wanted, rate));
@@ -174,7 +174,8 @@ final class ClaimPlan {
             return;
         }
         if (reserved.isPresent() || !wanted.needsCoins()) {
-            ClaimBatch payable = hasTime ? wanted : payable(wanted, given, replacedFeeSat);
+            ClaimBatch payable = hasTime ? wanted : payable(wanted, given, replacedFeeSat,
+                    wanted.lastTryPerKw(published, draft.link().chain().waited(published, context), context));
             replace(published, payable, given, affordable(payable, given, rate));
         } else {
             // The wallet knows whether somebody has spent a coin that pays for it, and whether there are more.
@@ -335,11 +336,11 @@ final class ClaimPlan {
      *
      * @param replacedFeeSat of what waits in the mempool for the same outputs, and must be outbid
      */
-    private ClaimBatch payable(ClaimBatch wanted, List<FeeInput> given, long replacedFeeSat) {
+    private ClaimBatch payable(ClaimBatch wanted, List<FeeInput> given, long replacedFeeSat, long leastPerKw) {
         if (!wanted.isDivisible()) {
             return wanted;
         }
-        long least = Math.max(context.feerates().mempoolMinimum(), FeePolicy.feeratePerKw(
+        long least = Math.max(Math.max(leastPerKw, context.feerates().mempoolMinimum()), FeePolicy.feeratePerKw(
                 wanted.blocksLeft(), context.feerateWithin(), highest(wanted, given.size())));
         List<Claim> claims = new ArrayList<>(wanted.claims());
         claims.subList(1, claims.size()).sort(ClaimBatch.BY_WORTH);
