@@ -175,6 +175,18 @@ class WalletShareTest {
         assertThat(share.of(0, FEERATE_PER_KW)).isEqualTo(300_000);
     }
 
+    /** He lets it wait at a fee that no block takes, until the operator pays somebody. */
+    @Test
+    void norOneThatWaitedBefore() {
+        open(1);
+        share.has(HEIGHT, new Wallet.Balance(10_000_000, 0, 0, 0));
+        share.has(HEIGHT, new Wallet.Balance(10_000_000, 9_700_000, 0, 0));
+        for (int height = HEIGHT; height < HEIGHT + 3; height++) {
+            share.has(height, new Wallet.Balance(0, 9_700_000 + 300_000, 0, 0));
+            assertThat(share.of(0, FEERATE_PER_KW)).as("our change").isEqualTo(300_000);
+        }
+    }
+
     /** All coins may be in the change of a channel that was opened just before a restart. */
     @Test
     void afterARestartUnconfirmedChangeCountsAsFarAsIsAssumedOfAnyWallet() {
