@@ -34,6 +34,8 @@ final class WalletShare {
     private volatile int sharing = 1;
     private volatile int here = 1;
     private long knownSat;
+    /** Of what is in no block, what did not count at the last look: it is not the change of what is spent later. */
+    private long doubtedSat;
     /** What was in blocks, lately. */
     private final Deque<Sure> lately = new ArrayDeque<>();
     private boolean scarce;
@@ -121,7 +123,9 @@ final class WalletShare {
         lately.removeIf(before -> height - before.height > SOON || before.sat <= sureSat);
         lately.add(new Sure(height, sureSat));
         long beforeSat = Math.min(knownSat, lately.stream().mapToLong(Sure::sat).max().orElseThrow());
-        long allSat = Math.max(sureSat, Math.min(beforeSat, sureSat + balance.unconfirmedSat()));
+        long changeSat = balance.unconfirmedSat() - (balance.unconfirmedSat() >= doubtedSat ? doubtedSat : 0);
+        long allSat = Math.max(sureSat, Math.min(beforeSat, sureSat + changeSat));
+        doubtedSat = sureSat + balance.unconfirmedSat() - allSat;
         knownSat = allSat;
         boolean now = allSat < reserveSat && !assumed && sharing > 0;
         if (now && !scarce) {
