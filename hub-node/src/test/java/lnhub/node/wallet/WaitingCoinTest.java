@@ -115,6 +115,41 @@ class WaitingCoinTest extends SeedWalletFixture {
         }
     }
 
+    /** An exchange pays two addresses at once. The wallet goes on publishing the payment, listed or not. */
+    @Test
+    void norIsOneWhoseCoinCameTogetherWithAnother(@TempDir Path folder) throws Exception {
+        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
+            Schema.migrate(database);
+            WalletTransactions table = new WalletTransactions(database);
+            wallet.close();
+            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
+            Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
+            Transaction waiting = TestMoney.spend(reward, TestMoney.pay(4_000_000, get(wallet.closingScript())),
+                    TestMoney.pay(4_000_000, get(wallet.closingScript())),
+                    TestMoney.pay(reward.txOut.getFirst().amount.toLong() - 8_001_000));
+            regtest.submit(waiting);
+            regtest.generate(1, TestMoney.SCRIPT);
+            balance(8_000_000, 0, 0);
+            FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 253));
+            regtest.invalidate(regtest.tip().hash());
+            regtest.mempoolMinimum(50_000);
+            regtest.generate(2, TestMoney.SCRIPT);
+            depositDearly(6_000_000);
+            balance(shown -> shown.confirmedSat() == 6_000_000 && shown.unconfirmedSat() < 4_000_000);
+            if (table.find(payment.txid()).isEmpty()) {
+                get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 20_000));
+            }
+            regtest.mempoolMinimum(0);
+            regtest.submit(waiting);
+            regtest.submit(payment.signedTx());
+            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
+                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
+                    .filter(output -> output.scriptPubkey().equals(FUNDING))
+                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(3_000_000);
+        }
+    }
+
     private List<Bytes> depositInTwoSteps(long amountSat) throws Exception {
         long sumSat = get(wallet.balance()).confirmedSat() + amountSat;
         Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
