@@ -139,8 +139,7 @@ final class WalletLedger {
     List<ChainTransaction> idle(Set<OutPoint> without, Predicate<ChainTransaction> givenUp) {
         return spentUnconfirmed().values().stream().distinct().map(txid -> entries.get(txid).tx)
                 .filter(tx -> tx.inputs().stream().noneMatch(input -> without.contains(input.outPoint()))
-                        && (givenUp.test(tx)
-                        || tx.outputs().stream().allMatch(output -> keys.path(output.scriptPubkey()).isPresent())))
+                        && (givenUp.test(tx) || paysUsAlone(tx)))
                 .toList();
     }
 
@@ -162,7 +161,7 @@ final class WalletLedger {
             for (ChainTransaction.Input input : tx.inputs()) {
                 Bytes32 other = spenders.get(input.outPoint());
                 if (other != null && !other.equals(tx.txid())) {
-                    forget(other);
+                    refute(other);
                 }
             }
             put(new Entry(tx, height));
@@ -183,7 +182,7 @@ final class WalletLedger {
     void disconnected(ChainTransaction tx) {
         if (has(tx.txid())) {
             if (tx.isCoinbase()) {
-                forget(tx.txid());
+                refute(tx.txid());
             } else {
                 put(new Entry(tx, 0));
             }
@@ -217,12 +216,31 @@ final class WalletLedger {
         listener.put(tx, entry.height, this::own);
     }
 
-    /** With all that spend its outputs. */
+    /** The mempool does not have it. It may come back, and with it a payment that spends its outputs. */
     void forget(Bytes32 txid) {
+        remove(txid, child -> {
+            if (paysUsAlone(entries.get(child).tx)) {
+                forget(child);
+            } else {
+                giveUp(child);
+            }
+        });
+    }
+
+    /** The chain excludes it, and all that spend its outputs. */
+    private void refute(Bytes32 txid) {
+        remove(txid, this::refute);
+    }
+
+    private void remove(Bytes32 txid, Consumer<Bytes32> children) {
         if (has(txid)) {
-            drop(entries.remove(txid), this::forget);
+            drop(entries.remove(txid), children);
             listener.gone(txid);
         }
+    }
+
+    private boolean paysUsAlone(ChainTransaction tx) {
+        return tx.outputs().stream().allMatch(output -> keys.path(output.scriptPubkey()).isPresent());
     }
 
     /**
