@@ -64,6 +64,24 @@ class ClosingLimitTest {
         assertThat(paidSatAfterAnHour(pair.alice)).as("the operator is in a hurry after all").isGreaterThan(20_000);
     }
 
+    /** In a spike the mempool asks for ten times the limit, and Bob, who is honest, connects anew. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLimitHoldsWhileTheMempoolAsksForMore(boolean agreedBefore) {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 0);
+        pair.alice.tell(new Command.Close(OptionalInt.empty(), OptionalInt.of(TEN_PER_VBYTE)));
+        if (agreedBefore) {
+            pair.exchange();
+        }
+        int calm = pair.alice.node.mempoolMinimum;
+        pair.alice.node.mempoolMinimum = 10 * TEN_PER_VBYTE;
+        pair.reconnect();
+        pair.alice.node.mempoolMinimum = calm;
+        pair.alice.tell(new Command.PayDebts());
+        pair.exchange();
+        assertThat(paidSatAfterAnHour(pair.alice)).isLessThan(2_000);
+    }
+
     /** By the close, which pays Alice alone, and its last child. */
     private static long paidSatAfterAnHour(End alice) {
         for (int block = 0; block < 6; block++) {
