@@ -202,6 +202,9 @@ public record NegotiatingClose(Funded funded) implements Live {
         }
         Link heard = link.with(fees.receiving(fee));
         long next = Math.min(highestSat(context), Math.max(relayingSat(context), fees.towards(fee)));
+        if (next < relayingSat(context)) {
+            return Decision.none(heard);
+        }
         if (next == fee) {
             return agree(closing, message, heard, context);
         }
@@ -293,12 +296,12 @@ public record NegotiatingClose(Funded funded) implements Live {
                 : Math.min(feeSat, feeSat(context.feerates().feerateWithin(BLOCKS_PER_DAY)));
     }
 
-    /** As funder, the most that we pay: what the operator allows, too, as long as that is relayed. */
+    /** As funder, the most that we pay: what the operator allows, too. While that is not relayed we wait. */
     private long highestSat(Context context) {
         long usualSat = feeSat(Math.max(HIGHEST_FEERATE_PER_KW, context.feeratePerKw()));
         OptionalInt allowed = funded.highestClosingPerKw();
         return Math.min(affordableSat(), allowed.isEmpty() ? usualSat
-                : Math.min(usualSat, Math.max(feeSat(allowed.getAsInt()), relayingSat(context))));
+                : Math.min(usualSat, feeSat(allowed.getAsInt())));
     }
 
     /** What the funder can pay so that an output is left. */
