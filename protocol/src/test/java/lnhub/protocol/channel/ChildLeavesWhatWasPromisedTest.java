@@ -64,6 +64,21 @@ class ChildLeavesWhatWasPromisedTest {
         allAreClaimed(HEIGHT + 34);
     }
 
+    /** Blocks ask for half as much again until the first is due: the wallet pays that, but not a leap beyond it. */
+    @Test
+    void alsoWhereItWasHeldBackUntilTheLastBlocks() {
+        estimates(2_500);
+        pay(1, 2_000_000, HEIGHT + 25);
+        pay(58, 48_000, HEIGHT + 60);
+        fallSilent(SLOTS - payments);
+        tellPreimages(0, 1);
+        ledger.fullBelowPerKw = estimatePerKw * 3 / 2;
+        chained.mine(25);
+        waitFor(0);
+        tellPreimages(1, payments);
+        allAreClaimed(HEIGHT + 60);
+    }
+
     private void estimates(int perKw) {
         pair.hold = true;
         chained.ends().forEach(end -> end.end.node.feeratePerKw = CHEAP_PER_KW);
