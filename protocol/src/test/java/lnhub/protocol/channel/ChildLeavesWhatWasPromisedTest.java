@@ -6,6 +6,8 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A peer has no more HTLCs paid on than the least reserve pays for, and falls silent. Estimates stay, and are right; a
@@ -20,10 +22,8 @@ class ChildLeavesWhatWasPromisedTest {
     private static final int CHEAP_PER_KW = 253;
 
     private final SimLedger ledger = new SimLedger(HEIGHT);
-    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
-            new TestWallet(1, WALLET_SAT, true), Records.with(Records.with(ChannelPolicy.DEFAULT,
-                    "maxAcceptedHtlcs", SLOTS), "claimReserveSat", PER_CHANNEL_SAT));
-    private final Pair pair = chained.pair;
+    private ChainedPair chained;
+    private Pair pair;
     private int estimatePerKw;
     private int payments;
     private long paidOnSat;
@@ -79,7 +79,28 @@ class ChildLeavesWhatWasPromisedTest {
         allAreClaimed(HEIGHT + 60);
     }
 
+    /** A mempool takes a child in place of another only if it pays more for its own weight, which each coin adds to. */
+    @ParameterizedTest
+    @CsvSource({"6, 2500, 58, 48000", "15, 2500, 58, 48000", "15, 5000, 11, 400000"})
+    void alsoWhereTheWalletHasManyCoins(int coins, int perKw, int htlcs, long htlcSat) {
+        estimates(perKw, coins);
+        pay(1, 400_000, HEIGHT + 25);
+        pay(htlcs, htlcSat, HEIGHT + 25);
+        fallSilent(SLOTS - payments);
+        tellPreimages(0, payments);
+        ledger.fullBelowPerKw = estimatePerKw * 112L / 100;
+        allAreClaimed(HEIGHT + 25);
+    }
+
     private void estimates(int perKw) {
+        estimates(perKw, 1);
+    }
+
+    private void estimates(int perKw, int coins) {
+        chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(coins, WALLET_SAT / coins, true),
+                Records.with(Records.with(ChannelPolicy.DEFAULT, "maxAcceptedHtlcs", SLOTS), "claimReserveSat",
+                        PER_CHANNEL_SAT));
+        pair = chained.pair;
         pair.hold = true;
         chained.ends().forEach(end -> end.end.node.feeratePerKw = CHEAP_PER_KW);
         pair.alice.tell(new Command.ChangeFeerate(CHEAP_PER_KW));
