@@ -234,10 +234,14 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
     /**
      * What those that stay must pay in the last blocks before the peer can take all, where six have passed over the
      * same transaction: it has no more coins, and the estimate is wrong. Until then fees may fall, and all be saved.
+     * A third is given up for it, so more than that must be due: their sender can add a small one that expires early.
      */
     long lastTryPerKw(PublishedClaim published, int blocksWaited, Context context) {
-        boolean isLast = blocksLeft <= LAST_BLOCKS && !claims.getFirst().isContested(context.blockHeight() + 1);
-        return isLast && blocksWaited >= FeePolicy.PATIENCE ? published.feeratePerKw() * 3 / 2 : 0;
+        int nextHeight = context.blockHeight() + 1;
+        long dueSat = claims.stream()
+                .filter(claim -> !claim.isContested(nextHeight) && claim.isContested(nextHeight + LAST_BLOCKS))
+                .mapToLong(Claim::amountSat).sum();
+        return 3 * dueSat > sumSat() && blocksWaited >= FeePolicy.PATIENCE ? published.feeratePerKw() * 3 / 2 : 0;
     }
 
     /** Whether some can be left out, and others are lost by waiting for them. */
