@@ -36,6 +36,9 @@ final class AnchorPlan {
     static final int CHILD_WEIGHT = 1_100;
     /** Weights are estimated, and nothing may cost more than an operator allows: one part in so many is kept back. */
     private static final int SPARE_SHARE = 16;
+    /** In so many blocks a child gets what was promised to HTLCs: their transactions need the three after those. */
+    private static final int PROMISE_PARTS = 4;
+
     /** Outputs of a commitment that are no HTLCs; with anchors there are twice as many. */
     private static final int BALANCES = 2;
     /** Below it no child of a commitment would relay. */
@@ -227,14 +230,16 @@ final class AnchorPlan {
     /**
      * HTLCs were taken on because the wallet pays for their transactions at the estimate. A child of our commitment
      * that waits for a few blocks, as that estimate allows for, would take these coins with its steps. In the last
-     * blocks it may: the estimate is wrong then, and without the commitment all HTLCs are lost.
+     * blocks it may: the estimate is wrong then, and without the commitment all HTLCs are lost. But part by part: it
+     * would take all steps that it has missed at once, where blocks may ask for little more than it pays.
      */
     private static long promisedSat(Waiting waiting, OnChain state, Hearsay chain, Context context) {
         Commitments commitments = state.funded().commitments();
         int blocksLeft = blocksLeft(commitments, context.blockHeight() + 1);
-        boolean maySpare = blocksLeft > FeePolicy.PATIENCE && chain.haste().isEmpty()
+        boolean maySpare = chain.haste().isEmpty()
                 && state.transaction().filter(waiting.transaction()::equals).isPresent();
-        return !maySpare ? 0 : ClaimWeight.ofOwedHtlcs(commitments)
+        int parts = Math.clamp(blocksLeft - (FeePolicy.PATIENCE + 1 - PROMISE_PARTS), 0, PROMISE_PARTS);
+        return !maySpare ? 0 : ClaimWeight.ofOwedHtlcs(commitments) * parts / PROMISE_PARTS
                 * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) / 1000;
     }
 
