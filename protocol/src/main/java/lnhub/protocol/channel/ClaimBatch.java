@@ -193,7 +193,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
                 : best(reserved.coins(), Long.MAX_VALUE, replacedFeeSat, script);
     }
 
-    private static long spendableSat(List<FeeInput> coins, Bytes script) {
+    static long spendableSat(List<FeeInput> coins, Bytes script) {
         return coins.stream().mapToLong(FeeInput::amountSat).sum() - ShutdownScript.dustThresholdSat(script);
     }
 

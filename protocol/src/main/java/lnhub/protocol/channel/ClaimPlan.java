@@ -18,7 +18,6 @@ import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -217,7 +216,10 @@ final class ClaimPlan {
         spendsReserved |= !coinsGone && Math.max(rate, published.feeratePerKw()) >= context.feerates().mempoolMinimum();
         if (isUpToDate() && (raises || coinsGone)) {
             List<Bytes32> replaces = List.of(published.txid());
-            if (!build(wanted, given, rate, outbids ? published.feeSat() : 0, replaces) && outbids && thrownOut) {
+            NextChild next = !outbids || thrownOut ? new NextChild(given, rate) : NextChild.of(published, wanted, given,
+                    rate, affordable(wanted, given, highest(wanted, given.size())), script);
+            if (!build(wanted, next.coins(), next.feeratePerKw(), outbids ? published.feeSat() : 0, replaces)
+                    && outbids && thrownOut) {
                 build(wanted, given, rate, 0, replaces);
             }
         }
@@ -350,13 +352,10 @@ final class ClaimPlan {
             claims.removeLast();
             payable = ClaimBatch.of(List.copyOf(claims), context.blockHeight() + 1);
             enough = affordable(payable, given, least) >= least
-                    && Math.min(spendableSat(given), payable.budgetSat()) >= replacedFeeSat + payable.relayFeeSat();
+                    && Math.min(ClaimBatch.spendableSat(given, script), payable.budgetSat())
+                            >= replacedFeeSat + payable.relayFeeSat();
         }
         return enough || replacedFeeSat == 0 ? payable : wanted;
-    }
-
-    private long spendableSat(List<FeeInput> given) {
-        return given.stream().mapToLong(FeeInput::amountSat).sum() - ShutdownScript.dustThresholdSat(script);
     }
 
     /** At most what these coins can pay, where claims do not pay for themselves. */
@@ -364,7 +363,8 @@ final class ClaimPlan {
         if (!wanted.needsCoins()) {
             return rate;
         }
-        return Math.min(rate, wanted.affordablePerKw(spendableSat(given), given.size(), state, context));
+        return Math.min(rate, wanted.affordablePerKw(ClaimBatch.spendableSat(given, script), given.size(), state,
+                context));
     }
 
     /**
