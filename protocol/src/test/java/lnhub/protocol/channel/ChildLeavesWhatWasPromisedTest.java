@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,19 @@ class ChildLeavesWhatWasPromisedTest {
         tellPreimages(0, payments);
         ledger.fullBelowPerKw = estimatePerKw * 112L / 100;
         allAreClaimed(HEIGHT + 25);
+    }
+
+    /** Its budget is less than what is promised, and the wallet has both: it need not wait, and then leap. */
+    @Test
+    void butIsNotHeldBackWhereThereIsEnough() {
+        estimates(2_500, 10);
+        pay(1, 150_000, HEIGHT + 25);
+        pay(30, 48_000, HEIGHT + 60);
+        fallSilent(0);
+        tellPreimages(0, 1);
+        ledger.fullBelowPerKw = estimatePerKw * 2;
+        chained.mine(25 - FeePolicy.PATIENCE - 1);
+        assertThat(((OnChain) chained.bob.end.state()).facts().spend().isPresent()).as("is in a block").isTrue();
     }
 
     private void estimates(int perKw) {
