@@ -188,7 +188,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
      * @param replacedFeeSat of what waits in the mempool for the same outputs: those that stay must outbid it
      */
     List<FeeInput> useful(Command.CoinsReserved reserved, long replacedFeeSat, Bytes script, Context context) {
-        List<FeeInput> useful = best(reserved.coins(), budgetSat, replacedFeeSat, script);
+        List<FeeInput> useful = best(reserved.coins(), budgetSat + promisedSat, replacedFeeSat, script);
         return ratePaidWith(spendableSat(useful, script), useful.size()) >= leastWorthACoin(context) ? useful
                 : best(reserved.coins(), Long.MAX_VALUE, replacedFeeSat, script);
     }
