@@ -28,6 +28,14 @@ final class ChosenFeerate {
                         + " sat per virtual byte at the moment, got " + chosen / PER_KW_IN_PER_VBYTE));
     }
 
+    /** @throws lnhub.actors.NodeApi.Refused when no close within this limit would be relayed: none is proposed then */
+    static void checkLimit(OptionalInt highestPerKw, ChainView chain) {
+        int least = chain.mempoolMinimum();
+        highestPerKw.ifPresent(highest -> Refusals.check(highest >= least, "the mempool takes nothing"
+                + " below " + Math.ceilDiv(least, PER_KW_IN_PER_VBYTE) + " sat per virtual byte at the moment, and"
+                + " the most that may be paid is " + highest / PER_KW_IN_PER_VBYTE));
+    }
+
     /**
      * What pays too little may wait for weeks, with all its coins.
      *

@@ -166,6 +166,21 @@ class StreamsTest extends HubFixture {
         late.expectRefused(Code.FAILED_PRECONDITION, "is being closed already");
     }
 
+    @Test
+    void aLimitReachesAClosingThatHasBegunUnlessNoMempoolTakesIt() throws Exception {
+        hub.show(1, TestStates.normal(1).apply(new Event.ShutdownDecided(TestStates.CLOSE_SCRIPT)));
+        hub.api.closeChannel(closeWithin(100), closing);
+        closing.expectRefused(Code.INVALID_ARGUMENT, "the mempool takes nothing below");
+        hub.api.closeChannel(closeWithin(5_000), closing);
+        assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())
+                .isEqualTo(new Command.Close(OptionalInt.empty(), OptionalInt.of(5_000)));
+    }
+
+    private static CloseChannel closeWithin(int highestPerKw) {
+        return new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(), Optional.empty(),
+                OptionalInt.of(highestPerKw));
+    }
+
     private static Bytes transaction(int n, long lockTime, long sequence) {
         byte[] input = new byte[32 + 4 + 1 + 4];
         System.arraycopy(TestStates.funding(n).txid().toArray(), 0, input, 0, 32);

@@ -2,9 +2,9 @@ package lnhub.protocol.channel;
 
 import java.util.Comparator;
 import java.util.List;
-import lnhub.protocol.units.Bytes;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.units.Bytes;
 
 /**
  * What a child of a commitment spends and pays to take the place of another. A mempool compares what the two pay for
