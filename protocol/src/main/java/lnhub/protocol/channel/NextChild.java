@@ -22,7 +22,9 @@ record NextChild(List<FeeInput> coins, long feeratePerKw) {
                 .sorted(Comparator.comparingLong(FeeInput::amountSat).reversed()).toList();
         for (int count = 1; child.parent().isPresent() && count <= largest.size(); count++) {
             long outbidSat = replaced.feeSat() * ownWeight(child, count) / ownWeight(child, replaced.coins().size());
-            long outbidPerKw = child.ratePaidWith(outbidSat, count) + 1;
+            // The rate is paid for the weight that it really has; a hundredth more for signatures, whose lengths vary.
+            long outbidPerKw = (outbidSat + outbidSat / 100 + child.unconfirmed().feeSat()) * 1000
+                    / (child.weight(count) - FRAME_SLACK);
             long rate = outbidPerKw > mostPerKw ? feeratePerKw : Math.max(feeratePerKw, outbidPerKw);
             List<FeeInput> coins = largest.subList(0, count);
             long sat = ClaimBatch.spendableSat(coins, script);
