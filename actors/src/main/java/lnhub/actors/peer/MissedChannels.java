@@ -1,11 +1,15 @@
 package lnhub.actors.peer;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import akka.persistence.typed.PersistenceId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
@@ -22,6 +26,7 @@ final class MissedChannels {
     private final TimerScheduler<PeerCommand> timers;
     private final Instant awakeBy;
     private final Map<Bytes32, PeerCommand.Unrouted> said = new HashMap<>();
+    private Optional<UnknownChannels> unknown = Optional.empty();
 
     MissedChannels(PeerServices services, TimerScheduler<PeerCommand> timers) {
         this.services = services;
@@ -56,7 +61,15 @@ final class MissedChannels {
         return Optional.ofNullable(said.remove(id));
     }
 
+    /** Who says so over the current connection. */
+    UnknownChannels unknown(PersistenceId peer, ActorContext<?> context, ActorRef<ConnectionCommand> connection) {
+        unknown = unknown.or(() -> Optional.of(new UnknownChannels(peer, context, connection)));
+        return unknown.get();
+    }
+
+    /** A new connection has come. */
     void clear() {
         said.clear();
+        unknown = Optional.empty();
     }
 }

@@ -159,7 +159,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             }
             case PeerCommand.Next stale -> { }
             case PeerCommand.Reconnect again -> reconnect(state);
-            case PeerCommand.Unknown unknown -> unknown(unknown.channelId());
+            case PeerCommand.Unknown unknown when missed.isUnknown(unknown.channelId()) -> unknown(unknown.channelId());
+            case PeerCommand.Unknown notYet -> { }
         }
         return Effect().none();
     }
@@ -352,14 +353,13 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         if (ref.isPresent()) {
             channel(ref.get(), unrouted.forChannel());
         } else if (!missed.mayCome(unrouted) && unrouted.message().type() <= LAST_CHANNEL_MESSAGE) {
-            refuse(id, "unknown channel");
+            unknown(id);
         }
     }
 
     private void unknown(Bytes32 channelId) {
-        if (missed.isUnknown(channelId)) {
-            refuse(channelId, "unknown channel");
-        }
+        current.ifPresent(over -> missed.unknown(persistenceId(), context, over.connection())
+                .tell(channelId, lastSequenceNumber(context)));
     }
 
     /** Said right before the connection ended, it may be heard after that: the peer means its channels all the same. */
