@@ -71,10 +71,7 @@ public final class DatabaseEpoch implements AutoCloseable {
                 && isAlone(tables)) {
             String finding = "this data folder is new, or the node has gone on without it, and it cannot tell "
                     + "whether the database is the latest one";
-            // Only for news: processes that start together would end each other again and again.
-            if (declareLost(tables, finding)) {
-                Epoch.accept(tables, Epoch.current(tables));
-            }
+            declareLost(tables, finding, known);
         }
         Optional<Long> next = Epoch.advance(tables, known);
         while (next.isEmpty()) {
@@ -83,8 +80,7 @@ public final class DatabaseEpoch implements AutoCloseable {
                 // Others may not have noticed: they must not go on with it.
                 Epoch.advanceOrMark(tables, known);
             }
-            judge(tables, policy, finding);
-            Epoch.accept(tables, known);
+            judge(tables, policy, finding, known);
             next = Epoch.advance(tables, known);
         }
         write(file, next.get());
@@ -119,20 +115,23 @@ public final class DatabaseEpoch implements AutoCloseable {
                 : "the database is at epoch " + stored + ", but this node has seen it at " + known;
     }
 
-    private static void judge(DataSource tables, OlderDatabase policy, String finding) throws SQLException {
+    private static void judge(DataSource tables, OlderDatabase policy, String finding, long known) throws SQLException {
         switch (policy) {
             case REFUSE -> throw new IllegalStateException(finding + ": it was restored from an older backup, or is"
                     + " another one. To publish an old channel state would lose the channel's money. Bring the latest"
                     + " database, or set hub.journal.older-database to recover (the peers are asked to close all"
                     + " channels) or to trust (nothing was signed since the backup)");
-            case RECOVER -> declareLost(tables, finding);
-            case TRUST -> LOG.warn("{}: trusted as configured", finding);
+            case RECOVER -> declareLost(tables, finding, known);
+            case TRUST -> {
+                LOG.warn("{}: trusted as configured", finding);
+                Epoch.accept(tables, known);
+            }
         }
     }
 
-    private static boolean declareLost(DataSource tables, String finding) throws SQLException {
+    private static void declareLost(DataSource tables, String finding, long known) throws SQLException {
         LOG.error("{}: all channels in it are only closed by their peers from now on", finding);
-        return Epoch.declareLost(tables, Entities.CHANNEL.name() + "|");
+        Epoch.declareLost(tables, Entities.CHANNEL.name() + "|", known);
     }
 
     private static long read(Path file) throws IOException {

@@ -82,16 +82,20 @@ public final class Epoch {
      */
     public static void accept(DataSource dataSource, long seen) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
-            Sql.update(connection, "UPDATE hub_epoch SET epoch = GREATEST(epoch, ?) WHERE id = 1", seen + YEARS);
+            accept(connection, seen);
         }
     }
 
+    private static void accept(Connection connection, long seen) throws SQLException {
+        Sql.update(connection, "UPDATE hub_epoch SET epoch = GREATEST(epoch, ?) WHERE id = 1", seen + YEARS);
+    }
+
     /**
-     * From now on every persistent entity whose id begins so is lost, see {@link #lost}.
-     *
-     * @return whether one of them was not before
+     * From now on every persistent entity whose id begins so is lost, see {@link #lost}, and the database is
+     * {@linkplain #accept accepted}: both or neither. Where it is no older one and nothing is news the epoch stays:
+     * processes that start together would end each other again and again.
      */
-    public static boolean declareLost(DataSource dataSource, String prefix) throws SQLException {
+    public static void declareLost(DataSource dataSource, String prefix, long seen) throws SQLException {
         // Akka's names are lower case in every database: H2 finds them only in quotes, and PostgreSQL also then.
         String known = """
                 INSERT INTO hub_lost_channel (persistence_id)
@@ -99,11 +103,16 @@ public final class Epoch {
                         UNION SELECT "persistence_id" AS id FROM "snapshot") known
                 WHERE id LIKE ? AND NOT EXISTS (SELECT 1 FROM hub_lost_channel lost WHERE lost.persistence_id = id)
                 """;
-        try (Connection connection = dataSource.getConnection()) {
+        Sql.transaction(dataSource, connection -> {
             // A large journal takes its time.
             connection.setNetworkTimeout(Runnable::run, 0);
-            return Sql.update(connection, known, prefix + "%") > 0;
-        }
+            boolean news = Sql.update(connection, known, prefix + "%") > 0;
+            long now = current(connection);
+            if (news || now < seen) {
+                accept(connection, Math.max(now, seen));
+            }
+            return null;
+        });
     }
 
     /** The ids of entities whose state in this database may be older than what was done with it. */

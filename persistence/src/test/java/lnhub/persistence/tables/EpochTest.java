@@ -55,10 +55,10 @@ class EpochTest {
             insert(tables, "channel|bb");
             insert(tables, "peer|aa");
             assertThat(Epoch.lost(tables)).isEmpty();
-            Epoch.declareLost(tables, "channel|");
+            Epoch.declareLost(tables, "channel|", 0);
             insert(tables, "channel|cc");
             assertThat(Epoch.lost(tables)).containsExactlyInAnyOrder("channel|aa", "channel|bb");
-            Epoch.declareLost(tables, "channel|");
+            Epoch.declareLost(tables, "channel|", 0);
             assertThat(Epoch.lost(tables)).hasSize(3);
         }
     }
