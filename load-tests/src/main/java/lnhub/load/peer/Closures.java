@@ -17,13 +17,18 @@ public record Closures(int all, int revoked) {
 
     /** @param height of the first block that is looked at */
     public static Closures since(int height, Coins coins, List<SyntheticPeer> peers) throws InterruptedException {
-        Map<String, SyntheticChannel> open = new HashMap<>();
-        peers.forEach(peer -> peer.channels().forEach(channel -> open.put(channel.point(), channel)));
         // With what still waits to be mined.
         coins.mineBlocks(1);
+        return in(coins.transactionsSince(height), peers.stream().flatMap(peer -> peer.channels().stream()).toList());
+    }
+
+    /** @param transactions as bitcoind shows them */
+    static Closures in(Iterable<JsonNode> transactions, List<SyntheticChannel> channels) {
+        Map<String, SyntheticChannel> open = new HashMap<>();
+        channels.forEach(channel -> open.put(channel.point(), channel));
         int all = 0;
         int revoked = 0;
-        for (JsonNode transaction : coins.transactionsSince(height)) {
+        for (JsonNode transaction : transactions) {
             for (JsonNode input : transaction.path("vin")) {
                 SyntheticChannel spent = open.get(input.path("txid").asText() + ":" + input.path("vout").asInt());
                 if (spent != null) {

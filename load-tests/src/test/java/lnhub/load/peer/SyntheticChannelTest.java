@@ -2,6 +2,9 @@ package lnhub.load.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,8 +15,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -166,6 +172,30 @@ class SyntheticChannelTest {
         assertThat(ends[0].localMsat()).isEqualTo(TwoEnds.CAPACITY_SAT * 500 + gained)
                 .isEqualTo(ends[1].remoteMsat());
         assertThat(ends[1].localMsat()).isEqualTo(ends[0].remoteMsat());
+    }
+
+    /** What a drill counts as forceCloses and revokedPublished. The second end plays the hub. */
+    @Test
+    void aCommitmentOnChainIsFoundAndARevokedOneIsToldFromTheLatest() throws Exception {
+        open();
+        Commitments first = ends[1].commitments();
+        pay();
+        awaitRest();
+        assertThat(Closures.in(List.of(), List.of(ends[0]))).isEqualTo(new Closures(0, 0));
+        assertThat(Closures.in(List.of(published(ends[1].commitments())), List.of(ends[0])))
+                .isEqualTo(new Closures(1, 0));
+        assertThat(Closures.in(List.of(published(first)), List.of(ends[0]))).isEqualTo(new Closures(1, 1));
+    }
+
+    private static JsonNode published(Commitments hub) {
+        ChainTransaction commitment =
+                ChainTransaction.parse(CommitmentTransactions.signedLocal(hub, TwoEnds.open().fundeeKeys()));
+        ChainTransaction.Input input = commitment.inputs().getFirst();
+        ObjectNode shown = JsonNodeFactory.instance.objectNode()
+                .put("locktime", Integer.toUnsignedLong(commitment.lockTime()));
+        shown.putArray("vin").addObject().put("txid", input.outPoint().txid().reversed().toHex())
+                .put("vout", input.outPoint().index()).put("sequence", Integer.toUnsignedLong(input.sequence()));
+        return shown;
     }
 
     @Test
