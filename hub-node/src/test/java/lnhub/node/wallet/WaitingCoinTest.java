@@ -150,6 +150,43 @@ class WaitingCoinTest extends SeedWalletFixture {
         }
     }
 
+    /** The payee publishes it in a lull, and the mempool throws it out once more. */
+    @Test
+    void norIsOneThatWasGivenUpAndHasComeBackForAWhile(@TempDir Path folder) throws Exception {
+        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
+            Schema.migrate(database);
+            WalletTransactions table = new WalletTransactions(database);
+            wallet.close();
+            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
+            deposit(5_000_000);
+            List<Bytes> waiting = depositInTwoSteps(200_000);
+            FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
+            regtest.invalidate(regtest.tip().hash());
+            regtest.mempoolMinimum(50_000);
+            regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
+            depositDearly(6_000_000);
+            balance(shown -> shown.confirmedSat() == 11_000_000);
+            regtest.mempoolMinimum(0);
+            waiting.forEach(regtest::submit);
+            regtest.generate(1, TestMoney.SCRIPT);
+            balance(11_200_000, 0, 0);
+            regtest.submit(payment.signedTx());
+            balance(6_000_000, 100_000 - payment.feeSat(), 0);
+            regtest.mempoolMinimum(50_000);
+            balance(11_200_000, 0, 0);
+            if (table.find(payment.txid()).isEmpty()) {
+                get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 20_000));
+            }
+            regtest.mempoolMinimum(0);
+            regtest.submit(payment.signedTx());
+            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
+                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
+                    .filter(output -> output.scriptPubkey().equals(FUNDING))
+                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(5_100_000);
+        }
+    }
+
     private List<Bytes> depositInTwoSteps(long amountSat) throws Exception {
         long sumSat = get(wallet.balance()).confirmedSat() + amountSat;
         Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
