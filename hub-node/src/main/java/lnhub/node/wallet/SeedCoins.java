@@ -185,7 +185,7 @@ final class SeedCoins {
         for (OutPoint outPoint : gone) {
             if (ledger.own(outPoint).filter(output -> output.height() == 0).isPresent()
                     && reservedCoins.funded(outPoint.txid()).isEmpty()) {
-                ledger.forget(outPoint.txid());
+                ledger.thrownOut(outPoint.txid());
                 any = true;
             }
         }
@@ -201,9 +201,7 @@ final class SeedCoins {
 
     /** The mempool no longer has this transaction, which spent a coin of ours. */
     synchronized void forgetUnlessConfirmed(Bytes32 txid) {
-        if (!ledger.isConfirmed(txid)) {
-            ledger.forget(txid);
-        }
+        ledger.thrownOut(txid);
     }
 
     // --- what there is ---
@@ -312,6 +310,7 @@ final class SeedCoins {
 
     synchronized void forget(Bytes32 txid) {
         reservedCoins.remove(txid);
+        ledger.forget(txid);
     }
 
     synchronized void release(Bytes32 txid) {

@@ -291,7 +291,6 @@ public final class SeedWallet implements Wallet {
     private FundedTransaction published(FundedTransaction payment, Published published) {
         if (published instanceof Published.Rejected rejected) {
             coins.forget(payment.txid());
-            coins.forgetUnlessConfirmed(payment.txid());
             throw new IllegalArgumentException("nothing was paid, the network refuses: " + rejected.reason());
         }
         return payment;

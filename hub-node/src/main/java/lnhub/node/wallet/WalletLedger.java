@@ -216,8 +216,21 @@ final class WalletLedger {
         listener.put(tx, entry.height, this::own);
     }
 
-    /** The mempool does not have it. It may come back, and with it a payment that spends its outputs. */
+    /** The mempool has thrown it out. A payment stays listed: its payee may publish it again. */
+    void thrownOut(Bytes32 txid) {
+        if (has(txid) && !paysUsAlone(entries.get(txid).tx)
+                && entries.get(txid).tx.inputs().stream().allMatch(input -> outputs.containsKey(input.outPoint()))) {
+            giveUp(txid);
+        } else {
+            forget(txid);
+        }
+    }
+
+    /** Unless a block has it. It may come back, and with it a payment that spends its outputs. */
     void forget(Bytes32 txid) {
+        if (isConfirmed(txid)) {
+            return;
+        }
         remove(txid, child -> {
             if (paysUsAlone(entries.get(child).tx)) {
                 forget(child);
