@@ -245,6 +245,40 @@ class BitcoindWalletTest extends WalletLeasesContract {
         get(wallet.send(Wallet.UNNAMED, FUNDING, 100_000, 253));
     }
 
+    /** It spends what a claim has brought in a block that is undone. The hub goes on publishing it. */
+    @Test
+    void norWhileBitcoindListsTheFirstAsAbandoned() throws Exception {
+        deposit(500_000, 600_000);
+        FeeInput coin = reserve(PURPOSE, 550_000).getFirst();
+        Bytes claim = get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
+                List.of(TestMoney.input(coin.outPoint())),
+                List.of(TestMoney.pay(coin.amountSat() - 500, get(wallet.closingScript()))), 0)), Optional.empty()));
+        publish(claim);
+        Bytes32 undone = mine(1, TestMoney.ADDRESS);
+        get(wallet.releaseFees(PURPOSE));
+        balance(1_099_500, 0, 0);
+        FundedTransaction first = get(wallet.send(Wallet.UNNAMED, FUNDING, 1_000_000, 253));
+        rpc.call("invalidateblock", undone.reversed().toHex());
+        mineEmpty(2);
+        rpc.call("setmocktime", Instant.now().plus(Duration.ofDays(15)).getEpochSecond());
+        pay(get(wallet.closingScript()), 5_000_000);
+        rpc.call("setmocktime", 0);
+        mine(1, TestMoney.ADDRESS);
+        restart();
+        BitcoindConfig config = bitcoind.config();
+        try (BitcoindRpc own = new BitcoindRpc(config.withUri(config.uri().resolve("/wallet/" + NAME)))) {
+            if (own.call("gettransaction", first.txid().reversed().toHex()).findPath("abandoned").asBoolean()) {
+                get(wallet.send(Wallet.UNNAMED, FUNDING, 1_000_000, 20_000).exceptionally(refused -> first));
+            }
+        }
+        publish(claim);
+        publish(first.signedTx());
+        mine(1, TestMoney.ADDRESS);
+        assertThat(get(chain.block(get(chain.tip()).height())).orElseThrow().transactions().stream()
+                .flatMap(tx -> tx.outputs().stream()).filter(output -> output.scriptPubkey().equals(FUNDING))
+                .mapToLong(output -> output.amountSat()).sum()).isEqualTo(1_000_000);
+    }
+
     @Test
     void aPaymentThatCouldNotBePublishedIsPublishedLater() throws Exception {
         deposit(500_000);
