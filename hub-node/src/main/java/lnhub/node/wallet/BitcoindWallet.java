@@ -297,7 +297,7 @@ public final class BitcoindWallet implements Wallet {
     private void requireListed(List<Bytes> payees) throws InterruptedException {
         for (WalletState.Funded entry : reservedCoins.funded()) {
             if (entry.publish() && scripts(entry.tx()).stream().anyMatch(payees::contains)
-                    && rpc.confirmations(entry.tx().txid()).isEmpty()) {
+                    && !rpc.lists(entry.tx().txid())) {
                 throw new IllegalArgumentException("nothing more was paid: transaction " + entry.tx().txid().reversed()
                         + " pays to this address already, and is published as soon as the mempool takes it");
             }

@@ -217,6 +217,12 @@ final class BitcoindWalletRpc implements AutoCloseable {
         }
     }
 
+    /** Whether the wallet has seen a transaction, and has not abandoned it: that it does together with a parent. */
+    boolean lists(Bytes32 txid) throws InterruptedException {
+        return confirmations(txid).isPresent()
+                && !call("gettransaction", txid.reversed().toHex()).findPath("abandoned").asBoolean();
+    }
+
     /** A transaction that the wallet has seen. */
     Optional<Bytes> raw(Bytes32 txid) throws InterruptedException {
         return confirmations(txid).isEmpty() ? Optional.empty()
