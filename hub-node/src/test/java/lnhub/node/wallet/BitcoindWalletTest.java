@@ -294,6 +294,25 @@ class BitcoindWalletTest extends WalletLeasesContract {
                 output.scriptPubkey().equals(FUNDING) && output.amountSat() == 400_000);
     }
 
+    /** bitcoind was away when it was to be published, and never takes it alone. An HTLC is due. */
+    @Test
+    void paysForAPaymentThatNoMempoolHasEverHad() throws Exception {
+        deposit(500_000);
+        publishNothing();
+        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 100_000, 253));
+        OutPoint change = new OutPoint(payment.txid(), 1 - payment.outputIndex());
+        assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        mineEmpty(1);
+
+        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        while (get(chain.unconfirmedSpends(Set.of(change))).isEmpty()) {
+            assertThat(System.nanoTime()).as("a child comes in time").isLessThan(end);
+            assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        }
+        mine(1, TestMoney.ADDRESS);
+        assertThat(amounts(reserve(PURPOSE, 20_000))).singleElement().matches(sat -> sat > 390_000);
+    }
+
     /** With a child it would outbid what has taken its place, and pay whom the operator has decided not to. */
     @Test
     void aPaymentThatWasReplacedIsNotBroughtBackForItsChange() throws Exception {
