@@ -48,14 +48,30 @@ final class BitcoindFeeCoins {
             reservedCoins.keep(purpose, again);
             all.addAll(again);
             stuck.bringBack(purpose, amountSat, feeratePerKw, rpc.idle(waiting, reservedCoins.all(), stuck::isGivenUp));
-            Set<OutPoint> own = rpc.receiving(tip);
-            stuck.change().hurry(amountSat,
-                    waiting.stream().flatMap(tx -> StuckChange.Change.of(tx, own::contains).stream()).toList());
+            stuck.change().hurry(amountSat, change(waiting, tip));
         }
         List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
         locks.keep(purpose, missing);
         all.addAll(missing);
         return List.copyOf(all);
+    }
+
+    /** Also that of payments which no mempool has taken yet: bitcoind knows nothing of them. */
+    private List<StuckChange.Change> change(List<ChainTransaction> waiting, Bytes32 tip) throws InterruptedException {
+        List<ChainTransaction> all = new ArrayList<>(waiting);
+        Set<OutPoint> own = new HashSet<>(rpc.receiving(tip));
+        for (WalletState.Funded entry : reservedCoins.funded()) {
+            ChainTransaction tx = entry.tx();
+            if (entry.publish() && !waiting.contains(tx) && rpc.confirmations(tx.txid()).isEmpty()) {
+                all.add(tx);
+                for (int i = 0; i < tx.outputs().size(); i++) {
+                    if (rpc.isOwn(tx.outputs().get(i).scriptPubkey())) {
+                        own.add(tx.outPoint(i));
+                    }
+                }
+            }
+        }
+        return all.stream().flatMap(tx -> StuckChange.Change.of(tx, own::contains).stream()).toList();
     }
 
     /**

@@ -239,6 +239,11 @@ final class BitcoindWalletRpc implements AutoCloseable {
         return unconfirmed(tip, "receive").collect(Collectors.toSet());
     }
 
+    boolean isOwn(Bytes script) throws InterruptedException {
+        Optional<String> address = new Addresses(config.network()).address(script);
+        return address.isPresent() && call("getaddressinfo", address.get()).path("ismine").asBoolean();
+    }
+
     private Stream<OutPoint> unconfirmed(Bytes32 tip, String category) throws InterruptedException {
         // The last is include_change: what brings a coin back may pay nothing but change, and would have no entry.
         return call("listsinceblock", tip.reversed().toHex(), 1, true, true, true).path("transactions").valueStream()
