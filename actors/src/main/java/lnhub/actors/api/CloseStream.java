@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import lnhub.actors.NodeApi.CloseChannel;
 import lnhub.actors.NodeApi.CloseUpdate;
@@ -178,8 +177,9 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         Refusals.check(!request.force() || request.feeratePerKw().isEmpty(), "the fee of a commitment transaction is "
                 + "fixed by its signatures; the node adds to it by itself where a deadline asks for that");
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
-        ChosenFeerate.checkLimit(hasOtherLimit(request, state) ? request.highestPerKw() : OptionalInt.empty(),
-                services.chain().view());
+        if (!request.force() && hasOtherLimit(request, state)) {
+            ChosenFeerate.checkLimit(request.highestPerKw(), services.chain().view());
+        }
         boolean tooLate = hasOtherLimit(request, state) && !mayChangeLimit(state);
         if ((request.feeratePerKw().isPresent() || tooLate) && !isWanted(request, state)) {
             throw Refusals.precondition("the channel is being closed already, and a fee rate can only be chosen when "

@@ -170,13 +170,22 @@ final class WalletLedger {
 
     /** A later conflicting one replaces an earlier one, as in the mempool; never one that is in a block. */
     void unconfirmed(ChainTransaction tx) {
-        if (has(tx.txid()) || !concernsUs(tx)
+        if (has(tx.txid()) && !spendsWhatCameLater(tx) || !concernsUs(tx)
                 || tx.inputs().stream().anyMatch(input -> spentAt(input.outPoint()).isPresent())) {
             return;
         }
         tx.inputs().stream().map(input -> spenders.get(input.outPoint())).filter(Objects::nonNull)
-                .distinct().toList().forEach(this::forget);
+                .filter(other -> !other.equals(tx.txid())).distinct().toList().forEach(this::forget);
         put(new Entry(tx, 0));
+        // At once: else its coin would seem to be spent by nobody that we know, and it to be gone again.
+        entries.values().stream().filter(entry -> entry.height == 0 && spendsWhatCameLater(entry.tx)).toList()
+                .forEach(this::put);
+    }
+
+    /** A payment that is kept is shown again with each block, also while the mempool lacks the parent of its coin. */
+    private boolean spendsWhatCameLater(ChainTransaction tx) {
+        return !isConfirmed(tx.txid()) && tx.inputs().stream().map(ChainTransaction.Input::outPoint)
+                .anyMatch(coin -> outputs.containsKey(coin) && !spenders.containsKey(coin));
     }
 
     void disconnected(ChainTransaction tx) {

@@ -19,6 +19,8 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A block is undone, and what it paid to the wallet finds no room in the mempool for a day. It is valid still. */
 class WaitingCoinTest extends SeedWalletFixture {
@@ -148,6 +150,35 @@ class WaitingCoinTest extends SeedWalletFixture {
                     .filter(output -> output.scriptPubkey().equals(FUNDING))
                     .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(3_000_000);
         }
+    }
+
+    /** The wallet publishes it with each block, also while it does not know the coin that it spends. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCoinThatComesBackIsSpentByThePaymentThatWaitedForIt(boolean restart) throws Exception {
+        Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
+        Transaction waiting = TestMoney.spend(reward, TestMoney.pay(4_000_000, get(wallet.closingScript())),
+                TestMoney.pay(4_000_000, get(wallet.closingScript())),
+                TestMoney.pay(reward.txOut.getFirst().amount.toLong() - 8_001_000));
+        regtest.submit(waiting);
+        regtest.generate(1, TestMoney.SCRIPT);
+        balance(8_000_000, 0, 0);
+        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 253));
+        regtest.invalidate(regtest.tip().hash());
+        regtest.mempoolMinimum(50_000);
+        regtest.generate(2, TestMoney.SCRIPT);
+        depositDearly(6_000_000);
+        balance(shown -> shown.confirmedSat() == 6_000_000 && shown.unconfirmedSat() < 4_000_000);
+        if (restart) {
+            wallet.close();
+            wallet = open();
+        }
+        depositDearly(1_000_000);
+        balance(shown -> shown.confirmedSat() == 7_000_000);
+        regtest.mempoolMinimum(0);
+        regtest.submit(waiting);
+        regtest.submit(payment.signedTx());
+        balance(7_000_000, 5_000_000 - payment.feeSat(), 0);
     }
 
     /** The payee publishes it in a lull, and the mempool throws it out once more. */
