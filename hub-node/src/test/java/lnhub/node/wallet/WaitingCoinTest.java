@@ -17,6 +17,8 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,145 +26,104 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A block is undone, and what it paid to the wallet finds no room in the mempool for a day. It is valid still. */
 class WaitingCoinTest extends SeedWalletFixture {
+    private HikariDataSource database;
+    private WalletTransactions table;
+
+    @BeforeEach
+    void listTransactions(@TempDir Path folder) throws Exception {
+        database = JournalConfig.dataSource(JournalConfig.h2(folder), 4);
+        Schema.migrate(database);
+        table = new WalletTransactions(database);
+        wallet.close();
+        wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+                kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
+    }
+
+    @AfterEach
+    void closeDatabase() {
+        wallet.close();
+        database.close();
+    }
+
     /** Who does not find a payment among the wallet's transactions makes it again. The payee has kept the first. */
     @Test
-    void aPaymentWhoseCoinOnlyWaitsIsNotMadeTwice(@TempDir Path folder) throws Exception {
-        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
-            Schema.migrate(database);
-            WalletTransactions table = new WalletTransactions(database);
-            wallet.close();
-            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
-                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
-            deposit(5_000_000, 200_000);
-            Bytes waiting = regtest.transactions(regtest.tip().hash()).getLast();
-            FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
-            regtest.invalidate(regtest.tip().hash());
-            regtest.mempoolMinimum(50_000);
-            regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
-            depositDearly(6_000_000);
-            if (table.find(payment.txid()).isEmpty()) {
-                get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 20_000));
-            }
-            regtest.mempoolMinimum(0);
-            regtest.submit(waiting);
-            regtest.submit(payment.signedTx());
-            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
-                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
-                    .filter(output -> output.scriptPubkey().equals(FUNDING))
-                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(5_100_000);
-        }
+    void aPaymentWhoseCoinOnlyWaitsIsNotMadeTwice() throws Exception {
+        deposit(5_000_000, 200_000);
+        Bytes waiting = regtest.transactions(regtest.tip().hash()).getLast();
+        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
+        regtest.invalidate(regtest.tip().hash());
+        regtest.mempoolMinimum(50_000);
+        regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
+        depositDearly(6_000_000);
+        payAgainUnlessListed(payment, 5_100_000);
+        regtest.mempoolMinimum(0);
+        regtest.submit(waiting);
+        regtest.submit(payment.signedTx());
+        assertThat(paidByTheNextBlockSat()).isEqualTo(5_100_000);
     }
 
     /** What has paid the wallet spends what waits: to bitcoind that is the same as an input that is gone for good. */
     @Test
-    void norIsOneWhoseCoinHasAGrandparentThatWaits(@TempDir Path folder) throws Exception {
-        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
-            Schema.migrate(database);
-            WalletTransactions table = new WalletTransactions(database);
-            wallet.close();
-            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
-                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
-            deposit(5_000_000);
-            List<Bytes> waiting = depositInTwoSteps(200_000);
-            FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
-            regtest.invalidate(regtest.tip().hash());
-            regtest.mempoolMinimum(50_000);
-            regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
-            depositDearly(6_000_000);
-            balance(shown -> shown.confirmedSat() == 11_000_000);
-            if (table.find(payment.txid()).isEmpty()) {
-                get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 20_000));
-            }
-            regtest.mempoolMinimum(0);
-            waiting.forEach(regtest::submit);
-            regtest.submit(payment.signedTx());
-            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
-                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
-                    .filter(output -> output.scriptPubkey().equals(FUNDING))
-                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(5_100_000);
-        }
+    void norIsOneWhoseCoinHasAGrandparentThatWaits() throws Exception {
+        deposit(5_000_000);
+        List<Bytes> waiting = depositInTwoSteps(200_000);
+        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
+        regtest.invalidate(regtest.tip().hash());
+        regtest.mempoolMinimum(50_000);
+        regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
+        depositDearly(6_000_000);
+        balance(shown -> shown.confirmedSat() == 11_000_000);
+        payAgainUnlessListed(payment, 5_100_000);
+        regtest.mempoolMinimum(0);
+        waiting.forEach(regtest::submit);
+        regtest.submit(payment.signedTx());
+        assertThat(paidByTheNextBlockSat()).isEqualTo(5_100_000);
     }
 
     /** The second payment spends the change of the first. With these amounts the first is given up first. */
     @Test
-    void norIsOneThatSpendsTheChangeOfSuchAPayment(@TempDir Path folder) throws Exception {
-        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
-            Schema.migrate(database);
-            WalletTransactions table = new WalletTransactions(database);
-            wallet.close();
-            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
-                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
-            regtest.generate(110, TestMoney.SCRIPT);
-            List<Bytes> waiting = depositInTwoSteps(5_000_000);
-            Bytes32 undone = regtest.tip().hash();
-            FundedTransaction first = get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 100_000, 253));
-            regtest.generate(1, TestMoney.SCRIPT);
-            balance(4_900_000 - first.feeSat(), 0, 0);
-            FundedTransaction second = get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 253));
-            regtest.invalidate(undone);
-            regtest.mempoolMinimum(50_000);
-            regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
-            depositDearly(6_000_000);
-            if (table.find(second.txid()).isEmpty()) {
-                get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 20_000));
-            }
-            regtest.mempoolMinimum(0);
-            waiting.forEach(regtest::submit);
-            regtest.submit(first.signedTx());
-            regtest.submit(second.signedTx());
-            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
-                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
-                    .filter(output -> output.scriptPubkey().equals(FUNDING))
-                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(3_000_000);
-        }
+    void norIsOneThatSpendsTheChangeOfSuchAPayment() throws Exception {
+        regtest.generate(110, TestMoney.SCRIPT);
+        List<Bytes> waiting = depositInTwoSteps(5_000_000);
+        Bytes32 undone = regtest.tip().hash();
+        FundedTransaction first = get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 100_000, 253));
+        regtest.generate(1, TestMoney.SCRIPT);
+        balance(4_900_000 - first.feeSat(), 0, 0);
+        FundedTransaction second = get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 253));
+        regtest.invalidate(undone);
+        regtest.mempoolMinimum(50_000);
+        regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
+        depositDearly(6_000_000);
+        payAgainUnlessListed(second, 3_000_000);
+        regtest.mempoolMinimum(0);
+        waiting.forEach(regtest::submit);
+        regtest.submit(first.signedTx());
+        regtest.submit(second.signedTx());
+        assertThat(paidByTheNextBlockSat()).isEqualTo(3_000_000);
     }
 
     /** An exchange pays two addresses at once. The wallet goes on publishing the payment, listed or not. */
     @Test
-    void norIsOneWhoseCoinCameTogetherWithAnother(@TempDir Path folder) throws Exception {
-        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
-            Schema.migrate(database);
-            WalletTransactions table = new WalletTransactions(database);
-            wallet.close();
-            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
-                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
-            Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
-            Transaction waiting = TestMoney.spend(reward, TestMoney.pay(4_000_000, get(wallet.closingScript())),
-                    TestMoney.pay(4_000_000, get(wallet.closingScript())),
-                    TestMoney.pay(reward.txOut.getFirst().amount.toLong() - 8_001_000));
-            regtest.submit(waiting);
-            regtest.generate(1, TestMoney.SCRIPT);
-            balance(8_000_000, 0, 0);
-            FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 253));
-            regtest.invalidate(regtest.tip().hash());
-            regtest.mempoolMinimum(50_000);
-            regtest.generate(2, TestMoney.SCRIPT);
-            depositDearly(6_000_000);
-            balance(shown -> shown.confirmedSat() == 6_000_000 && shown.unconfirmedSat() < 4_000_000);
-            if (table.find(payment.txid()).isEmpty()) {
-                get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 20_000));
-            }
-            regtest.mempoolMinimum(0);
-            regtest.submit(waiting);
-            regtest.submit(payment.signedTx());
-            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
-                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
-                    .filter(output -> output.scriptPubkey().equals(FUNDING))
-                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(3_000_000);
-        }
+    void norIsOneWhoseCoinCameTogetherWithAnother() throws Exception {
+        Transaction waiting = depositTwoCoins();
+        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 253));
+        regtest.invalidate(regtest.tip().hash());
+        regtest.mempoolMinimum(50_000);
+        regtest.generate(2, TestMoney.SCRIPT);
+        depositDearly(6_000_000);
+        balance(shown -> shown.confirmedSat() == 6_000_000 && shown.unconfirmedSat() < 4_000_000);
+        payAgainUnlessListed(payment, 3_000_000);
+        regtest.mempoolMinimum(0);
+        regtest.submit(waiting);
+        regtest.submit(payment.signedTx());
+        assertThat(paidByTheNextBlockSat()).isEqualTo(3_000_000);
     }
 
     /** The wallet publishes it with each block, also while it does not know the coin that it spends. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aCoinThatComesBackIsSpentByThePaymentThatWaitedForIt(boolean restart) throws Exception {
-        Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
-        Transaction waiting = TestMoney.spend(reward, TestMoney.pay(4_000_000, get(wallet.closingScript())),
-                TestMoney.pay(4_000_000, get(wallet.closingScript())),
-                TestMoney.pay(reward.txOut.getFirst().amount.toLong() - 8_001_000));
-        regtest.submit(waiting);
-        regtest.generate(1, TestMoney.SCRIPT);
-        balance(8_000_000, 0, 0);
+        Transaction waiting = depositTwoCoins();
         FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 3_000_000, 253));
         regtest.invalidate(regtest.tip().hash());
         regtest.mempoolMinimum(50_000);
@@ -183,39 +144,51 @@ class WaitingCoinTest extends SeedWalletFixture {
 
     /** The payee publishes it in a lull, and the mempool throws it out once more. */
     @Test
-    void norIsOneThatWasGivenUpAndHasComeBackForAWhile(@TempDir Path folder) throws Exception {
-        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
-            Schema.migrate(database);
-            WalletTransactions table = new WalletTransactions(database);
-            wallet.close();
-            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
-                    kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
-            deposit(5_000_000);
-            List<Bytes> waiting = depositInTwoSteps(200_000);
-            FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
-            regtest.invalidate(regtest.tip().hash());
-            regtest.mempoolMinimum(50_000);
-            regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
-            depositDearly(6_000_000);
-            balance(shown -> shown.confirmedSat() == 11_000_000);
-            regtest.mempoolMinimum(0);
-            waiting.forEach(regtest::submit);
-            regtest.generate(1, TestMoney.SCRIPT);
-            balance(11_200_000, 0, 0);
-            regtest.submit(payment.signedTx());
-            balance(6_000_000, 100_000 - payment.feeSat(), 0);
-            regtest.mempoolMinimum(50_000);
-            balance(11_200_000, 0, 0);
-            if (table.find(payment.txid()).isEmpty()) {
-                get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 20_000));
-            }
-            regtest.mempoolMinimum(0);
-            regtest.submit(payment.signedTx());
-            assertThat(regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
-                    .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
-                    .filter(output -> output.scriptPubkey().equals(FUNDING))
-                    .mapToLong(ChainTransaction.Output::amountSat).sum()).isEqualTo(5_100_000);
+    void norIsOneThatWasGivenUpAndHasComeBackForAWhile() throws Exception {
+        deposit(5_000_000);
+        List<Bytes> waiting = depositInTwoSteps(200_000);
+        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
+        regtest.invalidate(regtest.tip().hash());
+        regtest.mempoolMinimum(50_000);
+        regtest.generate(ReservedCoins.ABANDONED + 10, TestMoney.SCRIPT);
+        depositDearly(6_000_000);
+        balance(shown -> shown.confirmedSat() == 11_000_000);
+        regtest.mempoolMinimum(0);
+        waiting.forEach(regtest::submit);
+        regtest.generate(1, TestMoney.SCRIPT);
+        balance(11_200_000, 0, 0);
+        regtest.submit(payment.signedTx());
+        balance(6_000_000, 100_000 - payment.feeSat(), 0);
+        regtest.mempoolMinimum(50_000);
+        balance(11_200_000, 0, 0);
+        payAgainUnlessListed(payment, 5_100_000);
+        regtest.mempoolMinimum(0);
+        regtest.submit(payment.signedTx());
+        assertThat(paidByTheNextBlockSat()).isEqualTo(5_100_000);
+    }
+
+    private void payAgainUnlessListed(FundedTransaction payment, long amountSat) throws Exception {
+        if (table.find(payment.txid()).isEmpty()) {
+            get(wallet.send(Wallet.UNNAMED, FUNDING, amountSat, 20_000));
         }
+    }
+
+    private long paidByTheNextBlockSat() {
+        return regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
+                .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
+                .filter(output -> output.scriptPubkey().equals(FUNDING))
+                .mapToLong(ChainTransaction.Output::amountSat).sum();
+    }
+
+    private Transaction depositTwoCoins() throws Exception {
+        Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
+        Transaction waiting = TestMoney.spend(reward, TestMoney.pay(4_000_000, get(wallet.closingScript())),
+                TestMoney.pay(4_000_000, get(wallet.closingScript())),
+                TestMoney.pay(reward.txOut.getFirst().amount.toLong() - 8_001_000));
+        regtest.submit(waiting);
+        regtest.generate(1, TestMoney.SCRIPT);
+        balance(8_000_000, 0, 0);
+        return waiting;
     }
 
     private List<Bytes> depositInTwoSteps(long amountSat) throws Exception {
