@@ -32,6 +32,8 @@ final class WalletLedger {
     private final Map<Bytes32, Entry> entries = new LinkedHashMap<>();
     private final Map<OutPoint, OwnOutput> outputs = new HashMap<>();
     private final Map<OutPoint, Bytes32> spenders = new HashMap<>();
+    /** Payments of ours that stay listed though no mempool has them, with the coins of ours that they spend. */
+    private final Map<Bytes32, List<OutPoint>> stillListed = new HashMap<>();
 
     /** @param height of its block, 0 while it is in none */
     private record Entry(ChainTransaction tx, int height) {
@@ -164,6 +166,7 @@ final class WalletLedger {
                     refute(other);
                 }
             }
+            stillListed.remove(tx.txid());
             put(new Entry(tx, height));
         }
     }
@@ -222,12 +225,15 @@ final class WalletLedger {
                 }
             });
         }
-        listener.put(tx, entry.height, this::own);
+        // Without its coins a payment would be listed as a receipt of its change.
+        if (stillListed.getOrDefault(tx.txid(), List.of()).stream().allMatch(outputs::containsKey)) {
+            listener.put(tx, entry.height, this::own);
+        }
     }
 
     /** The mempool has thrown it out. A payment stays listed: its payee may publish it again. */
     void thrownOut(Bytes32 txid) {
-        if (has(txid) && !paysUsAlone(entries.get(txid).tx)
+        if (stillListed.containsKey(txid) || has(txid) && !paysUsAlone(entries.get(txid).tx)
                 && entries.get(txid).tx.inputs().stream().allMatch(input -> outputs.containsKey(input.outPoint()))) {
             giveUp(txid);
         } else {
@@ -271,6 +277,8 @@ final class WalletLedger {
      */
     void giveUp(Bytes32 txid) {
         if (has(txid) && !isConfirmed(txid)) {
+            stillListed.putIfAbsent(txid, entries.get(txid).tx.inputs().stream().map(ChainTransaction.Input::outPoint)
+                    .filter(outputs::containsKey).toList());
             drop(entries.remove(txid), this::giveUp);
         }
     }

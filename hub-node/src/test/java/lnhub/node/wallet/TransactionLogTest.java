@@ -102,4 +102,21 @@ class TransactionLogTest {
         ledger.forget(hash(1));
         assertThat(rows()).extracting(WalletTransactions.Row::txid).containsExactly(hash(2));
     }
+
+    /** The wallet shows its payments anew with each block, also in the moment in which it gives one up. */
+    @Test
+    void aPaymentStaysAsItWasListedThoughItIsSeenAgainWithoutItsCoin() throws Exception {
+        ChainTransaction deposit = tx(1, STRANGE,
+                new ChainTransaction.Output(500_000, keys.takeNext(WalletKeys.Branch.EXTERNAL)));
+        ChainTransaction payment = tx(2, deposit.outPoint(0), new ChainTransaction.Output(300_000, FOREIGN),
+                new ChainTransaction.Output(199_000, keys.takeNext(WalletKeys.Branch.INTERNAL)));
+        ledger.unconfirmed(deposit);
+        ledger.unconfirmed(payment);
+        ledger.thrownOut(deposit.txid());
+
+        ledger.unconfirmed(payment);
+        ledger.thrownOut(payment.txid());
+
+        assertThat(table.find(payment.txid()).map(WalletTransactions.Row::amountSat)).hasValue(-301_000L);
+    }
 }

@@ -135,11 +135,13 @@ class WaitingCoinTest extends SeedWalletFixture {
             wallet = open();
         }
         depositDearly(1_000_000);
-        balance(shown -> shown.confirmedSat() == 7_000_000);
+        depositDearly(1_000_000);
+        balance(shown -> shown.confirmedSat() == 8_000_000);
+        assertThat(table.find(payment.txid()).orElseThrow().amountSat()).as("a payment, not a receipt").isNegative();
         regtest.mempoolMinimum(0);
         regtest.submit(waiting);
         regtest.submit(payment.signedTx());
-        balance(7_000_000, 5_000_000 - payment.feeSat(), 0);
+        balance(8_000_000, 5_000_000 - payment.feeSat(), 0);
     }
 
     /** The payee publishes it in a lull, and the mempool throws it out once more. */
