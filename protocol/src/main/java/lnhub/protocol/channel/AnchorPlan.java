@@ -265,11 +265,13 @@ final class AnchorPlan {
     /**
      * When the first HTLC can be taken by the peer, or must be taken by us before it is due upstream. Also one that
      * the waiting commitment lacks: until that is in a block the peer can publish another, which it has not revoked.
+     * Not the peer's dust: no block saves that, and since nobody closes for it he chooses how few blocks are left.
      */
     static Optional<Integer> deadline(Commitments commitments) {
         return Stream.concat(
                 commitments.offered().htlcs().stream().map(htlc -> htlc.cltvExpiry() + FeePolicy.SECURITY_DELAY),
                 commitments.received().htlcs().stream().filter(htlc -> htlc.preimage().isPresent())
+                        .filter(htlc -> UnilateralClose.mayHaveOutput(htlc, commitments))
                         .map(Htlc::cltvExpiry)).min(Long::compare).map(Long::intValue);
     }
 

@@ -289,7 +289,7 @@ final class UnilateralClose {
     }
 
     /** BOLT 2 asks to close for what is in a commitment transaction. Dust is in none: there is nothing to claim. */
-    private static boolean mayHaveOutput(Htlc.Received htlc, Commitments commitments) {
+    static boolean mayHaveOutput(Htlc.Received htlc, Commitments commitments) {
         ChannelParams params = commitments.params();
         int feerate = commitments.feeratePerKw();
         return !Trimming.isTrimmed(params.format(), false, htlc.amountMsat(), feerate, params.local().dustLimitSat())
