@@ -14,6 +14,7 @@ import lnhub.protocol.claims.AnchorClaim;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.Deadlines;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundedChannel;
 import lnhub.protocol.claims.FundingSpend;
@@ -154,8 +155,8 @@ final class AnchorPlan {
         int waited = context.blocksWaited(chain.closing().orElse(context.blockHeight()));
         boolean waits = waited < FeePolicy.RELAXED_TARGET && chain.haste().isEmpty();
         return waits || batch.blocksLeft() < RELAXED_BLOCKS ? batch
-                : new ClaimBatch(batch.claims(), RELAXED_BLOCKS - 1, batch.budgetSat(), batch.unconfirmed(),
-                        batch.parent(), batch.leastPerKw(), batch.promisedSat());
+                : new ClaimBatch(batch.claims(), RELAXED_BLOCKS - 1, batch.deadlines(), batch.budgetSat(),
+                        batch.unconfirmed(), batch.parent(), batch.leastPerKw(), batch.promisedSat());
     }
 
     private static Optional<Waiting> ours(Commitments commitments, Bytes transaction, Context context) {
@@ -216,13 +217,14 @@ final class AnchorPlan {
                 chain.haste().map(haste -> haste.budgetSat() - haste.budgetSat() / SPARE_SHARE).orElse(0L));
         long highest = Math.min(budgetSat * 1000 / weight, FeePolicy.HIGHEST_PER_KW);
         int waited = waited(waiting, commitments, chain, context);
-        long dueNowPerKw = FeePolicy.raisedPerKw(FeePolicy.feeratePerKw(blocksLeft, context.feerateWithin(), highest),
-                waited, blocksLeft, highest);
+        Deadlines deadlines = deadlines(commitments, context.blockHeight() + 1);
+        long dueNowPerKw = deadlines.raisedPerKw(FeePolicy.feeratePerKw(blocksLeft, context.feerateWithin(), highest),
+                waited, context.feerateWithin(), highest);
         long hastePerKw = chain.haste().map(haste -> Math.min(haste.feeratePerKw(), highest)).orElse(0L);
         long wantedPerKw = Math.max(dueNowPerKw, hastePerKw);
         boolean paysEnough = ownPerKw(waiting.feeSat(), weight) >= wantedPerKw;
         return paysEnough ? Optional.empty() : waiting.anchor().map(anchor -> new ClaimBatch(List.of(anchor),
-                blocksLeft, budgetSat, new ClaimRequest.Unconfirmed(weight, waiting.feeSat()),
+                blocksLeft, deadlines, budgetSat, new ClaimRequest.Unconfirmed(weight, waiting.feeSat()),
                 Optional.of(waiting.transaction()), isClimbing(anchor, state, context) ? hastePerKw : wantedPerKw,
                 promisedSat(waiting, state, chain, context)));
     }
@@ -268,11 +270,25 @@ final class AnchorPlan {
      * Not the peer's dust: no block saves that, and since nobody closes for it he chooses how few blocks are left.
      */
     static Optional<Integer> deadline(Commitments commitments) {
-        return Stream.concat(
-                commitments.offered().htlcs().stream().map(htlc -> htlc.cltvExpiry() + FeePolicy.SECURITY_DELAY),
-                commitments.received().htlcs().stream().filter(htlc -> htlc.preimage().isPresent())
-                        .filter(htlc -> UnilateralClose.mayHaveOutput(htlc, commitments))
-                        .map(Htlc::cltvExpiry)).min(Long::compare).map(Long::intValue);
+        return carried(commitments).map(AnchorPlan::deadline).min(Integer::compare);
+    }
+
+    private static Stream<Htlc> carried(Commitments commitments) {
+        return Stream.concat(commitments.offered().htlcs().stream(), commitments.received().htlcs().stream()
+                .filter(htlc -> htlc.preimage().isPresent() && UnilateralClose.mayHaveOutput(htlc, commitments)));
+    }
+
+    private static int deadline(Htlc htlc) {
+        return (int) htlc.cltvExpiry() + (htlc instanceof Htlc.Offered ? FeePolicy.SECURITY_DELAY : 0);
+    }
+
+    /** With one for the balance, which can always wait. */
+    private static Deadlines deadlines(Commitments commitments, int nextHeight) {
+        return new Deadlines(Stream.concat(Stream.of(new Deadlines.Due(RELAXED_BLOCKS, 0, true)),
+                carried(commitments).map(htlc -> new Deadlines.Due(
+                        Math.clamp(deadline(htlc) - nextHeight, 0, RELAXED_BLOCKS),
+                        htlc instanceof Htlc.Offered offered && OfferedOutcomes.isFulfilled(offered) ? 0
+                                : htlc.amountMsat() / 1000, htlc instanceof Htlc.Offered))).toList());
     }
 
     static int blocksLeft(Commitments commitments, int nextHeight) {

@@ -8,6 +8,7 @@ import java.util.function.IntUnaryOperator;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
+import lnhub.protocol.claims.Deadlines;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
@@ -19,12 +20,13 @@ import lnhub.protocol.units.Bytes32;
 /**
  * Claims for one transaction.
  *
+ * @param blocksLeft until the first of its deadlines
  * @param parent the unconfirmed commitment that it pays for, if any
  * @param leastPerKw what it must pay from the beginning, because the commitment has waited already
  * @param promisedSat what the HTLC transactions after that commitment cost, and its steps must leave of the coins
  */
-record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimRequest.Unconfirmed unconfirmed,
-        Optional<Bytes> parent, long leastPerKw, long promisedSat) {
+record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long budgetSat,
+        ClaimRequest.Unconfirmed unconfirmed, Optional<Bytes> parent, long leastPerKw, long promisedSat) {
     /** An input of a P2WPKH coin, at most. */
     static final int COIN_WEIGHT = 4 * 41 + FeeInput.P2WPKH_WITNESS_SIZE;
     /** Everything of a transaction but its inputs, with one output for the rest, at most. */
@@ -62,8 +64,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
     }
 
     static ClaimBatch of(List<Claim> claims, int nextHeight) {
-        return new ClaimBatch(claims, FeePolicy.blocksLeft(claims, nextHeight), FeePolicy.budgetSat(claims),
-                ClaimRequest.Unconfirmed.NONE, Optional.empty(), 0, 0);
+        return new ClaimBatch(claims, FeePolicy.blocksLeft(claims, nextHeight), Deadlines.of(claims, nextHeight),
+                FeePolicy.budgetSat(claims), ClaimRequest.Unconfirmed.NONE, Optional.empty(), 0, 0);
     }
 
     boolean isPresigned() {
@@ -119,7 +121,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, long budgetSat, ClaimReque
                 FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), highest));
         int nextHeight = context.blockHeight() + 1;
         return claims.stream().anyMatch(claim -> claim.isRacedFor(nextHeight))
-                ? FeePolicy.racingPerKw(rate, highest) : rate;
+                ? FeePolicy.racingPerKw(rate, deadlines.highestPerKw(blocksLeft, context.feerateWithin(), highest))
+                : rate;
     }
 
     /**

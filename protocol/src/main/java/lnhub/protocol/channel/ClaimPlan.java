@@ -269,8 +269,8 @@ final class ClaimPlan {
         int waited = draft.link().chain().waited(published, context);
         boolean untried = published.isWellBelow(wanted.estimatePerKw(context))
                 || reserved.isPresent() && !hasItsCoins(published);
-        return FeePolicy.raisedPerKw(published.feeratePerKw(), untried ? Math.min(waited, 1) : waited,
-                wanted.blocksLeft(), highest(wanted, coins));
+        return wanted.deadlines().raisedPerKw(published.feeratePerKw(), untried ? Math.min(waited, 1) : waited,
+                context.feerateWithin(), highest(wanted, coins));
     }
 
     private long highest(ClaimBatch wanted, int coins) {

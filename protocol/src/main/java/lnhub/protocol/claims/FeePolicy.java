@@ -39,8 +39,11 @@ public final class FeePolicy {
      * cheater's transaction may be in the block of his commitment, and then takes part from the start.
      */
     private static long deadline(Claim claim) {
-        long race = claim.fromHeight() + (isPenalty(claim) ? 1 : 0);
-        return claim.deadline() <= race ? claim.fromHeight() + SECURITY_DELAY : claim.deadline();
+        return isRace(claim) ? claim.fromHeight() + SECURITY_DELAY : claim.deadline();
+    }
+
+    static boolean isRace(Claim claim) {
+        return claim.deadline() <= claim.fromHeight() + (isPenalty(claim) ? 1 : 0);
     }
 
     private static boolean isPenalty(Claim claim) {
