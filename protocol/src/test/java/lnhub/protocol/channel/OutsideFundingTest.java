@@ -230,6 +230,23 @@ class OutsideFundingTest {
         assertThat(alice.state()).isInstanceOf(DataLost.class);
     }
 
+    /** Meanwhile blocks have taken the funding and Bob's commitment: bitcoind has no such output. */
+    @Test
+    void norIsItWithdrawnThenBeforeTheBlocksAreSearched() {
+        agree();
+        pair.disconnect();
+        pair.bob.tell(new Command.ForceClose("Alice is away"));
+        alice.journal.forgetLast();
+        alice.crash();
+        alice.tell(new Command.PayDebts());
+        alice.tell(new Command.FundingFound(false));
+
+        alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
+
+        assertThat(claimedSat(pair.bob.last(Effect.PublishTx.class).orElseThrow().transaction()))
+                .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
+    }
+
     @Test
     void itIsForgottenAfterARestartWhenTheTransactionIsWithdrawn() {
         alice.tell(new Command.FundingPrepared(Bytes.EMPTY, FUNDING));
