@@ -294,6 +294,17 @@ class BitcoindWalletTest extends WalletLeasesContract {
                 output.scriptPubkey().equals(FUNDING) && output.amountSat() == 400_000);
     }
 
+    /** Channels take on HTLCs for what is confirmed or locked. No claim ever gets what the payee does. */
+    @Test
+    void whatAPaymentWillTakeIsNotThereForClaims() throws Exception {
+        deposit(10_000_000);
+        publishNothing();
+        get(wallet.send(Wallet.UNNAMED, FUNDING, 9_700_000, 253));
+        Wallet.Balance shown = get(wallet.balance());
+        assertThat(get(wallet.unseen())).isEmpty();
+        assertThat(shown.confirmedSat() + shown.lockedSat()).isZero();
+    }
+
     /** bitcoind was away when it was to be published, and never takes it alone. An HTLC is due. */
     @Test
     void paysForAPaymentThatNoMempoolHasEverHad() throws Exception {
