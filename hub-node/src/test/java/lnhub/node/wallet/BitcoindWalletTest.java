@@ -361,6 +361,20 @@ class BitcoindWalletTest extends WalletLeasesContract {
         assertThat(get(wallet.unseen())).containsExactly(funded);
     }
 
+    /** A miner still had a claim that our mempool has thrown out, and whose coin was to fund a channel now. */
+    @Test
+    void freesTheOtherCoinsOfAFundingThatCanNeverBePublished() throws Exception {
+        deposit(500_000, 500_000);
+        FundedTransaction funding = get(wallet.fund(FUNDING, 900_000, 253));
+        Transaction claim = new Transaction(2, List.of(TestMoney.input(inputs(funding).iterator().next())),
+                List.of(TestMoney.pay(499_000)), 0);
+        publish(get(wallet.signFeeInputs(TestMoney.raw(claim), Optional.empty())));
+        mine(1, TestMoney.ADDRESS);
+        restart();
+        mineEmpty(ReservedCoins.ABANDONED + 1);
+        balance(500_000, 0, 0);
+    }
+
     private void mineEmpty(int blocks) throws Exception {
         for (int i = 0; i < blocks; i++) {
             rpc.call("generateblock", TestMoney.ELSEWHERE, JsonNodeFactory.instance.arrayNode());
