@@ -7,6 +7,7 @@ import fr.acinq.bitcoin.ByteVector;
 import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Publisher;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.Await;
@@ -71,6 +73,33 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         balance(400_000 - both.feeSat(), 0, 0);
         assertThat(get(chain.unspentOutput(parent.outPoint(payment.outputIndex())))).as("the payee's").isPresent();
         assertThat(amounts(reserve(OTHER_PURPOSE, 20_000))).containsExactly(400_000 - both.feeSat());
+    }
+
+    /** The mempool has come to ask for more while the peer took its time to sign. All coins are in that funding. */
+    @Test
+    void paysForAFundingThatTheMempoolHasRefused() throws Exception {
+        deposit(500_000);
+        Published full = new Published.Rejected(Published.Cause.FEE_TOO_LOW, "mempool min fee not met");
+        Chain dear = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> method.getName().equals("publish")
+                        ? CompletableFuture.completedFuture(full) : method.invoke(chain, arguments));
+        wallet.close();
+        wallet = open(dear, kept);
+        FundedTransaction funding = get(wallet.fund(FUNDING, 100_000, 253));
+        Set<OutPoint> change = Set.of(new OutPoint(funding.txid(), 1 - funding.outputIndex()));
+        get(new Publisher(dear, wallet).publish(funding.signedTx()));
+        assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+        mine(1, TestMoney.ADDRESS);
+
+        Await.until("a child", Duration.ofSeconds(30), () -> {
+            assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+            return !Await.get(chain.unconfirmedSpends(change)).isEmpty();
+        });
+
+        long feeSat = get(chain.unmined(get(chain.unconfirmedSpends(change)).getFirst().txid())).orElseThrow()
+                .withAncestors().feeSat();
+        mine(1, TestMoney.ADDRESS);
+        balance(400_000 - feeSat, 0, 0);
     }
 
     /** In the mempool; its first output is for anybody to take. */
