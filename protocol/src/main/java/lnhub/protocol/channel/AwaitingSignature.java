@@ -60,6 +60,7 @@ public record AwaitingSignature(Funded funded) implements Live {
             // Somebody else publishes it, and does so later where he was told of a signature that is lost now.
             case Command.FundingFound notYet when funded.fundingTx().isEmpty() -> Decision.none(link);
             case Command.FundingFound nowhere -> abandon(link, "restarted before funding_signed");
+            case Command.FundingWithdrawn early when link.chainHeight().isEmpty() -> Decision.none(link);
             case Command.FundingWithdrawn gone when funded.fundingTx().isEmpty() -> abandon(link, gone.reason());
             case Command.PayDebts debts -> findFunding(link);
             case Command.Connected connected -> findFunding(link);

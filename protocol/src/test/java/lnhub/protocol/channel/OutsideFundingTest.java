@@ -252,6 +252,7 @@ class OutsideFundingTest {
         alice.tell(new Command.FundingPrepared(Bytes.EMPTY, FUNDING));
         alice.crash();
         alice.tell(new Command.FundingFound(false));
+        alice.tell(new Command.CaughtUp(alice.node.height));
         alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
         assertThat(alice.state()).isInstanceOf(Closed.class);
     }
