@@ -3,8 +3,10 @@ package lnhub.node.wallet;
 import static lnhub.node.wallet.BitcoindWallet.await;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import lnhub.actors.chain.Chain;
 import lnhub.protocol.claims.ChainTransaction;
@@ -60,18 +62,33 @@ final class BitcoindFeeCoins {
     private List<StuckChange.Change> change(List<ChainTransaction> waiting, Bytes32 tip) throws InterruptedException {
         List<ChainTransaction> all = new ArrayList<>(waiting);
         Set<OutPoint> own = new HashSet<>(rpc.receiving(tip));
-        for (WalletState.Funded entry : reservedCoins.funded()) {
-            ChainTransaction tx = entry.tx();
-            if (entry.publish() && !waiting.contains(tx) && rpc.confirmations(tx.txid()).isEmpty()) {
-                all.add(tx);
-                for (int i = 0; i < tx.outputs().size(); i++) {
-                    if (rpc.isOwn(tx.outputs().get(i).scriptPubkey())) {
-                        own.add(tx.outPoint(i));
-                    }
-                }
-            }
+        for (ChainTransaction payment : unseenPayments()) {
+            all.add(payment);
+            own.addAll(change(payment).keySet());
         }
         return all.stream().flatMap(tx -> StuckChange.Change.of(tx, own::contains).stream()).toList();
+    }
+
+    /** What the wallet publishes with each block, and bitcoind has never had. */
+    List<ChainTransaction> unseenPayments() throws InterruptedException {
+        List<ChainTransaction> unseen = new ArrayList<>();
+        for (WalletState.Funded entry : reservedCoins.funded()) {
+            if (entry.publish() && rpc.confirmations(entry.tx().txid()).isEmpty()) {
+                unseen.add(entry.tx());
+            }
+        }
+        return unseen;
+    }
+
+    /** What it pays to the wallet, in satoshi. */
+    Map<OutPoint, Long> change(ChainTransaction payment) throws InterruptedException {
+        Map<OutPoint, Long> change = new HashMap<>();
+        for (int i = 0; i < payment.outputs().size(); i++) {
+            if (rpc.isOwn(payment.outputs().get(i).scriptPubkey())) {
+                change.put(payment.outPoint(i), payment.outputs().get(i).amountSat());
+            }
+        }
+        return change;
     }
 
     /**

@@ -186,7 +186,13 @@ public final class BitcoindWallet implements Wallet {
             long confirmedSat = 0;
             long unconfirmedSat = 0;
             long lockedSat = 0;
-            for (Coin coin : coins()) {
+            List<Coin> coins = coins();
+            // A payment is made once it is kept: as locked, its coins would be promised to HTLCs.
+            for (ChainTransaction payment : fees.unseenPayments()) {
+                coins.removeIf(coin -> payment.inputSpending(coin.output().outPoint()).isPresent());
+                unconfirmedSat += fees.change(payment).values().stream().mapToLong(Long::longValue).sum();
+            }
+            for (Coin coin : coins) {
                 if (coin.locked()) {
                     lockedSat += coin.output().amountSat();
                 } else if (coin.output().confirmations() > 0 && mature.contains(coin.output().outPoint())) {

@@ -283,8 +283,9 @@ class BitcoindWalletTest extends WalletLeasesContract {
     void aPaymentThatCouldNotBePublishedIsPublishedLater() throws Exception {
         deposit(500_000);
         publishNothing();
-        assertThat(get(wallet.send(Wallet.UNNAMED, FUNDING, 400_000, 253)).outputIndex()).isNotNegative();
-        balance(0, 0, 500_000);
+        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 400_000, 253));
+        assertThat(payment.outputIndex()).isNotNegative();
+        balance(0, 100_000 - payment.feeSat(), 0);
         assertThat(get(wallet.unseen())).isEmpty();
         wallet.close();
         Recording told = new Recording();
