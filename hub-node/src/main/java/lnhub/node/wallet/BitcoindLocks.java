@@ -194,16 +194,34 @@ final class BitcoindLocks {
                 mined.add(parent);
             }
         }
-        for (Funded entry : reservedCoins.stranded(coin -> mined.contains(coin.txid()), tipHeight)) {
+        Set<OutPoint> taken = takenByOthers(chain, mined);
+        for (Funded entry : reservedCoins.stranded(
+                coin -> mined.contains(coin.txid()) && !taken.contains(coin), tipHeight)) {
             Map<Bytes32, Optional<Bytes>> parents = new HashMap<>();
             for (OutPoint coin : ReservedCoins.inputs(entry)) {
                 parents.put(coin.txid(), rpc.raw(coin.txid()));
             }
-            if (BitcoindWallet.await(LostCoins.anyOf(entry, chain, parents::get))) {
+            if (!Collections.disjoint(ReservedCoins.inputs(entry), taken)
+                    || BitcoindWallet.await(LostCoins.anyOf(entry, chain, parents::get))) {
                 known = false;
                 reservedCoins.forgetStranded(entry);
             }
         }
+    }
+
+    /** Coins that a block has spent, of transactions that bitcoind has never had: it tells of no conflict with them. */
+    private Set<OutPoint> takenByOthers(Chain chain, Set<Bytes32> mined) throws InterruptedException {
+        Set<OutPoint> taken = new HashSet<>();
+        for (Funded entry : reservedCoins.funded()) {
+            if (rpc.confirmations(entry.tx().txid()).isEmpty()) {
+                for (OutPoint coin : ReservedCoins.inputs(entry)) {
+                    if (mined.contains(coin.txid()) && BitcoindWallet.await(chain.unspentOutput(coin)).isEmpty()) {
+                        taken.add(coin);
+                    }
+                }
+            }
+        }
+        return taken;
     }
 
     /** @return those that are not free; then nothing has changed */

@@ -245,7 +245,7 @@ final class ReservedCoins {
         Bytes32 txid = entry.tx().txid();
         if (funded.remove(txid, entry)) {
             saveOr(() -> funded.put(txid, entry));
-            LOG.warn("transaction {} is given up and its coins are free: a reorganisation has taken one of them away."
+            LOG.warn("transaction {} is given up and its coins are free: one of them is gone for good."
                     + " Its request id still finds it: see whether a block has it", txid.reversed());
         }
     }
