@@ -54,7 +54,14 @@ public final class Publisher {
 
     /** @return completes once the chain has answered, whatever it said */
     public CompletionStage<Void> publish(Bytes transaction) {
-        return told(transaction, chain.publish(transaction));
+        CompletionStage<Published> answer = chain.publish(transaction);
+        // Only here it is known that the peer has signed for a funding. Should this fail, it comes with each block.
+        answer.thenAccept(published -> {
+            if (published instanceof Published.Rejected rejected && rejected.cause() == Published.Cause.FEE_TOO_LOW) {
+                wallet.adopt(ChainTransaction.parse(transaction).txid());
+            }
+        });
+        return told(transaction, answer);
     }
 
     /**

@@ -63,6 +63,13 @@ public interface Wallet extends AutoCloseable {
     CompletionStage<Void> release(Bytes32 txid);
 
     /**
+     * A funded transaction may be published now, and the mempool has no room for it. From now on it is what
+     * {@link #send} has made: its change is unconfirmed, and is paid for when a claim lacks it. An unknown txid is
+     * ignored.
+     */
+    CompletionStage<Void> adopt(Bytes32 txid);
+
+    /**
      * The funded transactions whose coins are locked and which nobody has seen published. After a restart, whoever
      * asked for them releases those it knows nothing of: it stopped between asking and recording.
      */

@@ -137,8 +137,7 @@ public final class BitcoindWallet implements Wallet {
         Tip tip = await(chain.tip());
         locks.forgetStranded(chain, tip.height());
         abandonLostClaims(tip);
-        Set<OutPoint> inChain = fees.inChain(reservedCoins.feeCoins());
-        locks.forgetFees(inChain::contains, tip.height());
+        locks.forgetFees(fees.inChain(reservedCoins.feeCoins())::contains, tip.height());
         locks.set();
         lost.forEach(this::publishAgain);
     }
@@ -263,6 +262,11 @@ public final class BitcoindWallet implements Wallet {
                 new FundedTransaction(made.rawTransaction(), tx.txid(), index, made.feeSat()), tx, payment);
         locks.put(entry);
         return entry;
+    }
+
+    @Override
+    public CompletionStage<Void> adopt(Bytes32 txid) {
+        return turn.step(() -> reservedCoins.adopt(txid));
     }
 
     @Override

@@ -190,6 +190,13 @@ final class ReservedCoins {
         }
     }
 
+    /** From now on the wallet publishes it. @return the transaction, where that is new */
+    Optional<ChainTransaction> adopt(Bytes32 txid) {
+        Optional<Funded> known = funded(txid).filter(entry -> !entry.publish());
+        known.ifPresent(entry -> put(new Funded(entry.funded(), entry.tx(), Optional.of(Wallet.UNNAMED))));
+        return known.map(Funded::tx);
+    }
+
     /**
      * What was paid for this request, if anything was.
      *

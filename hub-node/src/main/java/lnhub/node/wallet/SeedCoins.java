@@ -308,6 +308,10 @@ final class SeedCoins {
                 .filter(entry -> entry.publish() && !ledger.isConfirmed(entry.tx().txid())).toList();
     }
 
+    synchronized void adopt(Bytes32 txid) {
+        reservedCoins.adopt(txid).ifPresent(ledger::unconfirmed);
+    }
+
     synchronized void forget(Bytes32 txid) {
         reservedCoins.remove(txid);
         ledger.forget(txid);
@@ -344,8 +348,7 @@ final class SeedCoins {
 
     /** @return false, and nothing is kept, when one of them is not free any more */
     synchronized boolean keep(Bytes32 purpose, List<FeeInput> coins) {
-        Set<OutPoint> free = new HashSet<>();
-        free().forEach(coin -> free.add(coin.outPoint()));
+        Set<OutPoint> free = Set.copyOf(free().stream().map(OwnOutput::outPoint).toList());
         if (!coins.stream().allMatch(coin -> free.contains(coin.outPoint()))) {
             return false;
         }
@@ -361,10 +364,8 @@ final class SeedCoins {
 
     /** Which of these cannot be leased by that name. */
     synchronized List<OutPoint> taken(Bytes32 name, List<OutPoint> wanted) {
-        Set<OutPoint> free = new HashSet<>();
-        free().forEach(coin -> free.add(coin.outPoint()));
-        return wanted.stream().filter(coin -> !free.contains(coin) && !reservedCoins.leased().has(name, coin))
-                .toList();
+        Set<OutPoint> free = Set.copyOf(free().stream().map(OwnOutput::outPoint).toList());
+        return wanted.stream().filter(coin -> !free.contains(coin) && !reservedCoins.leased().has(name, coin)).toList();
     }
 
     /** @return as {@link #taken}; then nothing has changed */

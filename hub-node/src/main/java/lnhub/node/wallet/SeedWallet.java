@@ -245,6 +245,11 @@ public final class SeedWallet implements Wallet {
     }
 
     @Override
+    public CompletionStage<Void> adopt(Bytes32 txid) {
+        return ready.thenAccept(synced -> coins.adopt(txid));
+    }
+
+    @Override
     public CompletionStage<Void> release(Bytes32 txid) {
         return ready.thenAccept(synced -> coins.release(txid));
     }

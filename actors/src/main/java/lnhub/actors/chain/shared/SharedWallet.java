@@ -146,6 +146,11 @@ public final class SharedWallet implements Wallet {
     }
 
     @Override
+    public CompletionStage<Void> adopt(Bytes32 txid) {
+        return done(new WalletRequest.Adopt(txid));
+    }
+
+    @Override
     public CompletionStage<Void> release(Bytes32 txid) {
         return done(new WalletRequest.Release(txid));
     }

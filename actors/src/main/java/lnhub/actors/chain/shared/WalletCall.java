@@ -31,6 +31,7 @@ final class WalletCall {
             case WalletRequest.FundFrom(WalletRequest.Fund fund, CoinChoice coins) -> wallet.fund(fund.scriptPubkey(),
                     fund.amountSat(), fund.feeratePerKw(), coins).thenApply(WalletAnswer.Made::new).thenApply(List::of);
             case WalletRequest.Release release -> done(wallet.release(release.txid()));
+            case WalletRequest.Adopt adopt -> done(wallet.adopt(adopt.txid()));
             case WalletRequest.GetUnseen get -> wallet.unseen().thenApply(unseen -> parts(unseen,
                     funded -> funded.signedTx().length(), WalletAnswer.Transactions::new));
             case WalletRequest.Send send -> wallet.send(send.request(), send.scriptPubkey(), send.amountSat(),

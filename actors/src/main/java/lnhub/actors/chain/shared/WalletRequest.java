@@ -30,6 +30,9 @@ sealed interface WalletRequest {
     record Release(Bytes32 txid) implements WalletRequest {
     }
 
+    record Adopt(Bytes32 txid) implements WalletRequest {
+    }
+
     record GetUnseen() implements WalletRequest {
     }
 
@@ -83,6 +86,7 @@ sealed interface WalletRequest {
             case GetCoins get -> true;
             case GetUnseen get -> true;
             case Release release -> true;
+            case Adopt adopt -> true;
             case GetSent get -> true;
             case ReserveForFees reserve -> true;
             case SignFeeInputs sign -> true;

@@ -76,6 +76,11 @@ final class TestWallet implements Wallet {
     }
 
     @Override
+    public CompletionStage<Void> adopt(Bytes32 txid) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
     public CompletionStage<Void> release(Bytes32 txid) {
         released.add(txid);
         return CompletableFuture.completedFuture(null);
