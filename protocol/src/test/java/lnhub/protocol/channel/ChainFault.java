@@ -27,6 +27,10 @@ enum ChainFault {
     ANY_RATE,
     /** It does not know what its mempool asks for. */
     NO_MINIMUM,
+    /** A mutual close pays what was agreed and no more, whatever blocks ask for later. */
+    NO_CHILD_OF_A_CLOSE,
+    /** A channel that has agreed on a close cannot be closed by force. */
+    AGREED_IS_FINAL,
     /** It goes on paying with a coin that somebody else has spent. */
     SPENT_COIN,
     /** It keeps a coin that is granted when what it was to pay for is settled. */

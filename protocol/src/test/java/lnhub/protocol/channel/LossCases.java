@@ -102,6 +102,36 @@ final class LossCases {
         assertThat(chained.gainedSat(chained.bob)).isEqualTo(HALF_SAT);
     }
 
+    /** Nobody closes by force: only a child can pay what is missing. */
+    void feesRiseAfterACloseIsAgreedOn() {
+        ChainedPair chained = agreedBeforeTheMempoolFills();
+        chained.bob.tell(new Command.PayDebts());
+        chained.mineUntilClosed(chained.bob, MOST_BLOCKS);
+        assertThat(chained.pair.bob.journal.has(Event.ForceCloseStarted.class)).isFalse();
+    }
+
+    /** The operator does not wait for the blocks after which a child would pay. */
+    void anAgreedCloseIsClosedByForce() {
+        ChainedPair chained = agreedBeforeTheMempoolFills();
+        chained.bob.tell(new Command.ForceClose("test"));
+        chained.mine(2);
+        assertThat(chained.spender()).as("what has ended the channel").isPresent();
+    }
+
+    /** No mempool takes the close as it is, and Alice, the funder, is gone. */
+    private ChainedPair agreedBeforeTheMempoolFills() {
+        ChainedPair chained = planted(ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
+                new TestWallet(1, 200_000, true), TestNode.shortDelay()));
+        chained.alice.tell(new Command.Close());
+        chained.pair.exchange();
+        chained.alice.mute = true;
+        ledger.crash();
+        ledger.spike(FULL_MEMPOOL_PER_KW);
+        chained.pair.bob.node.mempoolMinimum = FULL_MEMPOOL_PER_KW;
+        chained.pair.bob.node.feeratePerKw = FULL_MEMPOOL_PER_KW + 1_000;
+        return chained;
+    }
+
     /** Bob's claim is lost with a mempool, and its coin pays for something else, a few blocks before the deadline. */
     void aFeeCoinIsSpentElsewhere() {
         ChainedPair chained = open(CommitmentFormat.ANCHORS, TestNode.shortDelay());

@@ -1,8 +1,11 @@
 package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
@@ -23,17 +26,30 @@ class OneReservationTest {
 
     @Test
     void itPublishesTheClaimThatItIsForAndAsksForNothing() {
+        answerEach(answer -> kinds(hub.tell(answer)));
+    }
+
+    /** The planted fault: with each answer the channel looks at all that it owes. */
+    @Test
+    void whoPlansEverythingAnewIsNoticed() {
+        assertThatThrownBy(() -> answerEach(answer -> Stream.of(answer, new Command.PayDebts()).map(hub::tell)
+                .flatMap(decision -> kinds(decision).stream()).toList()))
+                .isInstanceOf(AssertionError.class).hasMessageContaining("while the others wait for coins");
+    }
+
+    /** @param told gives the kinds of effects that an answer of the wallet has */
+    private void answerEach(Function<Command, List<Class<?>>> told) {
         expireMany();
         List<Command> answers = hub.tell(new Command.PayDebts()).effects().stream()
                 .filter(Effect.ReserveCoins.class::isInstance).map(Effect.ReserveCoins.class::cast)
                 .map(this::answer).toList();
         assertThat(answers).as("claims that want a coin").hasSize(HTLCS);
         for (Command answer : answers) {
-            assertThat(kinds(hub.tell(answer))).as("while the others wait for coins")
+            assertThat(told.apply(answer)).as("while the others wait for coins")
                     .containsExactly(Effect.PublishClaim.class);
         }
         for (Command answer : answers) {
-            assertThat(kinds(hub.tell(answer))).as("while the others wait for a block")
+            assertThat(told.apply(answer)).as("while the others wait for a block")
                     .containsExactly(Effect.PublishClaimAgain.class);
         }
     }

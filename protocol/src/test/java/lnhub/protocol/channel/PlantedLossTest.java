@@ -35,6 +35,17 @@ class PlantedLossTest {
     }
 
     @Test
+    void aCloseThatCannotBeMadeToPayMore() {
+        onlyFailsWith(ChainFault.NO_CHILD_OF_A_CLOSE, "has not ended", LossCases::feesRiseAfterACloseIsAgreedOn);
+    }
+
+    @Test
+    void aCloseThatIsFinalOnceItIsAgreedOn() {
+        onlyFailsWith(ChainFault.AGREED_IS_FINAL, "what has ended the channel",
+                LossCases::anAgreedCloseIsClosedByForce);
+    }
+
+    @Test
     void aFeeCoinThatIsSpentElsewhereAndNotReplaced() {
         onlyFailsWith(ChainFault.SPENT_COIN, "when the HTLC expires", LossCases::aFeeCoinIsSpentElsewhere);
     }
