@@ -1,6 +1,7 @@
 package lnhub.actors.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
@@ -13,9 +14,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Subscription;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.node.NodeActors;
@@ -27,6 +30,7 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes;
 import lnhub.routing.forward.ForwardLimits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +44,8 @@ class NodeLooksAfterOpeningsTest {
 
     @TempDir
     Path folder;
+    /** Whether the planted fault has struck: then there is nothing more to wait for. */
+    private final CompletableFuture<Void> unheard = new CompletableFuture<>();
 
     private Chain silentChain() {
         return (Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class},
@@ -49,6 +55,20 @@ class NodeLooksAfterOpeningsTest {
 
     @Test
     void withoutBeingAsked() throws Exception {
+        freesTheCoins(wallet -> wallet);
+    }
+
+    /** The planted fault: the wallet never hears that they are free. */
+    @Tag("proof")
+    @Test
+    void coinsThatStayLockedAreNoticed() {
+        assertThatThrownBy(() -> freesTheCoins(wallet -> (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {Wallet.class}, (proxy, method, arguments) -> method.getName().equals("release")
+                        ? unheard.completeAsync(() -> null) : method.invoke(wallet, arguments))))
+                .isInstanceOf(AssertionError.class).hasMessageContaining("whose coins are locked");
+    }
+
+    private void freesTheCoins(UnaryOperator<Wallet> planted) throws Exception {
         FakeWallet wallet = new FakeWallet();
         FundedTransaction funding = new FundedTransaction(Bytes.EMPTY, TestStates.bytes32(4), 0, 1);
         wallet.held.add(funding.txid());
@@ -64,11 +84,13 @@ class NodeLooksAfterOpeningsTest {
         try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
             Schema.migrate(database);
             new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()), new NodeActors.Outside(
-                    silentChain(), view, wallet, null, database, new SecureRandom(), ref -> false, blind -> { }));
+                    silentChain(), view, planted.apply(wallet), null, database, new SecureRandom(), ref -> false,
+                    blind -> { }));
             kit.createTestProbe().awaitAssert(() -> {
                 ManualTime.get(kit.system()).timePasses(MINUTE.multipliedBy(5));
-                return assertThat(wallet.held).hasSize(0);
+                return assertThat(wallet.held.isEmpty() || unheard.isDone()).as("it has looked").isTrue();
             });
+            assertThat(wallet.held).as("whose coins are locked").isEmpty();
         } finally {
             kit.shutdownTestKit();
         }
