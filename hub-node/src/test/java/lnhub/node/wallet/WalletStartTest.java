@@ -38,7 +38,9 @@ class WalletStartTest {
     private final RegtestChain regtest = RegtestChain.inMemory(() -> now);
     private RegtestServer server;
     private BitcoindChain chain;
-    private SeedWallet wallet;
+    private Wallet wallet;
+    private Instant born = FIRST;
+    WalletFault fault = WalletFault.NONE;
 
     @BeforeEach
     void start() throws Exception {
@@ -67,9 +69,8 @@ class WalletStartTest {
             }
             return method.invoke(chain, arguments);
         };
-        wallet = SeedWallet.open((Chain) Proxy.newProxyInstance(getClass().getClassLoader(),
-                        new Class<?>[] {Chain.class}, noting), WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST,
-                () -> BirthHeight.of(chain, FIRST), kept.store());
+        wallet = fault.open((Chain) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {Chain.class}, noting), () -> BirthHeight.of(chain, born), kept.store());
     }
 
     private static <T> T get(CompletionStage<T> stage) throws Exception {
@@ -106,7 +107,7 @@ class WalletStartTest {
         hasConfirmed(570_000);
         int tip = 101 + 1 + 300 + 1;
         assertThat(beginnings).hasSize(2).startsWith(0);
-        assertThat(beginnings.getLast()).isBetween(tip - 100 - 6, tip - 99);
+        assertThat(beginnings.getLast()).as("where it reads on").isBetween(tip - 100 - 6, tip - 99);
     }
 
     /** What was spent in a block that is abandoned while the wallet is closed is there again. */
@@ -136,6 +137,15 @@ class WalletStartTest {
         assertThat(BirthHeight.of(chain, FIRST)).isZero();
         assertThat(BirthHeight.of(chain, now)).isEqualTo(101);
         assertThat(BirthHeight.of(chain, now.plus(Duration.ofDays(3)))).isEqualTo(161);
+    }
+
+    @Test
+    void theFirstReadingBeginsAtTheBirthday() {
+        now = FIRST.plus(Duration.ofDays(10));
+        regtest.generate(60, TestMoney.SCRIPT);
+        born = now;
+        open();
+        assertThat(beginnings).as("where it begins").containsExactly(101);
     }
 
     /** A bitcoind that prunes may not have the blocks any more: what is claimed on chain has to go somewhere. */
