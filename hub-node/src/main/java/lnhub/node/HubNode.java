@@ -168,7 +168,7 @@ public final class HubNode implements RunningNode {
         NodeChannels channels = assembly.actors().directory();
         boolean promises = mainnet && config.feeReservePerChannelSat() > 0;
         wallet.feeReserve(() -> {
-            long weight = promises ? channels.claimWeight() : 0;
+            long weight = promises ? channels.claimWeight() + channels.remote().claimWeight() : 0;
             return Math.max(config.feeReserveSat(channels.withAnchors()), weight == 0 ? 0
                     : (weight + ClaimWeight.ofSlots(slots)) * view.feerateWithin(FeePolicy.SECURITY_DELAY) / 1000);
         });

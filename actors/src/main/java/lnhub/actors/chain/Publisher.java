@@ -58,7 +58,11 @@ public final class Publisher {
         // Only here it is known that the peer has signed for a funding. Should this fail, it comes with each block.
         answer.thenAccept(published -> {
             if (published instanceof Published.Rejected rejected && rejected.cause() == Published.Cause.FEE_TOO_LOW) {
-                wallet.adopt(ChainTransaction.parse(transaction).txid());
+                wallet.adopt(ChainTransaction.parse(transaction).txid()).exceptionally(failure -> {
+                    LOG.warn("the wallet was not told that transaction {} waits, it will be tried again: {}",
+                            txid(transaction), StageFailure.cause(failure).getMessage());
+                    return null;
+                });
             }
         });
         return told(transaction, answer);

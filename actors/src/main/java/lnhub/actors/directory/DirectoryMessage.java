@@ -40,8 +40,12 @@ public sealed interface DirectoryMessage {
             implements DirectoryMessage {
     }
 
-    /** Nothing came after this number: a change that was lost is missed, even when none follows it. */
-    record Mark(ActorRef<DirectoryMessage> from, long sequence) implements DirectoryMessage {
+    /**
+     * Nothing came after this number: a change that was lost is missed, even when none follows it.
+     *
+     * @param claimWeight what the wallet would have to pay for if all the sender's channels ended now
+     */
+    record Mark(ActorRef<DirectoryMessage> from, long sequence, long claimWeight) implements DirectoryMessage {
     }
 
     /** Time to tell what has changed. */

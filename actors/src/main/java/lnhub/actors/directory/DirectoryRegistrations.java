@@ -1,5 +1,6 @@
 package lnhub.actors.directory;
 
+import akka.actor.typed.ActorRef;
 import lnhub.actors.forward.BalanceChange;
 import lnhub.actors.forward.HostedChannel;
 import lnhub.actors.forward.NodeChannel;
@@ -17,6 +18,9 @@ public final class DirectoryRegistrations {
         }
     }
 
+    private record MarkV1(ActorRef<DirectoryMessage> from, long sequence) {
+    }
+
     private DirectoryRegistrations() {
     }
 
@@ -30,7 +34,9 @@ public final class DirectoryRegistrations {
         table.register(704, DirectoryMessage.Ask.class, 1);
         table.register(705, DirectoryMessage.Everything.class, 1);
         table.register(706, DirectoryMessage.Changes.class, 1);
-        table.register(707, DirectoryMessage.Mark.class, 1);
+        table.register(707, DirectoryMessage.Mark.class, 2);
+        table.former(DirectoryMessage.Mark.class, 1, MarkV1.class,
+                former -> new DirectoryMessage.Mark(former.from, former.sequence, 0));
         table.register(710, ShownChannel.class, 1);
         table.register(711, ChannelSummary.class, 1);
         table.register(712, QueryMessage.Page.class, 1);

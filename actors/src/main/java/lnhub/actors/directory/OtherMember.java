@@ -104,6 +104,7 @@ final class OtherMember {
 
     void told(DirectoryMessage.Mark mark) {
         heardNanos = nanoTime.getAsLong();
+        channels.claimWeight(ref, mark.claimWeight());
         if (complete && mark.sequence() >= next) {
             ask();
         }

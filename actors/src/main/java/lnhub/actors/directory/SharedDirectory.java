@@ -164,7 +164,8 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
     }
 
     private void check() {
-        DirectoryMessage mark = new DirectoryMessage.Mark(getContext().getSelf(), sequence.get());
+        DirectoryMessage mark = new DirectoryMessage.Mark(getContext().getSelf(), sequence.get(),
+                channels.claimWeight());
         listeners.forEach(listener -> listener.tell(mark));
         members.values().forEach(member -> member.check(timing.silence()));
         if (loadAgain) {

@@ -33,6 +33,7 @@ public final class RemoteChannels {
 
     private final Map<ChannelRef, List<Claim>> claims = new ConcurrentHashMap<>();
     private final Map<ChannelRef, Long> moving = new ConcurrentHashMap<>();
+    private final Map<Object, Long> claimWeights = new ConcurrentHashMap<>();
     private final AtomicLong order = new AtomicLong();
     private final LongSupplier nanoTime;
     private final Consumer<ChannelRef> changed;
@@ -108,6 +109,17 @@ public final class RemoteChannels {
     /** The member is gone for good, and what it hosted will wake up elsewhere. */
     public void removed(Object member) {
         of(member).forEach(ref -> left(member, ref));
+        claimWeights.remove(member);
+    }
+
+    /** Its {@link NodeChannels#claimWeight}. */
+    public void claimWeight(Object member, long weight) {
+        claimWeights.put(member, weight);
+    }
+
+    /** That of all other members: they have one wallet, whose owner must keep what any of them has promised. */
+    public long claimWeight() {
+        return claimWeights.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** The member does not answer now: nothing can be sent through its channels until all of them are told again. */
@@ -118,6 +130,7 @@ public final class RemoteChannels {
 
     /** Nothing that was told so far counts. */
     public void clear() {
+        claimWeights.clear();
         List.copyOf(claims.keySet()).forEach(ref -> List.copyOf(claims.getOrDefault(ref, List.of()))
                 .forEach(claim -> left(claim.member, ref)));
     }

@@ -121,9 +121,9 @@ class SharedDirectoryTest {
     void theLastChangeIsMissedThoughNoneFollows() {
         start(new DirectoryTiming(SHORT, LONG, LONG));
         everything(4, 0, 1, hosted(1, 1));
-        directory.tell(new DirectoryMessage.Mark(other.ref(), 4));
+        directory.tell(new DirectoryMessage.Mark(other.ref(), 4, 0));
         assertThat(shown()).containsExactly(1L);
-        directory.tell(new DirectoryMessage.Mark(other.ref(), 5));
+        directory.tell(new DirectoryMessage.Mark(other.ref(), 5, 0));
         next(DirectoryMessage.Ask.class);
     }
 

@@ -121,6 +121,18 @@ class TwoMembersTest {
         assertThat(a.withAnchors()).as("it wakes up again").isEqualTo(3);
     }
 
+    /** Only one of them keeps the wallet, and would let a payment have the coins that the other counts on. */
+    @Test
+    void eachKnowsWhatTheOtherHasPromisedOfTheWallet() {
+        b.update(TestStates.ref(2), offered(2, 30_000_000), true, 1);
+        assertThat(b.claimWeight()).isPositive();
+        await(() -> a.remote().claimWeight(), b.claimWeight());
+        assertThat(b.remote().claimWeight()).isZero();
+
+        b.update(TestStates.ref(2), TestStates.normal(2), true, 2);
+        await(() -> a.remote().claimWeight(), 0L);
+    }
+
     @Test
     void eachSaysWhatItHasToDo() throws Exception {
         Address self = Cluster.get(processes.getFirst().system()).selfMember().address();
