@@ -29,7 +29,7 @@ final class WalletKeys {
     static final int GAP = 1_000;
     /** Of addresses, in twenty megabytes at most. */
     private static final int MOST_FURTHER = 100_000;
-    /** All that channels are ever closed to. Who has more channels uses some twice; gossip links them anyway. */
+    /** All that channels are ever closed to. Who has more channels uses some twice, which links them on chain. */
     static final int CLOSING_KEYS = 1_000;
 
     private final Parent[] branches = new Parent[Branch.values().length];
