@@ -14,10 +14,11 @@ import java.util.regex.Pattern;
  * @param ticks for how many more {@link Command.PayDebts} we say nothing by ourselves: an answer may come, or we leave
  *     the new connection to the other channels
  * @param chosenPerKw the fee rate that the operator has asked for
+ * @param addresses how many new ones the peer has named in shutdown on this connection
  */
 public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cuts, int ticks,
-        OptionalInt chosenPerKw) {
-    static final ClosingFees NONE = new ClosingFees(-1, -1, 0, 0, 0, OptionalInt.empty());
+        OptionalInt chosenPerKw, int addresses) {
+    static final ClosingFees NONE = new ClosingFees(-1, -1, 0, 0, 0, OptionalInt.empty(), 0);
 
     /** One may come right after the proposal: two are a silence. */
     private static final int TICKS_FOR_AN_ANSWER = 2;
@@ -29,21 +30,21 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
     private static final Pattern SATOSHI = Pattern.compile("\\b(\\d{1,15}) ?sat");
 
     ClosingFees choosing(Command.Close close) {
-        return new ClosingFees(sentSat, receivedSat, wantedSat, cuts, ticks, close.feeratePerKw());
+        return new ClosingFees(sentSat, receivedSat, wantedSat, cuts, ticks, close.feeratePerKw(), addresses);
     }
 
     ClosingFees connected() {
         if (sentSat < 0) {
-            return new ClosingFees(-1, -1, wantedSat, cuts, ticks, chosenPerKw);
+            return new ClosingFees(-1, -1, wantedSat, cuts, ticks, chosenPerKw, 0);
         }
         int over = cuts + 1 - CUTS_WITHOUT_PAUSE;
         return new ClosingFees(-1, -1, wantedSat, cuts + 1, over <= 0 ? 0 : 1 << Math.min(over, MOST_DOUBLINGS),
-                chosenPerKw);
+                chosenPerKw, 0);
     }
 
-    /** What was proposed paid to another address. */
+    /** The peer names a new address: what was proposed paid to another one. */
     ClosingFees anew() {
-        return new ClosingFees(-1, -1, wantedSat, cuts, ticks, chosenPerKw);
+        return new ClosingFees(-1, -1, wantedSat, cuts, ticks, chosenPerKw, addresses + 1);
     }
 
     /** Whether too many connections have ended over our proposals for another one now. */
@@ -52,11 +53,11 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
     }
 
     ClosingFees sending(long feeSat) {
-        return new ClosingFees(feeSat, receivedSat, wantedSat, cuts, TICKS_FOR_AN_ANSWER, chosenPerKw);
+        return new ClosingFees(feeSat, receivedSat, wantedSat, cuts, TICKS_FOR_AN_ANSWER, chosenPerKw, addresses);
     }
 
     ClosingFees receiving(long feeSat) {
-        return new ClosingFees(sentSat, feeSat, wantedSat, cuts, ticks, chosenPerKw);
+        return new ClosingFees(sentSat, feeSat, wantedSat, cuts, ticks, chosenPerKw, addresses);
     }
 
     /** Once a mutual close was agreed: whether over this connection, so that the peer knows. */
@@ -65,7 +66,7 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
     }
 
     ClosingFees ticking() {
-        return new ClosingFees(sentSat, receivedSat, wantedSat, cuts, Math.max(0, ticks - 1), chosenPerKw);
+        return new ClosingFees(sentSat, receivedSat, wantedSat, cuts, Math.max(0, ticks - 1), chosenPerKw, addresses);
     }
 
     /** The peer warns of our last proposal. Most say what would do: then it is that, else twice as much. */
@@ -75,7 +76,8 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
         }
         long enoughSat = SATOSHI.matcher(text).results().mapToLong(match -> Long.parseLong(match.group(1)))
                 .filter(namedSat -> namedSat > sentSat).min().orElse(2 * sentSat);
-        return new ClosingFees(sentSat, receivedSat, Math.max(wantedSat, enoughSat), cuts, ticks, chosenPerKw);
+        return new ClosingFees(sentSat, receivedSat, Math.max(wantedSat, enoughSat), cuts, ticks, chosenPerKw,
+                addresses);
     }
 
     /** Whether the peer comes towards us: its first fee is no reason to think otherwise. */

@@ -104,7 +104,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     private Decision readdressed(Shutdown message, Link link, Context context) {
         ShuttingDown.check(message, funded.params(), link);
         Event event = new Event.ShutdownReceived(message.scriptPubkey());
-        Link anew = link.with(link.closingFees().anew());
+        Link anew = ShuttingDown.addressed(link);
         return Decision.recorded(anew, event).and(((NegotiatingClose) apply(event)).begin(anew, context));
     }
 

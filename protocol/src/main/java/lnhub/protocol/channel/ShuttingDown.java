@@ -16,6 +16,9 @@ import lnhub.protocol.wire.TlvStream;
  */
 final class ShuttingDown {
 
+    /** Each is written to the journal. lnd before 0.18 names one for each connection, all others keep their first. */
+    private static final int ADDRESSES_PER_CONNECTION = 3;
+
     private ShuttingDown() {
     }
 
@@ -90,6 +93,13 @@ final class ShuttingDown {
                 "the shutdown script is not the upfront_shutdown_script");
     }
 
+    /** The link once the peer has named an address that is not the recorded one. */
+    static Link addressed(Link link) {
+        Violation.check(link.closingFees().addresses() < ADDRESSES_PER_CONNECTION,
+                "the shutdown script changes again and again");
+        return link.with(link.closingFees().anew());
+    }
+
     static Decision received(Live state, Link link, Shutdown message, Context context) {
         Funded funded = state.funded();
         ChannelParams params = funded.params();
@@ -99,6 +109,7 @@ final class ShuttingDown {
         DecisionDraft draft = new DecisionDraft(link);
         Live after = state;
         if (!funded.remoteShutdown().map(message.scriptPubkey()::equals).orElse(false)) {
+            draft.link(addressed(link));
             Event event = new Event.ShutdownReceived(message.scriptPubkey());
             draft.event(event);
             after = (Live) state.apply(event);

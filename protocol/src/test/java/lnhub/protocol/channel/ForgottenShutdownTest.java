@@ -6,6 +6,8 @@ import java.util.List;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ClosingSigned;
+import lnhub.protocol.wire.Shutdown;
+import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.Warning;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +83,46 @@ class ForgottenShutdownTest {
             assertThat(hub.wire).allMatch(bytes -> sameAddress || !(End.decode(bytes) instanceof ClosingSigned));
             assertThat(pair.step()).isTrue();
         }
+    }
+
+    /** Each new address is a write to the journal; a new connection is one anyway. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPeerNamesOnlyAFewAddressesOverOneConnection(boolean negotiating) {
+        Pair pair = new Pair();
+        pair.features = new Command.PeerFeatures(true, false, true, true);
+        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
+        End hub = pair.alice;
+        if (negotiating) {
+            hub.tell(new Command.Close());
+            while (!(hub.state() instanceof NegotiatingClose)) {
+                assertThat(pair.step()).isTrue();
+            }
+        } else {
+            pair.pay(hub, 1, 5_000_000);
+        }
+        for (int i = 10; i < 60; i++) {
+            names(hub, i);
+        }
+        assertThat(hub.state()).isInstanceOf(negotiating ? NegotiatingClose.class : Normal.class);
+        assertThat(hub.journal.records().stream().flatMap(record -> record.events().stream())
+                .filter(Event.ShutdownReceived.class::isInstance)).hasSize(3);
+        assertThat(hub.wantsDisconnect).isTrue();
+
+        pair.disconnect();
+        hub.wantsDisconnect = false;
+        pair.connect();
+        while (!hub.entity.link.isUp()) {
+            assertThat(pair.step()).isTrue();
+        }
+        Bytes later = names(hub, 99);
+        assertThat(((Live) hub.state()).funded().remoteShutdown()).contains(later);
+    }
+
+    private static Bytes names(End hub, int twoDigits) {
+        Bytes script = Bytes.fromHex("0014" + String.valueOf(twoDigits).repeat(20));
+        hub.receive(new Shutdown(((Live) hub.state()).funded().params().channelId(), script, TlvStream.EMPTY));
+        return script;
     }
 
     /** One thing happens. A signature that does not fit its address lnd writes to its log, and says nothing. */
