@@ -12,7 +12,7 @@ import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
 
 /** About how many bytes of memory a message takes. */
-final class GossipSize {
+public final class GossipSize {
     /** Keys, signatures and the objects around them. */
     private static final int FIXED = 1_024;
     private static final int RECORD = 64;
@@ -20,7 +20,7 @@ final class GossipSize {
     private GossipSize() {
     }
 
-    static int of(GossipMessage message) {
+    public static int of(GossipMessage message) {
         return FIXED + switch (message) {
             case ChannelAnnouncement m -> m.features().bits().length() + m.extra().length();
             case ChannelUpdate m -> m.extra().length();

@@ -67,6 +67,7 @@ import lnhub.actors.peer.ConnectionActor;
 import lnhub.actors.peer.ConnectionServices;
 import lnhub.actors.peer.Connections;
 import lnhub.actors.peer.InitMessages;
+import lnhub.actors.peer.Intake;
 import lnhub.actors.peer.Openings;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.PeerEntity;
@@ -86,8 +87,6 @@ import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.MalformedMessage;
-import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.NodeAddress;
 import lnhub.routing.gossip.GossipRules;
 import org.slf4j.Logger;
@@ -331,22 +330,7 @@ public final class NodeActors {
                 settings.heartbeat(), peerConnections, localEntities.waking()::connected);
         ActorRef<ConnectionCommand> actor = system.systemActorOf(ConnectionActor.create(connection, services, entities),
                 "connection-" + connections.incrementAndGet(), Props.empty());
-        return new Transport.Inbound() {
-            @Override
-            public void message(Message message) {
-                actor.tell(new ConnectionCommand.Received(message, connection.bytesReceived()));
-            }
-
-            @Override
-            public void malformed(MalformedMessage why) {
-                actor.tell(new ConnectionCommand.Close(why.getMessage()));
-            }
-
-            @Override
-            public void closed(String why) {
-                actor.tell(new ConnectionCommand.Closed(why));
-            }
-        };
+        return new Intake(connection, peerConnections, actor);
     }
 
     public PublicKey nodeId() {

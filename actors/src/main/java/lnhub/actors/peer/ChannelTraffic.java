@@ -9,8 +9,6 @@ import java.util.function.BooleanSupplier;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.ChannelMessage;
-import lnhub.protocol.wire.Message;
 
 /**
  * What goes between one connection and each channel that uses it, counted: between processes messages may be lost, and
@@ -28,8 +26,6 @@ final class ChannelTraffic {
     private static final long MAX_UNREAD_OF_STRANGERS = 256 * 1024;
     /** For each of these a message counts once more: a channel may sleep, and 4,096 long ones would fill our memory. */
     private static final int LONG_KILOBYTES = 4;
-    /** What a TLV record takes in memory beside what it has on the wire. */
-    private static final long RECORD_BYTES = 64;
     /**
      * Once in so many times quiet channels are asked, too. One that seems so may have said something that was lost, or
      * have left this connection for an older one of which it heard late.
@@ -67,12 +63,12 @@ final class ChannelTraffic {
         this.hasOpenChannel = hasOpenChannel;
     }
 
-    /** The peer has said something, for a channel or not. */
-    Message heard(ConnectionCommand.Received received) {
-        int records = received.message() instanceof ChannelMessage m ? m.tlvs().records().size() : 0;
-        kilobytes = 1 + (int) ((received.end() - heardBytes + records * RECORD_BYTES) / 1_024);
+    /** The peer has said something, for a channel or not. @return what that takes in memory */
+    int heard(ConnectionCommand.Received received) {
+        int bytes = Intake.bytes(received, heardBytes);
+        kilobytes = 1 + bytes / 1_024;
         heardBytes = received.end();
-        return received.message();
+        return bytes;
     }
 
     int kilobytes() {

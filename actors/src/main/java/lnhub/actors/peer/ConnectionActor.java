@@ -115,7 +115,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> onMessage(ConnectionCommand message) {
         switch (message) {
-            case ConnectionCommand.Received received -> received(traffic.heard(received));
+            case ConnectionCommand.Received received -> received(received.message(), traffic.heard(received));
             case ConnectionCommand.Send(ErrorMessage error) -> answer(error);
             case ConnectionCommand.Send send -> peer.send(send.message());
             case ConnectionCommand.ReportUnsent report -> services.gossip().tell(
@@ -142,6 +142,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 return Behaviors.stopped();
             }
         }
+        peer.keeps(answers.bytes() + (attached ? 0 : unanswered * 1_024L));
         return this;
     }
 
@@ -160,7 +161,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         return this;
     }
 
-    private void received(Message message) {
+    private void received(Message message, int bytes) {
+        peer.queued(-bytes);
         presence.heard(channel -> channel.tell(new ChannelCommand.PeerIsThere(getContext().getSelf())));
         switch (message) {
             case Message any when !initialised -> first(any);
@@ -320,15 +322,15 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private void resumeIfRoom() {
         if (paused && attached && traffic.hasRoom() && unanswered < MAX_EARLY) {
             paused = false;
-            if (answers.isEmpty()) {
-                readOn();
-            }
+            readOn();
         }
     }
 
     private void readOn() {
-        presence.listening();
-        peer.resumeReading();
+        if (!paused && answers.isEmpty()) {
+            presence.listening();
+            peer.resumeReading();
+        }
     }
 
     private void pauseIfFull() {
@@ -373,9 +375,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             refuse("you do not read the answers that you ask for");
         } else if (answers.isEmpty()) {
             timers.cancel(ANSWERS);
-            if (!paused) {
-                readOn();
-            }
+            readOn();
         }
     }
 

@@ -100,9 +100,14 @@ public final class Connections {
         }
     }
 
+    /** Whether it came by itself, and has no open channel. */
+    boolean isStranger(PeerConnection peer) {
+        return peer.incoming() && !hasOpenChannel.test(peer.nodeId());
+    }
+
     /** Why no entity is to be woken for this one now, if so. */
     Optional<String> refusal(PeerConnection peer) {
-        return peer.incoming() && leftBehind.get() >= MAX_LEFT_BEHIND && !hasOpenChannel.test(peer.nodeId())
+        return leftBehind.get() >= MAX_LEFT_BEHIND && isStranger(peer)
                 ? Optional.of("too many nodes without a channel come and go") : Optional.empty();
     }
 

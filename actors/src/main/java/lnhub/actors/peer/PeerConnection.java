@@ -31,6 +31,15 @@ public interface PeerConnection {
 
     void resumeReading();
 
+    /**
+     * So many bytes more of what was delivered wait to be looked at, or fewer if negative. While much waits nothing is
+     * delivered or read, as in a pause.
+     */
+    void queued(int bytes);
+
+    /** So many bytes in all were looked at, and are kept until later or until the connection ends. */
+    void keeps(long bytes);
+
     /** Bytes given to {@link #send} that the operating system has not taken yet. */
     long unflushedBytes();
 

@@ -19,6 +19,7 @@ final class PendingAnswers {
 
     private final PeerConnection peer;
     private final Queue<Message> waiting = new ArrayDeque<>();
+    private long waitingBytes;
     /** Of what we have answered, and what we had sent in all when we looked last. */
     private long unreadBytes;
     private long sentBefore;
@@ -31,6 +32,7 @@ final class PendingAnswers {
     void add(Message answer) {
         movedAt = waiting.isEmpty() ? System.nanoTime() : movedAt;
         waiting.add(answer);
+        waitingBytes += memory(answer);
         sendWhatIsRead();
     }
 
@@ -42,6 +44,7 @@ final class PendingAnswers {
         sentBefore = sent;
         while (!waiting.isEmpty() && unreadBytes < MAX_UNREAD_BYTES) {
             Message next = waiting.remove();
+            waitingBytes -= memory(next);
             unreadBytes += FRAME_BYTES + length(next);
             peer.send(next);
         }
@@ -53,6 +56,16 @@ final class PendingAnswers {
             case ErrorMessage error -> error.data().length();
             default -> throw new IllegalArgumentException(answer + " answers nothing");
         };
+    }
+
+    /** About what waits here takes in memory. */
+    long bytes() {
+        return waitingBytes;
+    }
+
+    /** Of a pong only the length is kept. */
+    private static int memory(Message answer) {
+        return FRAME_BYTES + (answer instanceof Pong ? 0 : length(answer));
     }
 
     boolean isEmpty() {

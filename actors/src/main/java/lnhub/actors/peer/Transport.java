@@ -27,6 +27,14 @@ public interface Transport extends AutoCloseable {
 
         /** The last call, exactly once. @param why for people */
         void closed(String why);
+
+        /**
+         * Whether the peer has to share the memory that there is for strangers, and may lose its connection for that.
+         * Asked often and by any thread, until it is so no more.
+         */
+        default boolean isStranger() {
+            return false;
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package lnhub.actors.peer;
 
 import java.net.InetSocketAddress;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.Message;
@@ -13,6 +14,9 @@ final class FakeSocket implements PeerConnection {
     private final LongSupplier bytesRead;
     /** What waits for the peer to read. */
     volatile long unflushedBytes;
+    final AtomicLong queuedBytes = new AtomicLong();
+    volatile long keptBytes;
+    volatile long receivedBytes;
 
     /** @param bytesRead what the peer has read */
     FakeSocket(PublicKey nodeId, Queue<Object> said, LongSupplier bytesRead) {
@@ -57,6 +61,16 @@ final class FakeSocket implements PeerConnection {
     }
 
     @Override
+    public void queued(int bytes) {
+        queuedBytes.addAndGet(bytes);
+    }
+
+    @Override
+    public void keeps(long bytes) {
+        keptBytes = bytes;
+    }
+
+    @Override
     public long unflushedBytes() {
         return unflushedBytes;
     }
@@ -68,7 +82,7 @@ final class FakeSocket implements PeerConnection {
 
     @Override
     public long bytesReceived() {
-        return 0;
+        return receivedBytes;
     }
 
     @Override

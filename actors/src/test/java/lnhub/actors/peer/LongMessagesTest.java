@@ -3,6 +3,7 @@ package lnhub.actors.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
@@ -50,6 +51,7 @@ class LongMessagesTest {
     private static final Shutdown SOMETHING = new Shutdown(ID, Bytes.EMPTY, TlvStream.EMPTY);
 
     private final BlockingQueue<Object> socket = new LinkedBlockingQueue<>();
+    private final FakeSocket peer = new FakeSocket(PrivateKey.wrap(ID.toArray()).publicKey(), socket, () -> 0);
     private ActorSystem<Void> system;
     private ActorRef<ConnectionCommand> connection;
     private ActorTestKit kit;
@@ -62,8 +64,7 @@ class LongMessagesTest {
         ClusterSharding sharding = ClusterSharding.get(system);
         sharding.init(Entity.of(Entities.CHANNEL, entity -> Behaviors.ignore()));
         sharding.init(Entity.of(Entities.PEER, entity -> Behaviors.ignore()));
-        connection = kit.spawn(ConnectionActor.create(
-                new FakeSocket(PrivateKey.wrap(ID.toArray()).publicKey(), socket, () -> 0),
+        connection = kit.spawn(ConnectionActor.create(peer,
                 new ConnectionServices(InitMessages.OURS, ID, kit.<GossipCommand>createTestProbe().ref(),
                         Duration.ofHours(1), new Connections(anybody -> true), (peer, introduce) -> () -> { }),
                 new Entities(sharding)));
@@ -86,6 +87,28 @@ class LongMessagesTest {
     void whoWaitsForItsTurnIsNotReadAfterTheFirst() throws Exception {
         say(SOMETHING, LONGEST);
         assertThat(socket.poll(20, TimeUnit.SECONDS)).isEqualTo("pause");
+    }
+
+    /** What was counted in and is not counted out would stop the peer for good. */
+    @Test
+    void whatWaitsInTheMailboxIsCountedInAndOutAndWhatIsKeptIsTold() throws Exception {
+        connection.tell(new ConnectionCommand.Send(SOMETHING));
+        assertThat(socket.poll(20, TimeUnit.SECONDS)).isEqualTo(SOMETHING);
+        peer.queuedBytes.set(0);
+        TestProbe<ConnectionCommand> mailbox = kit.createTestProbe();
+        Intake intake = new Intake(peer, new Connections(anybody -> false), mailbox.ref());
+        assertThat(intake.isStranger()).isTrue();
+
+        // Behind a gigabyte that the transport has passed over.
+        peer.receivedBytes = 1L << 30;
+        intake.message(SOMETHING);
+        assertThat(peer.queuedBytes.get()).isBetween(65_000L, 66_000L);
+        connection.tell(mailbox.receiveMessage());
+        connection.tell(new ConnectionCommand.Close("done"));
+        assertThat(socket.poll(20, TimeUnit.SECONDS)).isEqualTo("pause");
+        assertThat(socket.poll(20, TimeUnit.SECONDS)).isEqualTo("closed: done");
+        assertThat(peer.queuedBytes).hasValue(0);
+        assertThat(peer.keptBytes).isBetween(65_000L, 67_000L);
     }
 
     @Test

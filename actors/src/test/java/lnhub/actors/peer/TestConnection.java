@@ -48,6 +48,16 @@ public record TestConnection(PublicKey nodeId, InetSocketAddress remote, boolean
     }
 
     @Override
+    public void queued(int bytes) {
+        // Nothing is read here.
+    }
+
+    @Override
+    public void keeps(long bytes) {
+        // Nobody gives way here.
+    }
+
+    @Override
     public long unflushedBytes() {
         return 0;
     }

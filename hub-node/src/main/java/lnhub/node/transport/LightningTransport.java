@@ -60,6 +60,7 @@ public final class LightningTransport implements Transport {
     private final TransportSettings settings;
     private final SecureRandom random;
     private final AdmissionLimit strangers;
+    private final StrangersMemory memory;
     private final AtomicInteger incoming = new AtomicInteger();
     /** Incoming connections over which nothing was said since the handshake, the oldest first. */
     private final Set<Channel> silent = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -82,6 +83,7 @@ public final class LightningTransport implements Transport {
         this.settings = settings;
         this.random = random;
         this.strangers = new AdmissionLimit(settings.maxUnauthenticated(), settings.maxUnauthenticatedPerAddress());
+        this.memory = new StrangersMemory(settings.maxStrangersBytes(), settings.maxIncoming(), System::nanoTime);
         this.threads = threads;
         this.ownThreads = ownThreads;
     }
@@ -232,8 +234,13 @@ public final class LightningTransport implements Transport {
         NoiseConnection connection = new NoiseConnection(context.channel(), established, incoming, settings);
         // First in the pipeline, then shown around: whoever sees it must be able to close it.
         context.pipeline().addLast(connection);
-        connection.deliverTo(acceptor.opened(connection), () -> silent.remove(context.channel()));
+        connection.deliverTo(acceptor.opened(connection), () -> silent.remove(context.channel()), memory);
         return connection;
+    }
+
+    /** What the connections of strangers hold now, together. */
+    long strangersBytes() {
+        return memory.heldBytes();
     }
 
     private PrivateKey ephemeralKey() {

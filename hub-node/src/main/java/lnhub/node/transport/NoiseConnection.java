@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.crypto.AEADBadTagException;
 import lnhub.actors.PeerMessage;
@@ -36,6 +37,8 @@ import org.slf4j.LoggerFactory;
 final class NoiseConnection extends ByteToMessageDecoder implements PeerConnection {
     private static final Logger LOG = LoggerFactory.getLogger(NoiseConnection.class);
     private static final int NO_LENGTH = -1;
+    /** What may wait to be looked at, in the mailbox of the connection's actor; and the message that exceeds it. */
+    static final int MAX_QUEUED_BYTES = 64 * 1024;
 
     /** Frames are decrypted here; messages copy what they keep. For each thread, so idle connections stay small. */
     private record Scratch(byte[] encrypted, byte[] message) {
@@ -56,11 +59,16 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     private final Outbox outbox;
     private final InetSocketAddress remote;
     private final AtomicReference<String> closeReason = new AtomicReference<>();
+    private final AtomicLong queuedBytes = new AtomicLong();
     private Transport.Inbound inbound;
+    /** Null before anything is delivered, and once the peer is no stranger. */
+    private volatile StrangersMemory.Share share;
+    private volatile long keptBytes;
     private Runnable spoken;
     private volatile boolean paused;
     /** Written by the connection's thread alone. */
     private volatile long receivedBytes;
+    private volatile int undecodedBytes;
     private int nextLength = NO_LENGTH;
 
     NoiseConnection(Channel channel, Established established, boolean incoming, TransportSettings settings) {
@@ -69,7 +77,7 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
         this.cipher = established.cipher();
         this.incoming = incoming;
         this.settings = settings;
-        this.outbox = new Outbox(channel, cipher);
+        this.outbox = new Outbox(channel, cipher, this::count);
         this.remote = (InetSocketAddress) channel.remoteAddress();
     }
 
@@ -78,9 +86,34 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
      *
      * @param spoken run when the peer has said something
      */
-    void deliverTo(Transport.Inbound inbound, Runnable spoken) {
+    void deliverTo(Transport.Inbound inbound, Runnable spoken, StrangersMemory strangers) {
         this.inbound = inbound;
         this.spoken = spoken;
+        StrangersMemory.Share opened = strangers.open(
+                () -> undecodedBytes + queuedBytes.get() + keptBytes + outbox.heldBytes(),
+                () -> receivedBytes + outbox.sentBytes(), this::giveWay);
+        channel.closeFuture().addListener(_ -> opened.release());
+        share = opened;
+    }
+
+    private void count() {
+        StrangersMemory.Share own = share;
+        if (own == null) {
+            return;
+        }
+        if (inbound.isStranger()) {
+            own.count();
+        } else {
+            own.release();
+            share = null;
+        }
+    }
+
+    /** Its channel may have become known since it was counted last. */
+    private void giveWay() {
+        if (inbound.isStranger()) {
+            closeAtOnce("others need the memory");
+        }
     }
 
     @Override
@@ -154,18 +187,57 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     @Override
     public void resumeReading() {
         paused = false;
-        if (channel.isOpen()) {
-            channel.config().setAutoRead(true);
-            // Frames that had arrived before the pause are not announced again: an empty read looks at them.
-            channel.eventLoop().execute(() -> channel.pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER));
+        readOn();
+    }
+
+    @Override
+    public void queued(int bytes) {
+        long queued = queuedBytes.addAndGet(bytes);
+        if (queued < MAX_QUEUED_BYTES && queued - bytes >= MAX_QUEUED_BYTES) {
+            readOn();
         }
+        count();
+    }
+
+    @Override
+    public void keeps(long bytes) {
+        if (keptBytes != bytes) {
+            keptBytes = bytes;
+            count();
+        }
+    }
+
+    /**
+     * Frames that have arrived already are not announced again: an empty read looks at them. In the same turn, so that
+     * nothing more is taken from the socket if they are enough to stop us again.
+     */
+    private void readOn() {
+        if (channel.isOpen()) {
+            channel.eventLoop().execute(() -> {
+                channel.config().setAutoRead(true);
+                channel.pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER);
+            });
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+        if (bytes != Unpooled.EMPTY_BUFFER) {
+            // Or the buffer would grow to keep what is decoded already.
+            internalBuffer().discardReadBytes();
+        }
+        super.channelRead(context, bytes);
+        undecodedBytes = internalBuffer().capacity();
+        count();
     }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (closeReason.get() != null) {
             in.skipBytes(in.readableBytes());
-        } else if (!paused) {
+        } else if (paused || queuedBytes.get() >= MAX_QUEUED_BYTES) {
+            channel.config().setAutoRead(false);
+        } else {
             try {
                 readFrame(in);
             } catch (AEADBadTagException notAuthentic) {

@@ -17,6 +17,8 @@ import lnhub.protocol.crypto.TransportCipher;
 final class Outbox {
     private static final int MESSAGES_PER_WRITE = 64;
     private static final int BYTES_PER_WRITE = 64 * 1024;
+    /** What Netty keeps for one write beside its buffer: a pong that is written alone is far smaller. */
+    private static final int WRITE_BYTES = 256;
     private static final FastThreadLocal<byte[]> FRAME = new FastThreadLocal<>() {
         @Override
         protected byte[] initialValue() {
@@ -26,6 +28,7 @@ final class Outbox {
 
     private final Channel channel;
     private final TransportCipher cipher;
+    private final Runnable changed;
     private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicLong unflushedBytes = new AtomicLong();
     /** Of what is not encrypted yet: a buffer for more would stay as long as the peer does not read. */
@@ -33,14 +36,22 @@ final class Outbox {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     /** Written by the connection's thread alone. */
     private volatile long sentBytes;
+    private volatile long bufferBytes;
 
-    Outbox(Channel channel, TransportCipher cipher) {
+    /** @param changed run when {@link #heldBytes} has */
+    Outbox(Channel channel, TransportCipher cipher, Runnable changed) {
         this.channel = channel;
         this.cipher = cipher;
+        this.changed = changed;
     }
 
     long unflushedBytes() {
         return unflushedBytes.get();
+    }
+
+    /** The memory that it takes. */
+    long heldBytes() {
+        return waitingBytes.get() + bufferBytes;
     }
 
     long sentBytes() {
@@ -55,6 +66,7 @@ final class Outbox {
         if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
             channel.eventLoop().execute(this::drain);
         }
+        changed.run();
         return unflushed;
     }
 
@@ -68,6 +80,7 @@ final class Outbox {
         }
         if (written) {
             channel.flush();
+            changed.run();
         }
     }
 
@@ -91,10 +104,14 @@ final class Outbox {
             batch.writeBytes(frame, 0, cipher.encrypt(message, frame, 0));
         }
         int size = batch.readableBytes();
+        int memory = batch.capacity() + WRITE_BYTES;
+        bufferBytes += memory;
         channel.write(batch).addListener(done -> {
+            bufferBytes -= memory;
             unflushedBytes.addAndGet(-size);
             if (done.isSuccess()) {
                 sentBytes += size;
+                changed.run();
             } else {
                 channel.close();
             }

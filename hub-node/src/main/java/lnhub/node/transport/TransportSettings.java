@@ -13,6 +13,8 @@ import java.time.Duration;
  *     or a load balancer, may have half of all
  * @param maxIncoming incoming connections in all
  * @param maxUnflushedBytes what a connection may hold for a peer that does not read
+ * @param maxStrangersBytes what the connections of all peers without a channel may hold together, on the heap and
+ *     beside it: frames that are not decoded, messages that wait, answers that are not read
  * @param ioThreads network threads
  */
 public record TransportSettings(
@@ -22,6 +24,7 @@ public record TransportSettings(
         int maxUnauthenticatedPerAddress,
         int maxIncoming,
         long maxUnflushedBytes,
+        long maxStrangersBytes,
         int ioThreads) {
 
     public static final TransportSettings DEFAULT = new TransportSettings(
@@ -31,5 +34,6 @@ public record TransportSettings(
             16,
             10_000,
             32L * 1024 * 1024,
+            Runtime.getRuntime().maxMemory() / 8,
             Runtime.getRuntime().availableProcessors());
 }

@@ -168,7 +168,7 @@ class HostilePeerTest {
     @Test
     void thoseWhoSayNothingMakeRoomForThoseWhoDo() throws Exception {
         InetSocketAddress address = listen(new TransportSettings(
-                SETTINGS.handshakeTimeout(), SETTINGS.closeTimeout(), 256, 256, 3, 32 << 20, 1));
+                SETTINGS.handshakeTimeout(), SETTINGS.closeTimeout(), 256, 256, 3, 32 << 20, 32 << 20, 1));
         try (RawPeer speaking = new RawPeer(address)) {
             speaking.out.write(speaking.actThree(secret(4), bob.nodeId()));
             speaking.out.write(speaking.frame(new Ping(1, 1)));
@@ -194,6 +194,6 @@ class HostilePeerTest {
 
     private static TransportSettings with(Duration handshakeTimeout, int unauthenticated, int perAddress) {
         return new TransportSettings(
-                handshakeTimeout, SETTINGS.closeTimeout(), unauthenticated, perAddress, 256, 32 << 20, 1);
+                handshakeTimeout, SETTINGS.closeTimeout(), unauthenticated, perAddress, 256, 32 << 20, 32 << 20, 1);
     }
 }

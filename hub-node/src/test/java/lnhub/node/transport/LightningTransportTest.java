@@ -208,7 +208,7 @@ class LightningTransportTest {
     @Test
     void aPeerThatDoesNotReadIsDropped() throws Exception {
         TransportSettings small = new TransportSettings(SETTINGS.handshakeTimeout(), SETTINGS.closeTimeout(),
-                256, 256, 256, 1 << 20, 1);
+                256, 256, 256, 1 << 20, 32 << 20, 1);
         try (RecordingPeer carol = new RecordingPeer(3, small)) {
             bob.pauseAtOnce = true;
             PeerConnection toBob = carol.transport.dial(bob.nodeId(), "127.0.0.1", address.getPort())

@@ -43,7 +43,7 @@ class OutboxTest {
                 unread.add((ByteBuf) batch);
             }
         });
-        Outbox outbox = new Outbox(channel, cipher());
+        Outbox outbox = new Outbox(channel, cipher(), () -> { });
         for (int i = 0; i < 1_000; i++) {
             outbox.add(new byte[MESSAGE_BYTES]);
             channel.runPendingTasks();
@@ -52,5 +52,6 @@ class OutboxTest {
         long taken = unread.stream().mapToLong(ByteBuf::capacity).sum();
         unread.forEach(ByteBuf::release);
         assertThat(taken).as("bytes of memory for %s bytes", bytes).isLessThan(2 * bytes);
+        assertThat(outbox.heldBytes()).isGreaterThan(taken);
     }
 }

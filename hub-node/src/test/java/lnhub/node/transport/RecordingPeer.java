@@ -15,7 +15,7 @@ import lnhub.protocol.wire.Message;
 /** A node that writes down all it is told. */
 final class RecordingPeer implements Transport.Acceptor, AutoCloseable {
     static final TransportSettings SETTINGS = new TransportSettings(
-            Duration.ofSeconds(20), Duration.ofSeconds(20), 256, 256, 256, 32 << 20, 1);
+            Duration.ofSeconds(20), Duration.ofSeconds(20), 256, 256, 256, 32 << 20, 32 << 20, 1);
 
     final PrivateKey key;
     final LightningTransport transport;
