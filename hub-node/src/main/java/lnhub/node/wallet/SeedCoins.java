@@ -152,7 +152,7 @@ final class SeedCoins {
 
     synchronized void forgetStranded(WalletState.Funded entry) {
         reservedCoins.forgetStranded(entry);
-        ledger.giveUp(entry.tx().txid());
+        ledger.thrownOut(entry.tx().txid());
     }
 
     synchronized void disconnect(Block block) {

@@ -1,16 +1,16 @@
 package lnhub.node.wallet;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import lnhub.actors.chain.Block;
 import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.protocol.claims.ChainTransaction;
@@ -26,17 +26,42 @@ import lnhub.protocol.units.Bytes32;
  */
 final class WalletLedger {
     private static final int FORGET_AFTER = 2_016;
+    /** Of absent payments, and of what strangers have put into the mempool. The oldest give way. */
+    static final int MAX_UNMINED = 10_000;
 
     private final WalletKeys keys;
     private final Listener listener;
     private final Map<Bytes32, Entry> entries = new LinkedHashMap<>();
+    /** By all that they spend, ours or not: a transaction may be seen before its coin is. */
+    private final Map<OutPoint, Set<Entry>> byInput = new HashMap<>();
+    /** Of what is mined or waits, and of blocks that are not read again. */
     private final Map<OutPoint, OwnOutput> outputs = new HashMap<>();
-    private final Map<OutPoint, Bytes32> spenders = new HashMap<>();
-    /** Payments of ours that stay listed though no mempool has them, with the coins of ours that they spend. */
-    private final Map<Bytes32, List<OutPoint>> stillListed = new HashMap<>();
 
-    /** @param height of its block, 0 while it is in none */
-    private record Entry(ChainTransaction tx, int height) {
+    /** Where a transaction is. Only {@link #move} changes it. */
+    private enum State {
+        MINED,
+        /** The mempool has it, or the wallet publishes it. It counts as if it were mined. */
+        WAITING,
+        /** A payment that does not count but stays listed: its payee can publish it, and its payer would pay again. */
+        ABSENT,
+        /** Neither known nor listed. */
+        GONE
+    }
+
+    private static final class Entry {
+        final ChainTransaction tx;
+        State state = State.GONE;
+        int height;
+        /** It pays others with coins of ours alone. Remembered, since a reorganisation can take the coins away. */
+        boolean payment;
+
+        Entry(ChainTransaction tx) {
+            this.tx = tx;
+        }
+
+        boolean counts() {
+            return state == State.MINED || state == State.WAITING;
+        }
     }
 
     /** @param height of its block, 0 while it is in none */
@@ -64,7 +89,7 @@ final class WalletLedger {
         default void put(ChainTransaction tx, int height, Function<OutPoint, Optional<OwnOutput>> own) {
         }
 
-        /** It will never be in a block. */
+        /** It is listed no longer. */
         default void gone(Bytes32 txid) {
         }
     }
@@ -75,15 +100,15 @@ final class WalletLedger {
     }
 
     boolean has(Bytes32 txid) {
-        return entries.containsKey(txid);
+        return raw(txid).isPresent();
     }
 
     Optional<Bytes> raw(Bytes32 txid) {
-        return Optional.ofNullable(entries.get(txid)).map(entry -> entry.tx.raw());
+        return entry(txid).filter(Entry::counts).map(entry -> entry.tx.raw());
     }
 
     boolean isConfirmed(Bytes32 txid) {
-        return has(txid) && entries.get(txid).height > 0;
+        return entry(txid).filter(entry -> entry.state == State.MINED).isPresent();
     }
 
     /** Whether a block has an output of ours, spent or not. */
@@ -93,8 +118,7 @@ final class WalletLedger {
 
     /** The height of the block in which an output of ours is spent, if it is in one. */
     Optional<Integer> spentAt(OutPoint outPoint) {
-        return Optional.ofNullable(spenders.get(outPoint)).map(entries::get).map(Entry::height)
-                .filter(height -> height > 0);
+        return spenders(outPoint).map(entry -> entry.height).filter(height -> height > 0).findAny();
     }
 
     /** An output of ours that is known, spent or not. */
@@ -126,22 +150,21 @@ final class WalletLedger {
     }
 
     List<OwnOutput> unspent() {
-        return outputs.values().stream().filter(output -> !spenders.containsKey(output.outPoint)).toList();
+        return outputs.values().stream().filter(output -> spenders(output.outPoint).noneMatch(Entry::counts)).toList();
     }
 
     /** Coins in blocks that a transaction spends which is in none, each with the id of that. */
     Map<OutPoint, Bytes32> spentUnconfirmed() {
-        Map<OutPoint, Bytes32> spent = new HashMap<>(spenders);
-        spent.entrySet().removeIf(spend -> isConfirmed(spend.getValue())
-                || own(spend.getKey()).filter(coin -> coin.height > 0).isEmpty());
+        Map<OutPoint, Bytes32> spent = new HashMap<>();
+        in(State.WAITING).map(entry -> entry.tx)
+                .forEach(tx -> inputs(tx).filter(this::isMined).forEach(coin -> spent.put(coin, tx.txid())));
         return spent;
     }
 
     /** What is in no block, spends coins in one but none of these, and is given up or pays the wallet alone. */
     List<ChainTransaction> idle(Set<OutPoint> without, Predicate<ChainTransaction> givenUp) {
         return spentUnconfirmed().values().stream().distinct().map(txid -> entries.get(txid).tx)
-                .filter(tx -> tx.inputs().stream().noneMatch(input -> without.contains(input.outPoint()))
-                        && (givenUp.test(tx) || paysUsAlone(tx)))
+                .filter(tx -> inputs(tx).noneMatch(without::contains) && (givenUp.test(tx) || paysUsAlone(tx)))
                 .toList();
     }
 
@@ -160,165 +183,141 @@ final class WalletLedger {
 
     void confirmed(ChainTransaction tx, int height) {
         if (concernsUs(tx)) {
-            for (ChainTransaction.Input input : tx.inputs()) {
-                Bytes32 other = spenders.get(input.outPoint());
-                if (other != null && !other.equals(tx.txid())) {
-                    refute(other);
-                }
-            }
-            stillListed.remove(tx.txid());
-            put(new Entry(tx, height));
+            rivals(tx).forEach(this::strike);
+            move(entry(tx.txid()).orElseGet(() -> new Entry(tx)), State.MINED, height);
         }
     }
 
     /** A later conflicting one replaces an earlier one, as in the mempool; never one that is in a block. */
     void unconfirmed(ChainTransaction tx) {
-        if (has(tx.txid()) && !spendsWhatCameLater(tx) || !concernsUs(tx)
-                || tx.inputs().stream().anyMatch(input -> spentAt(input.outPoint()).isPresent())) {
-            return;
+        if (!has(tx.txid()) && concernsUs(tx) && rivals(tx).stream().noneMatch(rival -> rival.state == State.MINED)) {
+            rivals(tx).forEach(rival -> forget(rival.tx.txid()));
+            move(entry(tx.txid()).orElseGet(() -> new Entry(tx)), State.WAITING, 0);
         }
-        tx.inputs().stream().map(input -> spenders.get(input.outPoint())).filter(Objects::nonNull)
-                .filter(other -> !other.equals(tx.txid())).distinct().toList().forEach(this::forget);
-        put(new Entry(tx, 0));
-        // At once: else its coin would seem to be spent by nobody that we know, and it to be gone again.
-        entries.values().stream().filter(entry -> entry.height == 0 && spendsWhatCameLater(entry.tx)).toList()
-                .forEach(this::put);
-    }
-
-    /** A payment that is kept is shown again with each block, also while the mempool lacks the parent of its coin. */
-    private boolean spendsWhatCameLater(ChainTransaction tx) {
-        return !isConfirmed(tx.txid()) && tx.inputs().stream().map(ChainTransaction.Input::outPoint)
-                .anyMatch(coin -> outputs.containsKey(coin) && !spenders.containsKey(coin));
     }
 
     void disconnected(ChainTransaction tx) {
-        if (has(tx.txid())) {
-            if (tx.isCoinbase()) {
-                refute(tx.txid());
-            } else {
-                put(new Entry(tx, 0));
-            }
-        }
+        entry(tx.txid()).ifPresent(entry -> move(entry, tx.isCoinbase() ? State.GONE : State.WAITING, 0));
     }
 
-    private boolean concernsUs(ChainTransaction tx) {
-        return tx.inputs().stream().anyMatch(input -> outputs.containsKey(input.outPoint()))
-                || tx.outputs().stream().anyMatch(output -> keys.path(output.scriptPubkey()).isPresent());
-    }
-
-    private void put(Entry entry) {
-        ChainTransaction tx = entry.tx;
-        entries.put(tx.txid(), entry);
-        for (ChainTransaction.Input input : tx.inputs()) {
-            if (outputs.containsKey(input.outPoint())) {
-                spenders.put(input.outPoint(), tx.txid());
-            }
-        }
-        for (int i = 0; i < tx.outputs().size(); i++) {
-            ChainTransaction.Output output = tx.outputs().get(i);
-            OutPoint outPoint = tx.outPoint(i);
-            keys.path(output.scriptPubkey()).ifPresent(path -> {
-                outputs.put(outPoint, new OwnOutput(outPoint, output, path, entry.height, tx.isCoinbase()));
-                keys.advance(path.branch(), path.index() + 1);
-                if (entry.height > 0 && path.branch() == WalletKeys.Branch.INTERNAL) {
-                    keys.changeFrom(path.index() + 1);
-                }
-            });
-        }
-        // Without its coins a payment would be listed as a receipt of its change.
-        if (stillListed.getOrDefault(tx.txid(), List.of()).stream().allMatch(outputs::containsKey)) {
-            listener.put(tx, entry.height, this::own);
-        }
-    }
-
-    /** The mempool has thrown it out. A payment stays listed: its payee may publish it again. */
+    /** No mempool has it, and the wallet does not publish it. */
     void thrownOut(Bytes32 txid) {
-        if (stillListed.containsKey(txid) || has(txid) && !paysUsAlone(entries.get(txid).tx)
-                && entries.get(txid).tx.inputs().stream().allMatch(input -> outputs.containsKey(input.outPoint()))) {
-            giveUp(txid);
-        } else {
-            forget(txid);
+        entry(txid).ifPresent(this::leave);
+    }
+
+    /** Nobody else has it, so even a payment leaves the list. */
+    void forget(Bytes32 txid) {
+        entry(txid).filter(entry -> entry.state == State.WAITING).ifPresent(entry -> move(entry, State.GONE, 0));
+    }
+
+    /** Drops what no longer matters: what was mined long ago, and the coins that it spent. */
+    void prune(int tipHeight) {
+        in(State.MINED).filter(entry -> tipHeight - entry.height > FORGET_AFTER).forEach(old -> {
+            inputs(old.tx).forEach(outputs::remove);
+            unindex(old);
+        });
+        in(State.WAITING).filter(entry -> inputs(entry.tx).noneMatch(outputs::containsKey)).skip(MAX_UNMINED)
+                .forEach(this::leave);
+        in(State.ABSENT).skip(MAX_UNMINED).forEach(this::unindex);
+    }
+
+    private void leave(Entry entry) {
+        if (entry.state == State.WAITING) {
+            move(entry, entry.payment ? State.ABSENT : State.GONE, 0);
         }
     }
 
-    /** Unless a block has it. It may come back, and with it a payment that spends its outputs. */
-    void forget(Bytes32 txid) {
-        if (isConfirmed(txid)) {
-            return;
+    /** The chain excludes it, and all that spend its outputs. */
+    private void strike(Entry entry) {
+        children(entry).forEach(this::strike);
+        move(entry, State.GONE, 0);
+    }
+
+    /** The one transition: outputs, descendants and the list follow from the new state. */
+    private void move(Entry entry, State to, int height) {
+        entry.state = to;
+        entry.height = height;
+        index(entry);
+        if (entry.counts()) {
+            outPoints(entry.tx).forEach(outPoint -> receive(entry, outPoint));
+            list(entry);
+            children(entry).stream().filter(child -> child.state == State.WAITING).forEach(this::list);
+        } else {
+            children(entry).forEach(this::leave);
+            outPoints(entry.tx).forEach(outputs::remove);
         }
-        remove(txid, child -> {
-            if (paysUsAlone(entries.get(child).tx)) {
-                forget(child);
-            } else {
-                giveUp(child);
+        if (to == State.GONE) {
+            unindex(entry);
+            listener.gone(entry.tx.txid());
+        }
+    }
+
+    private void receive(Entry entry, OutPoint outPoint) {
+        ownIn(entry.tx, outPoint).ifPresent(own -> {
+            outputs.put(outPoint, new OwnOutput(outPoint, own.output, own.path, entry.height, entry.tx.isCoinbase()));
+            keys.advance(own.path.branch(), own.path.index() + 1);
+            if (entry.height > 0 && own.path.branch() == WalletKeys.Branch.INTERNAL) {
+                keys.changeFrom(own.path.index() + 1);
             }
         });
     }
 
-    /** The chain excludes it, and all that spend its outputs. */
-    private void refute(Bytes32 txid) {
-        remove(txid, this::refute);
+    /** Without its coins a payment would be listed as a receipt of its change. */
+    private void list(Entry entry) {
+        boolean allOurs = inputs(entry.tx).allMatch(outputs::containsKey);
+        entry.payment |= allOurs && !paysUsAlone(entry.tx);
+        if (allOurs || !entry.payment) {
+            listener.put(entry.tx, entry.height, this::own);
+        }
     }
 
-    private void remove(Bytes32 txid, Consumer<Bytes32> children) {
-        if (has(txid)) {
-            drop(entries.remove(txid), children);
-            listener.gone(txid);
-        }
+    private void index(Entry entry) {
+        entries.put(entry.tx.txid(), entry);
+        inputs(entry.tx).forEach(coin -> byInput.computeIfAbsent(coin, first -> new LinkedHashSet<>()).add(entry));
+    }
+
+    private void unindex(Entry entry) {
+        entries.remove(entry.tx.txid());
+        inputs(entry.tx).forEach(coin -> byInput.computeIfPresent(coin,
+                (same, all) -> all.remove(entry) && all.isEmpty() ? null : all));
+    }
+
+    private Optional<Entry> entry(Bytes32 txid) {
+        return Optional.ofNullable(entries.get(txid));
+    }
+
+    /** The newest first. A copy: they may be moved meanwhile. */
+    private Stream<Entry> in(State state) {
+        return entries.values().stream().filter(entry -> entry.state == state).toList().reversed().stream();
+    }
+
+    private Stream<Entry> spenders(OutPoint outPoint) {
+        return byInput.getOrDefault(outPoint, Set.of()).stream();
+    }
+
+    private List<Entry> children(Entry parent) {
+        return outPoints(parent.tx).flatMap(this::spenders).distinct().toList();
+    }
+
+    private List<Entry> rivals(ChainTransaction tx) {
+        return inputs(tx).filter(outputs::containsKey).flatMap(this::spenders)
+                .filter(other -> !other.tx.txid().equals(tx.txid())).distinct().toList();
+    }
+
+    private boolean concernsUs(ChainTransaction tx) {
+        return entries.containsKey(tx.txid()) || inputs(tx).anyMatch(outputs::containsKey)
+                || tx.outputs().stream().anyMatch(output -> keys.path(output.scriptPubkey()).isPresent());
     }
 
     private boolean paysUsAlone(ChainTransaction tx) {
         return tx.outputs().stream().allMatch(output -> keys.path(output.scriptPubkey()).isPresent());
     }
 
-    /**
-     * Its coins are free, but it stays listed, or its payer would pay again: an input that waits for lower fees further
-     * up looks like one that is gone for good. So it is with all that spend its outputs.
-     */
-    void giveUp(Bytes32 txid) {
-        if (has(txid) && !isConfirmed(txid)) {
-            stillListed.putIfAbsent(txid, entries.get(txid).tx.inputs().stream().map(ChainTransaction.Input::outPoint)
-                    .filter(outputs::containsKey).toList());
-            drop(entries.remove(txid), this::giveUp);
-        }
+    private static Stream<OutPoint> inputs(ChainTransaction tx) {
+        return tx.inputs().stream().map(ChainTransaction.Input::outPoint);
     }
 
-    private void drop(Entry entry, Consumer<Bytes32> children) {
-        Bytes32 txid = entry.tx.txid();
-        entry.tx.inputs().forEach(input -> spenders.remove(input.outPoint(), txid));
-        for (int i = 0; i < entry.tx.outputs().size(); i++) {
-            Bytes32 child = spenders.get(entry.tx.outPoint(i));
-            if (child != null) {
-                children.accept(child);
-            }
-            outputs.remove(entry.tx.outPoint(i));
-        }
-    }
-
-    /** Drops what no longer matters: transactions all of whose outputs to us were spent long ago. */
-    void prune(int tipHeight) {
-        List<OutPoint> old = new ArrayList<>();
-        spenders.forEach((outPoint, spender) -> {
-            int height = entries.get(spender).height;
-            if (height > 0 && tipHeight - height > FORGET_AFTER) {
-                old.add(outPoint);
-            }
-        });
-        for (OutPoint outPoint : old) {
-            spenders.remove(outPoint);
-            outputs.remove(outPoint);
-        }
-        entries.values().removeIf(entry -> entry.height > 0 && tipHeight - entry.height > FORGET_AFTER
-                && entry.tx.inputs().stream().noneMatch(input -> outputs.containsKey(input.outPoint()))
-                && hasNoOutput(entry.tx));
-    }
-
-    private boolean hasNoOutput(ChainTransaction tx) {
-        for (int i = 0; i < tx.outputs().size(); i++) {
-            if (outputs.containsKey(tx.outPoint(i))) {
-                return false;
-            }
-        }
-        return true;
+    private static Stream<OutPoint> outPoints(ChainTransaction tx) {
+        return IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint);
     }
 }
