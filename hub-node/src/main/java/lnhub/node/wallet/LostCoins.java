@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Published.Cause;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -25,11 +26,15 @@ final class LostCoins {
                 .reduce(no(), (one, other) -> one.thenCombine(other, Boolean::logicalOr));
     }
 
-    /** Blocks are asked last: one may take the parent out of the mempool meanwhile. */
+    /**
+     * The parent is published, not only tested: a block has had it, and perhaps nobody else has it still. Blocks are
+     * asked last: one may take it out of the mempool meanwhile.
+     */
     private static CompletionStage<Boolean> isLost(OutPoint coin, Chain chain, Optional<Bytes> parent) {
-        CompletionStage<Boolean> impossible = parent.map(raw -> chain.refusal(raw).thenApply(refused -> refused
-                .filter(why -> why.cause() == Cause.INPUTS_MISSING_OR_SPENT || why.cause() == Cause.INVALID)
-                .isPresent())).orElseGet(() -> chain.unmined(coin.txid()).thenApply(Optional::isEmpty));
+        CompletionStage<Boolean> impossible = parent.map(raw -> chain.publish(raw).thenApply(answer ->
+                answer instanceof Published.Rejected why
+                        && (why.cause() == Cause.INPUTS_MISSING_OR_SPENT || why.cause() == Cause.INVALID)))
+                .orElseGet(() -> chain.unmined(coin.txid()).thenApply(Optional::isEmpty));
         return impossible.thenCompose(gone -> gone ? chain.unspentOutput(coin).thenApply(Optional::isEmpty) : no());
     }
 
