@@ -80,6 +80,7 @@ final class SeedCoins {
 
     private void restore(WalletState.Read read) {
         read.coins().forEach(ledger::restore);
+        ledger.recall(read.upTo().height());
         recent.add(read.upTo());
         tipHeight = read.upTo().height();
     }
@@ -122,6 +123,10 @@ final class SeedCoins {
         }
     }
 
+    synchronized void caughtUp() {
+        ledger.caughtUp();
+    }
+
     private int taken() {
         return Arrays.stream(Branch.values()).mapToInt(keys::next).sum();
     }
@@ -158,9 +163,7 @@ final class SeedCoins {
     synchronized void disconnect(Block block) {
         tipHeight = block.height() - 1;
         recent.remove(block.tip());
-        for (ChainTransaction tx : block.transactions().reversed()) {
-            ledger.disconnected(tx);
-        }
+        block.transactions().reversed().forEach(ledger::disconnected);
     }
 
     synchronized void see(ChainTransaction transaction) {
@@ -231,8 +234,7 @@ final class SeedCoins {
 
     synchronized List<Shown> shown(List<OwnOutput> unspent) {
         Set<OutPoint> locked = locked();
-        return unspent.stream()
-                .map(output -> new Shown(unspent(output), locked.contains(output.outPoint()))).toList();
+        return unspent.stream().map(output -> new Shown(unspent(output), locked.contains(output.outPoint()))).toList();
     }
 
     private Unspent unspent(OwnOutput output) {

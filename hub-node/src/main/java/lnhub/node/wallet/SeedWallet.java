@@ -111,6 +111,7 @@ public final class SeedWallet implements Wallet {
         @Override
         public void upToDate(boolean recent) {
             if (!ready.isDone()) {
+                coins.caughtUp();
                 publishAgain();
                 mempool.look();
                 ready.completeAsync(() -> null);

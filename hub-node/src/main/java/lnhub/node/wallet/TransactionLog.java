@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import lnhub.actors.chain.Block;
@@ -84,6 +85,28 @@ public final class TransactionLog implements WalletLedger.Listener {
     }
 
     @Override
+    public void unmined(Bytes32 txid) {
+        write(() -> {
+            WalletTransactions.Row row = table.find(txid).filter(listed -> listed.height() > 0).orElse(null);
+            if (row != null) {
+                table.put(new WalletTransactions.Row(txid, WalletTransactions.UNCONFIRMED, Bytes32.ZEROES, row.timeS(),
+                        row.amountSat(), row.feeSat(), row.claim(), row.ourInputs(), row.ourOutputs(), row.raw()));
+                changed.accept(txid);
+            }
+        });
+    }
+
+    @Override
+    public void recall(int height, BiConsumer<ChainTransaction, Boolean> each) {
+        write(() -> table.page(height + 1, Integer.MAX_VALUE, true, 0, WalletTransactions.MAX_LIMIT).stream()
+                .filter(row -> row.raw().length() > 0).forEach(row -> {
+                    ChainTransaction tx = ChainTransaction.parse(row.raw());
+                    each.accept(tx, row.ourInputs().cardinality() == tx.inputs().size()
+                            && row.ourOutputs().cardinality() < tx.outputs().size());
+                }));
+    }
+
+    @Override
     public void gone(Bytes32 txid) {
         write(() -> table.remove(txid));
     }
@@ -92,7 +115,7 @@ public final class TransactionLog implements WalletLedger.Listener {
         try {
             write.run();
         } catch (SQLException | RuntimeException failed) {
-            LOG.warn("the list of the wallet's transactions lacks one: {}", failed.toString());
+            LOG.warn("the list of the wallet's transactions may be out of date: {}", failed.toString());
         }
     }
 }

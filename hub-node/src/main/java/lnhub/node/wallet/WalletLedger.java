@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -50,7 +51,7 @@ final class WalletLedger {
 
     private static final class Entry {
         final ChainTransaction tx;
-        State state = State.GONE;
+        State state = State.ABSENT;
         int height;
         /** It pays others with coins of ours alone. Remembered, since a reorganisation can take the coins away. */
         boolean payment;
@@ -87,6 +88,14 @@ final class WalletLedger {
 
         /** @param height of its block, 0 while it is in none @param own which outputs are ours, spent or not */
         default void put(ChainTransaction tx, int height, Function<OutPoint, Optional<OwnOutput>> own) {
+        }
+
+        /** It stays as it is listed, but is in no block. */
+        default void unmined(Bytes32 txid) {
+        }
+
+        /** What is listed in no block or above this height, each with whether it is a payment. */
+        default void recall(int height, BiConsumer<ChainTransaction, Boolean> each) {
         }
 
         /** It is listed no longer. */
@@ -147,6 +156,20 @@ final class WalletLedger {
                 () -> new IllegalArgumentException("the coin " + coin.outPoint() + " is paid to no key of the wallet"));
         outputs.put(coin.outPoint(),
                 new OwnOutput(coin.outPoint(), coin.output(), path, coin.height(), coin.coinbase()));
+    }
+
+    /** What was listed before the start, after the last block that is not read again, is absent until it is seen. */
+    void recall(int height) {
+        listener.recall(height, (tx, payment) -> {
+            Entry entry = new Entry(tx);
+            entry.payment = payment;
+            index(entry);
+        });
+    }
+
+    /** All blocks are read: of what was recalled and is in none of them only payments stay listed. */
+    void caughtUp() {
+        in(State.ABSENT).forEach(entry -> move(entry, entry.payment ? State.ABSENT : State.GONE, 0));
     }
 
     List<OwnOutput> unspent() {
@@ -240,7 +263,6 @@ final class WalletLedger {
         index(entry);
         if (entry.counts()) {
             outPoints(entry.tx).forEach(outPoint -> receive(entry, outPoint));
-            list(entry);
             children(entry).stream().filter(child -> child.state == State.WAITING).forEach(this::list);
         } else {
             children(entry).forEach(this::leave);
@@ -249,6 +271,8 @@ final class WalletLedger {
         if (to == State.GONE) {
             unindex(entry);
             listener.gone(entry.tx.txid());
+        } else {
+            list(entry);
         }
     }
 
@@ -266,8 +290,10 @@ final class WalletLedger {
     private void list(Entry entry) {
         boolean allOurs = inputs(entry.tx).allMatch(outputs::containsKey);
         entry.payment |= allOurs && !paysUsAlone(entry.tx);
-        if (allOurs || !entry.payment) {
+        if (entry.state == State.MINED || entry.counts() && (allOurs || !entry.payment)) {
             listener.put(entry.tx, entry.height, this::own);
+        } else {
+            listener.unmined(entry.tx.txid());
         }
     }
 
