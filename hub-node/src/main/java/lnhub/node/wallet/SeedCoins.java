@@ -115,7 +115,7 @@ final class SeedCoins {
         remember(block.tip());
         boolean buried = reservedCoins.removeIf(this::isBuried);
         if (buried || taken != taken() || tipHeight % KEEP_EVERY == 0) {
-            ledger.prune(tipHeight);
+            ledger.prune(tipHeight, txid -> reservedCoins.funded(txid).isPresent());
             reservedCoins.save();
         }
         if (caughtUp) {

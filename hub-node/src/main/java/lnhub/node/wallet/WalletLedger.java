@@ -206,7 +206,7 @@ final class WalletLedger {
 
     void confirmed(ChainTransaction tx, int height) {
         if (concernsUs(tx)) {
-            rivals(tx).forEach(this::strike);
+            rivals(tx).forEach(this::leave);
             move(entry(tx.txid()).orElseGet(() -> new Entry(tx)), State.MINED, height);
         }
     }
@@ -214,7 +214,7 @@ final class WalletLedger {
     /** A later conflicting one replaces an earlier one, as in the mempool; never one that is in a block. */
     void unconfirmed(ChainTransaction tx) {
         if (!has(tx.txid()) && concernsUs(tx) && rivals(tx).stream().noneMatch(rival -> rival.state == State.MINED)) {
-            rivals(tx).forEach(rival -> forget(rival.tx.txid()));
+            rivals(tx).forEach(this::leave);
             move(entry(tx.txid()).orElseGet(() -> new Entry(tx)), State.WAITING, 0);
         }
     }
@@ -233,8 +233,15 @@ final class WalletLedger {
         entry(txid).filter(entry -> entry.state == State.WAITING).ifPresent(entry -> move(entry, State.GONE, 0));
     }
 
-    /** Drops what no longer matters: what was mined long ago, and the coins that it spent. */
-    void prune(int tipHeight) {
+    /**
+     * Drops what no longer matters: payments that a buried rival excludes, and what was mined long ago with its coins.
+     *
+     * @param kept whether the wallet still publishes a transaction, which would then come back as a stranger's
+     */
+    void prune(int tipHeight, Predicate<Bytes32> kept) {
+        in(State.ABSENT).filter(entry -> inputs(entry.tx).flatMap(coin -> spentAt(coin).stream())
+                .anyMatch(height -> tipHeight - height + 1 >= ReservedCoins.BURIED))
+                .forEach(beaten -> strike(beaten, kept));
         in(State.MINED).filter(entry -> tipHeight - entry.height > FORGET_AFTER).forEach(old -> {
             inputs(old.tx).forEach(outputs::remove);
             unindex(old);
@@ -250,10 +257,12 @@ final class WalletLedger {
         }
     }
 
-    /** The chain excludes it, and all that spend its outputs. */
-    private void strike(Entry entry) {
-        children(entry).forEach(this::strike);
-        move(entry, State.GONE, 0);
+    /** With all that spend its outputs. It goes last, so that those which are still kept are found later. */
+    private void strike(Entry entry, Predicate<Bytes32> kept) {
+        children(entry).forEach(child -> strike(child, kept));
+        if (children(entry).isEmpty() && !kept.test(entry.tx.txid())) {
+            move(entry, State.GONE, 0);
+        }
     }
 
     /** The one transition: outputs, descendants and the list follow from the new state. */
