@@ -8,7 +8,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -49,6 +51,14 @@ public final class LoadBalancer implements AutoCloseable {
     /** From now on connections go to these. Those there are stay where they are. */
     public void behind(List<InetSocketAddress> processes) {
         behind = List.copyOf(processes);
+    }
+
+    /** Where the connections that there are have gone, by the port that the process sees them come from. */
+    Map<Integer, InetSocketAddress> led() {
+        Map<Integer, InetSocketAddress> led = new HashMap<>();
+        open.stream().filter(socket -> socket.isConnected() && socket.getLocalPort() != server.getLocalPort())
+                .forEach(socket -> led.put(socket.getLocalPort(), (InetSocketAddress) socket.getRemoteSocketAddress()));
+        return led;
     }
 
     /** From now on connections from there are closed, those that there are too. */

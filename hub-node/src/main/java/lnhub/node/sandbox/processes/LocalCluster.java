@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import lnhub.node.NodeFile;
@@ -307,6 +308,11 @@ public final class LocalCluster implements AutoCloseable {
     /** What peers dial. */
     public InetSocketAddress address() {
         return loadBalancer.address();
+    }
+
+    /** To which process each peer's connection has gone, by the port that the process sees it come from. */
+    public Map<Integer, InetSocketAddress> led() {
+        return loadBalancer.led();
     }
 
     /** Of the API, whichever process answers. */
