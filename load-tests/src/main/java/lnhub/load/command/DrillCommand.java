@@ -80,7 +80,7 @@ public final class DrillCommand implements Callable<Integer> {
             if (json) {
                 terminal.printJson(report);
             }
-            return report.held() ? 0 : 1;
+            return report.exitStatus();
         });
     }
 }

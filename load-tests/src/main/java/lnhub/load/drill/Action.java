@@ -16,6 +16,7 @@ public enum Action {
         @Override
         void happen(Stage stage) throws IOException, InterruptedException {
             int victim = stage.anyProcess();
+            stage.turnTo(victim);
             stage.note("process " + (victim + 1) + " is killed");
             stage.cluster().kill(victim);
         }
@@ -26,6 +27,7 @@ public enum Action {
         void happen(Stage stage) throws IOException, InterruptedException {
             int victim = stage.anyProcess();
             HubProcess process = stage.cluster().process(victim);
+            stage.turnTo(victim);
             stage.note("process " + (victim + 1) + " is frozen");
             stage.cluster().freeze(victim);
             stage.awaitPayments("payments settle over every channel without it");
@@ -44,11 +46,15 @@ public enum Action {
             HubProcess alone = stage.cluster().process(victim);
             List<HubProcess> others = IntStream.range(0, stage.cluster().size()).filter(i -> i != victim)
                     .mapToObj(stage.cluster()::process).toList();
+            stage.turnTo(victim);
             stage.note("process " + (victim + 1) + " is cut off from the others");
             stage.cluster().cutOff(victim);
             // Whoever asks the database first goes on: on a busy machine that may be the one.
             stage.until("one side to end",
                     () -> !alone.isAlive() || others.stream().noneMatch(HubProcess::isAlive));
+            if (alone.isAlive()) {
+                others.forEach(stage::touch);
+            }
             stage.awaitPayments("payments settle over every channel");
             stage.note("all reach each other again");
             stage.cluster().mend();
@@ -62,6 +68,7 @@ public enum Action {
                 if (i > 0) {
                     stage.awaitSettled();
                 }
+                stage.turnTo(i);
                 stage.note("process " + (i + 1) + " is stopped");
                 stage.cluster().retire(i);
             }
@@ -71,9 +78,11 @@ public enum Action {
     SCALE {
         @Override
         void happen(Stage stage) throws IOException, InterruptedException {
+            stage.turn();
             stage.note("a process is added");
             stage.cluster().grow();
             stage.awaitSettled();
+            stage.turnTo(stage.cluster().size() - 1);
             stage.note("it is taken away again");
             stage.cluster().shrink();
         }
@@ -127,6 +136,11 @@ public enum Action {
     /** Whether it takes a second process to get over it. */
     boolean needsOthers() {
         return this == FREEZE || this == PARTITION;
+    }
+
+    /** Whether the hub is told before, and can hand over. */
+    boolean isPlanned() {
+        return this == ROLLING || this == SCALE;
     }
 
     /** All but what needs a system that this is not. */

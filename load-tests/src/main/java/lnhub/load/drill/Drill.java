@@ -6,9 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import lnhub.load.flood.Flood;
 import lnhub.load.flood.FloodedHub;
@@ -19,17 +20,20 @@ import lnhub.node.sandbox.processes.Folders;
 /** Payments through a hub of several processes, while things happen to it one after another. */
 public final class Drill {
     private static final long TELL_SECONDS = 10;
+    private static final long LOOK_MS = 20;
+    /** For ten seconds, and as long as the hub takes to refuse them. */
+    private static final int RETRIES = 50;
 
     private final DrillSettings settings;
     private final Consumer<String> progress;
-    private final Gaps gaps = new Gaps();
+    private final Gaps gaps = new Gaps(System::nanoTime);
     private final Flood flood;
 
     /** @param progress is told what happens, a line at a time */
     public Drill(DrillSettings settings, Consumer<String> progress) {
         this.settings = settings;
         this.progress = progress;
-        this.flood = new Flood(settings.flood(), gaps::settled);
+        this.flood = new Flood(settings.flood(), RETRIES, gaps);
     }
 
     /**
@@ -44,7 +48,7 @@ public final class Drill {
             progress.accept("warming up");
             flood.warmUp();
             hub.settleIn();
-            Stage stage = new Stage(hub, gaps, settings.seed(), progress);
+            Stage stage = new Stage(hub, gaps, flood.measurements(), settings.seed(), progress);
             Reckoning reckoning = new Reckoning(hub, flood);
             DrillReport report = reckoning.report(settings, perform(hub, stage), stage);
             held = report.held();
@@ -61,8 +65,9 @@ public final class Drill {
     private List<DrillReport.Act> perform(FloodedHub hub, Stage stage) throws IOException, InterruptedException {
         List<DrillReport.Act> acts = new ArrayList<>();
         try (Surroundings _ = hub.surroundings(flood.measurements());
-                ExecutorService thread = Executors.newSingleThreadExecutor()) {
-            Future<Void> payments = thread.submit(() -> {
+                ScheduledExecutorService threads = Executors.newScheduledThreadPool(2)) {
+            threads.scheduleWithFixedDelay(gaps::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+            Future<Void> payments = threads.submit(() -> {
                 flood.run();
                 return null;
             });
@@ -78,7 +83,7 @@ public final class Drill {
                 }
                 payments.get();
             } finally {
-                thread.shutdownNow();
+                threads.shutdownNow();
             }
         } catch (ExecutionException failed) {
             throw new IllegalStateException("the payments have failed", failed);

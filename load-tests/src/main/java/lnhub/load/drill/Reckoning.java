@@ -2,67 +2,65 @@ package lnhub.load.drill;
 
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import lnhub.load.flood.Conservation;
 import lnhub.load.flood.Flood;
 import lnhub.load.flood.FloodedHub;
 import lnhub.load.peer.Closures;
+import lnhub.load.peer.JournalRows;
+import lnhub.load.peer.Journaled;
 import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.report.DrillReport;
 import lnhub.ops.hubrpc.ChannelBalanceMsat;
 
-/** What is left when all payments are over: in the eyes of the hub, of its peers and of the chain. */
+/** Asks what is left when all payments are over: the hub, its journal, its peers and the chain. */
 final class Reckoning {
     private final FloodedHub hub;
     private final Flood flood;
+    private final JournalRows journal;
     private final int height;
+    /** The last answer counts: one more question might get none. */
+    private Accounts accounts;
 
     /** Before anything happens. */
     Reckoning(FloodedHub hub, Flood flood) throws InterruptedException {
         this.hub = hub;
         this.flood = flood;
+        this.journal = new JournalRows(hub.hub().cluster().orElseThrow().database());
         this.height = hub.hub().coins().height();
     }
 
     DrillReport report(DrillSettings settings, List<DrillReport.Act> acts, Stage stage)
             throws IOException, InterruptedException {
-        Conservation conservation = hub.conservation();
-        // The last answer counts: one more question might get none.
-        Map<String, ChannelBalanceMsat> channels = new HashMap<>();
         stage.until("the channels to come to rest", () -> {
-            channels.clear();
-            channels.putAll(channels());
-            return conservation.isAtRest() && conservation.faults(channels).isEmpty();
+            accounts = ask();
+            return hub.conservation().isAtRest() && accounts.faults().isEmpty();
         });
-        List<String> faults = new ArrayList<>(stage.wrong());
-        faults.addAll(flood.measurements().wrong());
-        faults.addAll(hub.crowd().faults());
-        faults.addAll(conservation.faults(channels));
-        Closures closures = Closures.since(height, hub.hub().coins(), hub.crowd().peers());
-        return new DrillReport(settings.seed(), settings.nodes(), flood.measurements().settled(),
-                flood.measurements().failed(), acts, conservation.lostMsat(channels), stuckHtlcs(channels),
-                closures.all(), flood.doubleForwards(), closures.revoked(), faults);
+        List<String> wrong = new ArrayList<>(stage.wrong());
+        wrong.addAll(hub.crowd().faults());
+        return accounts.report(settings, acts, flood, Closures.since(height, hub.hub().coins(), hub.crowd().peers()),
+                wrong);
+    }
+
+    private Accounts ask() throws IOException {
+        List<SyntheticChannel> channels = hub.crowd().peers().stream().flatMap(peer -> peer.channels().stream())
+                .toList();
+        try {
+            return new Accounts(channels, hub.conservation(), said(), Journaled.of(journal.channels(), channels));
+        } catch (SQLException refused) {
+            throw new IOException("the hub's journal cannot be read", refused);
+        }
     }
 
     /** None while a process of the hub does not answer. */
-    private Map<String, ChannelBalanceMsat> channels() {
+    private Map<String, ChannelBalanceMsat> said() {
         try {
             return hub.hub().channels();
         } catch (StatusRuntimeException | NoSuchElementException notNow) {
             return Map.of();
         }
-    }
-
-    private long stuckHtlcs(Map<String, ChannelBalanceMsat> channels) {
-        return hub.crowd().peers().stream().flatMap(peer -> peer.channels().stream())
-                .mapToLong(channel -> Math.max(channel.htlcs(), ofHub(channels, channel))).sum();
-    }
-
-    private static int ofHub(Map<String, ChannelBalanceMsat> channels, SyntheticChannel channel) {
-        return channels.getOrDefault(channel.point(), ChannelBalanceMsat.getDefaultInstance()).getHtlcs();
     }
 }

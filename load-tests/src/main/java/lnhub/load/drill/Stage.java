@@ -7,47 +7,53 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import lnhub.load.drill.Gaps.Longest;
 import lnhub.load.flood.FloodedHub;
 import lnhub.load.flood.HubUnderTest;
+import lnhub.load.flood.Measurements;
 import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.peer.SyntheticPeer;
 import lnhub.load.report.DrillReport;
 import lnhub.node.sandbox.processes.Await;
+import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.ops.hubrpc.Member;
-import org.HdrHistogram.Histogram;
 
 /** The hub's processes while something happens to them, and what is seen of it. Whatever ends is started again. */
 final class Stage {
     private static final long PATIENCE_SECONDS = 120;
     private static final int CHANNELS_A_SECOND = 20;
-    private static final double NANOS_PER_MS = 1e6;
 
     private final HubUnderTest hub;
     private final LocalCluster cluster;
     private final Supplier<List<Member>> members;
-    /** Those that payments go over. */
-    private final List<SyntheticChannel> busy;
+    /** Those that pay and are paid. */
+    private final List<SyntheticPeer> payers;
     private final long patienceSeconds;
     private final BooleanSupplier goOn;
     private final Gaps gaps;
+    private final Measurements payments;
     private final SplittableRandom chance;
     private final Timeline timeline;
     private final List<String> wrong = new ArrayList<>();
+    private Disturbance disturbance;
 
     /**
      * @param gaps are told of payments
      * @param progress is told what happens, a line at a time
      */
-    Stage(FloodedHub hub, Gaps gaps, long seed, Consumer<String> progress) {
+    Stage(FloodedHub hub, Gaps gaps, Measurements payments, long seed, Consumer<String> progress) {
         this.hub = hub.hub();
         this.cluster = this.hub.cluster().orElseThrow();
         this.members = this.hub::members;
-        this.busy = hub.payers().stream().flatMap(peer -> peer.channels().stream()).toList();
+        this.payers = hub.payers();
+        this.payments = payments;
+        List<SyntheticChannel> busy = payers.stream().flatMap(peer -> peer.channels().stream()).toList();
         List<SyntheticChannel> channels = hub.crowd().peers().stream().flatMap(peer -> peer.channels().stream())
                 .toList();
         this.patienceSeconds = PATIENCE_SECONDS + channels.size() / CHANNELS_A_SECOND;
@@ -75,6 +81,27 @@ final class Stage {
         return chance.nextInt(cluster.size());
     }
 
+    /** Just before something happens to processes, and again before each next step: it notes what is where. */
+    void turn() throws IOException, InterruptedException {
+        AtomicReference<Whereabouts> now = new AtomicReference<>(Whereabouts.UNKNOWN);
+        until("the hub to say what is where", () -> {
+            Whereabouts.ask(hub).ifPresent(now::set);
+            return now.get() != Whereabouts.UNKNOWN;
+        });
+        disturbance.turn(now.get());
+    }
+
+    /** The same, when it happens to this one. */
+    void turnTo(int index) throws IOException, InterruptedException {
+        turn();
+        touch(cluster.process(index));
+    }
+
+    /** What it hosted when the turn began, or had the connection of, is not elsewhere. */
+    void touch(HubProcess process) {
+        disturbance.touch(process.pid());
+    }
+
     /** For the timeline. */
     void note(String what) {
         timeline.note(what);
@@ -88,17 +115,25 @@ final class Stage {
     /** Lets it happen, and waits until the hub has got over it, and for so many seconds at least. */
     DrillReport.Act perform(Action action, long seconds) throws IOException, InterruptedException {
         timeline.begin();
-        gaps.begin(busy);
+        disturbance = new Disturbance(payers, gaps);
+        long settled = payments.settled();
+        long retried = payments.retried();
+        long failed = payments.unpaid();
         action.happen(this);
         awaitRecovery();
+        // Else the next action would be blamed for those that fail.
+        long recovered = System.nanoTime();
+        until("the payments of that time to end", () -> gaps.haveEnded(recovered));
         pause(seconds - (long) timeline.seconds());
-        Histogram longest = gaps.longest();
-        gaps.standstills().forEach(timeline::standstill);
+        turn();
+        gaps.silences().forEach(timeline::silence);
         List<Path> logs = IntStream.range(0, cluster.size()).mapToObj(i -> cluster.folder(i).resolve("hub.log"))
                 .toList();
-        return new DrillReport.Act(action.toString(), timeline.seconds(),
-                longest.getValueAtPercentile(50) / NANOS_PER_MS, longest.getValueAtPercentile(99) / NANOS_PER_MS,
-                longest.getMaxValue() / NANOS_PER_MS, timeline.steps(logs));
+        DrillReport.Spread gap = disturbance.ofAll(Longest::gapNanos);
+        return new DrillReport.Act(action.toString(), timeline.seconds(), payments.settled() - settled,
+                payments.retried() - retried, payments.unpaid() - failed, gap.p50Ms(), gap.p99Ms(), gap.maxMs(),
+                disturbance.ofAll(Longest::standstillNanos), disturbance.elsewhere(Longest::gapNanos),
+                disturbance.elsewhere(Longest::standstillNanos), timeline.steps(logs));
     }
 
     /** Until a payment has settled over every channel that is not over yet now. @param means for the timeline */

@@ -78,7 +78,7 @@ final class Timeline {
     }
 
     /** One that is over. */
-    void standstill(Gaps.Standstill still) {
+    void silence(Gaps.Silence still) {
         double ago = (System.nanoTime() - still.beganNanos()) / NANOS;
         steps.add(new Step(seconds() - ago, String.format(Locale.ROOT,
                 "no payment over %d channels for up to %.1f s", still.channels(), still.longestNanos() / NANOS)));

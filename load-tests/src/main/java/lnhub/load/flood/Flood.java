@@ -1,5 +1,6 @@
 package lnhub.load.flood;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -9,10 +10,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Consumer;
 import lnhub.load.flood.Payment.Kind;
 import lnhub.load.flood.Payment.Outcome;
 import lnhub.load.peer.SyntheticChannel;
+import lnhub.load.peer.SyntheticPeer;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.onion.HopPayload;
@@ -26,6 +27,7 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     private static final long SECOND = 1_000_000_000;
     private static final long STALL_SECONDS = 120;
     private static final long AGAIN_MS = 5;
+    private static final long RETRY_MS = 200;
 
     private final FloodSettings settings;
     private final ScheduledExecutorService threads =
@@ -34,7 +36,8 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     /** Over which channel the hub has passed on those that are under way. */
     private final Map<Bytes32, SyntheticChannel> lastHops = new ConcurrentHashMap<>();
     private final LongAdder doubleForwards = new LongAdder();
-    private final Consumer<SyntheticChannel> settledOver;
+    private final int retries;
+    private final Onlooker onlooker;
     private final AtomicLong arrivals = new AtomicLong();
     private final Measurements measurements = new Measurements();
     private volatile Planner planner;
@@ -43,10 +46,33 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     private volatile boolean measured;
     private volatile long lastEndNanos;
 
-    /** @param settledOver is told of both channels of each payment that has settled */
-    public Flood(FloodSettings settings, Consumer<SyntheticChannel> settledOver) {
+    /** The channels that a payment asks for; others of the same peers may stand in. */
+    public record Wish(SyntheticChannel from, SyntheticChannel to, long dueNanos) {
+    }
+
+    /** Is told of each payment that leaves at its own time: once, however many attempts it takes. */
+    public interface Onlooker {
+        default void began(Wish wish) {
+        }
+
+        /** @param settledOver both channels, or none when it has failed */
+        default void ended(Wish wish, List<SyntheticChannel> settledOver) {
+        }
+    }
+
+    /** Each payment has one attempt. */
+    public Flood(FloodSettings settings) {
+        this(settings, 0, new Onlooker() { });
+    }
+
+    /**
+     * @param retries how often a payment that leaves at its own time is tried again, {@link #RETRY_MS} after the hub
+     *     has refused it or it could not leave
+     */
+    public Flood(FloodSettings settings, int retries, Onlooker onlooker) {
         this.settings = settings;
-        this.settledOver = settledOver;
+        this.retries = retries;
+        this.onlooker = onlooker;
     }
 
     /** @param conservation is told of every payment that has settled */
@@ -139,19 +165,35 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
 
     private void send(long dueNanos) {
         Optional<Payment> made = planner.next(dueNanos, measured);
-        if (made.filter(this::leave).isPresent()) {
-            if (made.get().kind() == Kind.HELD && !(settings.arrival().isOpen() && made.get().measured())) {
+        if (settings.arrival().isOpen() && measured) {
+            made.ifPresentOrElse(this::sendAtItsTime, () -> {
+                measurements.ended(Outcome.UNSENT, dueNanos, System.nanoTime());
+                quota.over();
+            });
+        } else if (made.filter(this::leave).isPresent()) {
+            if (made.get().kind() == Kind.HELD) {
                 // Whoever jams does not keep others from paying: the payee's slots are another matter.
                 threads.execute(this::sendNext);
             }
-        } else if (settings.arrival().isOpen() && measured) {
-            measurements.ended(Outcome.UNSENT, dueNanos, System.nanoTime());
-            quota.over();
-        } else if (quota.isStopped()) {
-            quota.over();
         } else {
-            threads.schedule(() -> send(dueNanos), AGAIN_MS, TimeUnit.MILLISECONDS);
+            made.ifPresent(payment -> payment.payee().release(payment.amountMsat()));
+            if (quota.isStopped()) {
+                quota.over();
+            } else {
+                threads.schedule(() -> send(dueNanos), AGAIN_MS, TimeUnit.MILLISECONDS);
+            }
         }
+    }
+
+    void sendAtItsTime(Payment payment) {
+        onlooker.began(payment.wish());
+        if (!leave(payment)) {
+            retry(payment, 0, Outcome.UNSENT);
+        }
+    }
+
+    private boolean leavesAtItsTime(Payment payment) {
+        return settings.arrival().isOpen() && payment.measured();
     }
 
     private boolean leave(Payment payment) {
@@ -161,9 +203,29 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
                 payment.onion().onion()));
         if (!left) {
             underWay.remove(payment.hash());
-            payment.payee().release(payment.amountMsat());
         }
         return left;
+    }
+
+    /** @param used retries so far. @param outcome if there is none left */
+    private void retry(Payment payment, int used, Outcome outcome) {
+        if (used >= retries) {
+            end(payment, outcome, List.of());
+            return;
+        }
+        if (used == 0) {
+            measurements.retry();
+        }
+        threads.schedule(() -> {
+            // What cannot arrive is not sent: hundreds of refusals a second would be what slows the hub down.
+            if (!isUp(payment.payer()) || !isUp(payment.payee()) || !leave(planner.again(payment, used + 1))) {
+                retry(payment, used + 1, outcome);
+            }
+        }, RETRY_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private static boolean isUp(SyntheticPeer peer) {
+        return peer.channels().stream().anyMatch(SyntheticChannel::isUp);
     }
 
     @Override
@@ -174,7 +236,6 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
             return;
         }
         lastEndNanos = System.nanoTime();
-        payment.payee().release(payment.amountMsat());
         SyntheticChannel lastHop = lastHops.remove(paymentHash);
         Outcome outcome = payment.outcome(settlement);
         if (outcome == Outcome.WRONG || outcome == Outcome.REFUSED && !mayRefuse()) {
@@ -182,13 +243,22 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
         }
         if (outcome == Outcome.SETTLED) {
             conservation.settled(payment);
-            settledOver.accept(channel);
-            settledOver.accept(lastHop);
         }
+        if (outcome == Outcome.REFUSED && leavesAtItsTime(payment)) {
+            retry(payment, payment.retries(), outcome);
+        } else {
+            end(payment, outcome, outcome == Outcome.SETTLED ? List.of(channel, lastHop) : List.of());
+        }
+    }
+
+    private void end(Payment payment, Outcome outcome, List<SyntheticChannel> settledOver) {
+        payment.payee().release(payment.amountMsat());
         if (payment.measured()) {
-            measurements.ended(outcome, payment.dueNanos(), lastEndNanos);
+            measurements.ended(outcome, payment.dueNanos(), System.nanoTime());
         }
-        if (payment.kind() != Kind.HELD && !(settings.arrival().isOpen() && payment.measured())) {
+        if (leavesAtItsTime(payment)) {
+            onlooker.ended(payment.wish(), settledOver);
+        } else if (payment.kind() != Kind.HELD) {
             threads.execute(this::sendNext);
         }
         quota.over();

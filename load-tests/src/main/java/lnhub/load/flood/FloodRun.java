@@ -29,7 +29,7 @@ public final class FloodRun {
     public FloodRun(FloodSettings settings, Consumer<String> progress) {
         this.settings = settings.recorded();
         this.progress = progress;
-        this.flood = new Flood(settings, channel -> { });
+        this.flood = new Flood(settings);
     }
 
     /** Nothing new is sent; the report is about what there was. By any thread. */

@@ -148,9 +148,17 @@ public final class HubUnderTest implements AutoCloseable {
     }
 
     /** Of the processes that run now. */
-    private synchronized List<NodeClient> clients() {
-        return apis.get().stream().map(api -> clients.computeIfAbsent(api,
-                it -> own(NodeClient.of(it.address(), it.folder())))).toList();
+    private List<NodeClient> clients() {
+        return apis.get().stream().map(this::client).toList();
+    }
+
+    private synchronized NodeClient client(Api api) {
+        return clients.computeIfAbsent(api, _ -> own(NodeClient.of(api.address(), api.folder())));
+    }
+
+    /** One that this process answers. */
+    public NodeClient client(NodeFile process) {
+        return client(new Api(process.grpc(), process.folder()));
     }
 
     /** One that its processes answer. */

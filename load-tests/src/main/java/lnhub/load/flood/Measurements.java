@@ -18,6 +18,7 @@ public final class Measurements {
     private final long[] outcomes = new long[Outcome.values().length];
     private final List<long[]> seconds = new ArrayList<>();
     private final List<String> wrong = new ArrayList<>();
+    private long retried;
     private long beganNanos;
     private long endedNanos;
 
@@ -61,6 +62,20 @@ public final class Measurements {
     /** Whatever has left and was not paid. */
     public synchronized long failed() {
         return ended() - settled() - count(Outcome.UNSENT);
+    }
+
+    /** The same, with what could not even leave. */
+    public synchronized long unpaid() {
+        return ended() - settled();
+    }
+
+    synchronized void retry() {
+        retried++;
+    }
+
+    /** Payments whose first attempt has failed, or could not leave, however they have ended. */
+    public synchronized long retried() {
+        return retried;
     }
 
     synchronized long ended() {

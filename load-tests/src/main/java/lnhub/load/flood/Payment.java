@@ -2,6 +2,7 @@ package lnhub.load.flood;
 
 import java.util.List;
 import java.util.Optional;
+import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.peer.SyntheticPeer;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.crypto.Hashes;
@@ -13,14 +14,17 @@ import lnhub.protocol.units.Bytes32;
 /**
  * One payment of a flood, from a peer through the hub to another.
  *
+ * @param named the payee's channel that the hub is asked for
  * @param feeMsat what the hub takes
  * @param firstExpiry block height at which the payer's HTLC ends
  * @param finalExpiry the same of the payee's
  * @param dueNanos when it should have left
  * @param measured whether it counts, or only warms the hub up
+ * @param retries how many came before this attempt
  */
-record Payment(Kind kind, SyntheticPeer payer, SyntheticPeer payee, long amountMsat, long feeMsat, Bytes32 preimage,
-        Bytes32 hash, long firstExpiry, long finalExpiry, BuiltOnion onion, long dueNanos, boolean measured) {
+record Payment(Kind kind, SyntheticPeer payer, SyntheticPeer payee, SyntheticChannel named, long amountMsat,
+        long feeMsat, Bytes32 preimage, Bytes32 hash, long firstExpiry, long finalExpiry, BuiltOnion onion,
+        long dueNanos, boolean measured, int retries) {
 
     enum Kind {
         /** To be settled. */
@@ -43,6 +47,11 @@ record Payment(Kind kind, SyntheticPeer payer, SyntheticPeer payee, long amountM
         /** Its payer had no room for it. */
         UNSENT,
         WRONG
+    }
+
+    /** The same for all its attempts. */
+    Flood.Wish wish() {
+        return new Flood.Wish(payer.channels().getFirst(), named, dueNanos);
     }
 
     Outcome outcome(Settlement settlement) {

@@ -33,6 +33,11 @@ final class Planner {
     private final AtomicInteger turn = new AtomicInteger();
     private volatile int height;
 
+    /** What all attempts of a payment have in common. */
+    private record Order(Kind kind, SyntheticPeer payer, SyntheticPeer payee, SyntheticChannel named, long amountMsat,
+            long dueNanos, boolean measured) {
+    }
+
     Planner(FloodSettings settings, PublicKey hubId, List<SyntheticPeer> peers) {
         this.settings = settings;
         this.hubId = hubId;
@@ -79,11 +84,19 @@ final class Planner {
         }
         boolean jams = senders.indexOf(payer) >= senders.size() - settings.failures().jammers();
         Kind kind = jams ? Kind.HELD : kind(chance.nextDouble());
-        Optional<Payment> payment = make(kind, payer, payee, amountMsat, dueNanos, measured, chance);
+        SyntheticChannel named = payee.channels().get(chance.nextInt(payee.channels().size()));
+        Optional<Payment> payment = make(new Order(kind, payer, payee, named, amountMsat, dueNanos, measured), 0,
+                chance);
         if (payment.isEmpty()) {
             payee.release(amountMsat);
         }
         return payment;
+    }
+
+    /** With a hash of its own, so that no HTLC may ever arrive twice. The payee's room is still kept for it. */
+    Payment again(Payment failed, int retries) {
+        return make(new Order(failed.kind(), failed.payer(), failed.payee(), failed.named(), failed.amountMsat(),
+                failed.dueNanos(), failed.measured()), retries, split()).orElseThrow();
     }
 
     private int popular(SplittableRandom chance) {
@@ -110,9 +123,10 @@ final class Planner {
         return left < 0 ? Kind.FAILS_AT_HUB : left < settings.failures().held() ? Kind.HELD : Kind.PAID;
     }
 
-    private Optional<Payment> make(Kind kind, SyntheticPeer payer, SyntheticPeer payee, long amountMsat, long dueNanos,
-            boolean measured, SplittableRandom chance) {
-        SyntheticChannel channel = payee.channels().get(chance.nextInt(payee.channels().size()));
+    private Optional<Payment> make(Order order, int retries, SplittableRandom chance) {
+        SyntheticPeer payee = order.payee;
+        SyntheticChannel channel = order.named;
+        long amountMsat = order.amountMsat;
         Optional<ChannelUpdate> policy = payee.policy(channel);
         if (policy.isEmpty()) {
             return Optional.empty();
@@ -122,14 +136,15 @@ final class Planner {
         long finalExpiry = height + FINAL_CLTV_DELTA + settings.heldBlocks();
         long feeMsat = RelayPolicy.feeMsat(policy.get().feeBaseMsat(), policy.get().feeProportionalMillionths(),
                 amountMsat);
-        HopPayload forHub = new HopPayload.Forward(kind == Kind.FAILS_AT_HUB ? NOWHERE : channel.place(), amountMsat,
-                finalExpiry);
+        HopPayload forHub = new HopPayload.Forward(order.kind == Kind.FAILS_AT_HUB ? NOWHERE : channel.place(),
+                amountMsat, finalExpiry);
         HopPayload forPayee = new HopPayload.Final(amountMsat, finalExpiry, Optional.of(random(chance)), amountMsat,
                 Optional.empty(), Optional.empty());
         BuiltOnion onion = OnionBuilder.build(PrivateKey.wrap(random(chance).toArray()),
                 List.of(hubId, payee.nodeId()), List.of(forHub.encode(), forPayee.encode()), hash);
-        return Optional.of(new Payment(kind, payer, payee, amountMsat, feeMsat, preimage, hash,
-                finalExpiry + policy.get().cltvExpiryDelta(), finalExpiry, onion, dueNanos, measured));
+        return Optional.of(new Payment(order.kind, order.payer, payee, channel, amountMsat, feeMsat, preimage, hash,
+                finalExpiry + policy.get().cltvExpiryDelta(), finalExpiry, onion, order.dueNanos, order.measured,
+                retries));
     }
 
     private static Bytes32 random(SplittableRandom chance) {

@@ -43,7 +43,7 @@ public final class IdleRun {
         Path folder = Files.createTempDirectory("idle-");
         progress.accept("a hub with " + settings.channels() + " channels, " + settings.busy() + " of them busy");
         boolean held = false;
-        try (Flood flood = new Flood(settings.flood(), channel -> { });
+        try (Flood flood = new Flood(settings.flood());
                 FloodedHub hub = FloodedHub.open(settings.flood(), folder, flood, false)) {
             flood.warmUp();
             hub.settleIn();

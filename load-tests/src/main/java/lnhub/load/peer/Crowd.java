@@ -31,6 +31,7 @@ import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.RevokedQueue;
+import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.LocalSigner;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.Hashes;
@@ -229,18 +230,18 @@ public final class Crowd implements AutoCloseable {
     public void closeChannels(Coins coins) throws InterruptedException {
         int height = coins.height();
         List<CompletableFuture<Void>> closed = new ArrayList<>();
-        peers.forEach(peer -> closed.add(peer.close(channel -> new PureChannel(normal(channel),
-                context(peer.nodeId(), channel.signer(), height), peer::send))));
+        peers.forEach(peer -> closed.add(peer.close(channel -> new PureChannel(
+                normal(channel.commitments(), channel.place()), context(peer.nodeId(), channel.signer(), height),
+                peer::send))));
         await("the hub to close channels", closed);
         coins.mineBlocks(DEPTH);
     }
 
     /** As it was opened, with what its payments have made of it. */
-    private static Normal normal(SyntheticChannel channel) {
-        return new Normal(new Funded(channel.commitments(), new Debts(Map.of(), Map.of(), Map.of(),
-                new RevokedQueue(0, List.of())), Optional.empty(), Optional.of(channel.place()), true, Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty(), channel.place().blockHeight(),
-                OptionalInt.empty()));
+    static Normal normal(Commitments commitments, ShortChannelId place) {
+        return new Normal(new Funded(commitments, new Debts(Map.of(), Map.of(), Map.of(),
+                new RevokedQueue(0, List.of())), Optional.empty(), Optional.of(place), true, Optional.empty(),
+                Optional.empty(), Optional.empty(), Optional.empty(), place.blockHeight(), OptionalInt.empty()));
     }
 
     private static void await(String what, List<? extends CompletableFuture<?>> all) throws InterruptedException {

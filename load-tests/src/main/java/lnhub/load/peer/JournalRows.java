@@ -3,19 +3,35 @@ package lnhub.load.peer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.kryo.KryoRegistry;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Event;
 
-/** Writes events into a hub's journal as the hub itself does: for entities that it has not heard of yet. */
+/** A hub's journal, past the hub. It is written to only for entities that the hub has not heard of yet. */
 public final class JournalRows {
     private static final String INSERT = "INSERT INTO event_journal (persistence_id, sequence_number, writer, "
             + "write_timestamp, adapter_manifest, event_ser_id, event_ser_manifest, event_payload) "
             + "VALUES (?, ?, 'load-tests', ?, '', ?, ?, ?)";
+    /** Of each channel its last snapshot, and the events after that. One statement sees one moment. */
+    private static final String CHANNELS = """
+            WITH latest AS (SELECT persistence_id, MAX(sequence_number) AS upto FROM snapshot GROUP BY persistence_id)
+            SELECT s.persistence_id, s.sequence_number, TRUE AS whole, s.snapshot_payload FROM snapshot s
+            JOIN latest ON latest.persistence_id = s.persistence_id AND latest.upto = s.sequence_number
+            WHERE s.persistence_id LIKE 'channel|%'
+            UNION ALL
+            SELECT e.persistence_id, e.sequence_number, FALSE, e.event_payload FROM event_journal e
+            LEFT JOIN latest ON latest.persistence_id = e.persistence_id
+            WHERE e.persistence_id LIKE 'channel|%' AND NOT e.deleted AND e.sequence_number > COALESCE(latest.upto, 0)
+            ORDER BY 1, 2""";
 
     private final LocalCluster.Database database;
     private final KryoCodec codec = new KryoCodec(NodeRegistry.create());
@@ -29,11 +45,42 @@ public final class JournalRows {
         this.database = database;
     }
 
+    /**
+     * Each as the hub would recover it. One that lacks an event is left out: nobody could read it.
+     *
+     * @throws lnhub.persistence.kryo.StoredFormatException when a row is damaged
+     */
+    public List<ChannelState> channels() throws SQLException {
+        Map<String, ChannelState> states = new HashMap<>();
+        Map<String, Long> numbers = new HashMap<>();
+        try (Connection connection = connect(); PreparedStatement select = connection.prepareStatement(CHANNELS);
+                ResultSet rows = select.executeQuery()) {
+            while (rows.next()) {
+                String id = rows.getString(1);
+                long number = rows.getLong(2);
+                if (rows.getBoolean(3)) {
+                    states.put(id, codec.decode(rows.getBytes(4), ChannelState.class));
+                    numbers.put(id, number);
+                } else if (number == numbers.getOrDefault(id, 0L) + 1) {
+                    states.put(id, states.getOrDefault(id, ChannelState.NEW)
+                            .apply(codec.decode(rows.getBytes(4), Event.Recorded.class)));
+                    numbers.put(id, number);
+                } else {
+                    states.remove(id);
+                }
+            }
+        }
+        return List.copyOf(states.values());
+    }
+
+    private Connection connect() throws SQLException {
+        return DriverManager.getConnection(database.url(), database.user(), database.password());
+    }
+
     /** All or none. */
     void write(List<Row> rows) throws SQLException {
         long now = System.currentTimeMillis();
-        try (Connection connection = DriverManager.getConnection(database.url(), database.user(), database.password());
-                PreparedStatement insert = connection.prepareStatement(INSERT)) {
+        try (Connection connection = connect(); PreparedStatement insert = connection.prepareStatement(INSERT)) {
             connection.setAutoCommit(false);
             for (Row row : rows) {
                 KryoRegistry.Entry type = codec.registry().entry(row.event.getClass());

@@ -99,6 +99,10 @@ public final class SyntheticPeer {
         return Optional.ofNullable(policies.get(channel.place()));
     }
 
+    void remember(ChannelUpdate policy) {
+        policies.put(policy.shortChannelId(), policy);
+    }
+
     // --- connections ---
 
     /** The hub has said its init, and nothing has ended since. */
@@ -200,7 +204,7 @@ public final class SyntheticPeer {
             case Ping ping -> send(new Pong(ping.numPongBytes()));
             case AnnouncementSignatures half -> { }
             case ChannelMessage forChannel -> hear(forChannel);
-            case ChannelUpdate update -> policies.put(update.shortChannelId(), update);
+            case ChannelUpdate update -> remember(update);
             case ErrorMessage error -> refused("error", error.channelId(), error.data());
             case Warning warning -> refused("warning", warning.channelId(), warning.data());
             default -> { }

@@ -7,7 +7,7 @@ import java.util.Locale;
  * What a drill has shown. The names are those of its JSON.
  *
  * @param seed gives the same victims again
- * @param failed payments that were not paid: their payers have the money back
+ * @param failed payments that were not paid, however often they were tried: their payers have the money back
  * @param stuckHtlcs that have not ended, for the hub or for its peer
  * @param doubleForwards HTLCs that the hub has passed on twice, or after it had ended them
  * @param wrong the first few things that must not be
@@ -19,10 +19,36 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
      * One thing that has happened.
      *
      * @param seconds until the next one
+     * @param retried payments whose first attempt did not get through
+     * @param failed payments that have failed beyond their retries
      * @param gapP50Ms of all channels' longest times in which no payment over them settled; the others the same
+     * @param standstill the part of a gap in which a channel was down, or a payment waited for it: without the time in
+     *     which nobody asked for it, or only payments whose other channel was worse off
+     * @param gapElsewhere of the channels whose host and whose peer's connection were on processes that were not
+     *     touched; none when it happens to the database
      */
-    public record Act(String action, double seconds, double gapP50Ms, double gapP99Ms, double gapMaxMs,
+    public record Act(String action, double seconds, long settled, long retried, long failed, double gapP50Ms,
+            double gapP99Ms, double gapMaxMs, Spread standstill, Spread gapElsewhere, Spread standstillElsewhere,
             List<Step> timeline) {
+
+        private String rows() {
+            Spread gap = new Spread(standstill.channels, gapP50Ms, gapP99Ms, gapMaxMs);
+            return row(action, standstill, gap) + String.format(Locale.ROOT, " %,9d %,8d %,7d%n", settled, retried,
+                    failed) + (gapElsewhere.channels == 0 ? "" : row("  elsewhere", standstillElsewhere, gapElsewhere)
+                    + System.lineSeparator());
+        }
+
+        private static String row(String name, Spread standstill, Spread gap) {
+            return String.format(Locale.ROOT, "%-12s %8d   %s   %s", name, gap.channels, standstill.seconds(),
+                    gap.seconds());
+        }
+    }
+
+    /** Over so many channels, the longest time of each; 0 when there are none. */
+    public record Spread(int channels, double p50Ms, double p99Ms, double maxMs) {
+        private String seconds() {
+            return String.format(Locale.ROOT, "%6.2f %6.2f %6.2f", p50Ms / 1000, p99Ms / 1000, maxMs / 1000);
+        }
     }
 
     /** @param seconds since the action began */
@@ -35,6 +61,10 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
                 && wrong.isEmpty();
     }
 
+    public int exitStatus() {
+        return held() ? 0 : 1;
+    }
+
     /** For people. */
     public String text() {
         StringBuilder text = new StringBuilder();
@@ -43,10 +73,12 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
             act.timeline.forEach(step -> text.append(String.format(Locale.ROOT, "  %6.1f s  %s%n", step.seconds,
                     step.what)));
         }
-        text.append(String.format(Locale.ROOT, "%n%-14s %9s %9s %9s   no payment over a channel for, in seconds%n", "",
-                "p50", "p99", "most"));
-        actions.forEach(act -> text.append(String.format(Locale.ROOT, "%-14s %9.1f %9.1f %9.1f%n", act.action,
-                act.gapP50Ms / 1000, act.gapP99Ms / 1000, act.gapMaxMs / 1000)));
+        text.append("""
+
+                in seconds              stood still            no payment settled     payments
+                             channels      p50    p99   most      p50    p99   most   settled  retried  failed
+                """);
+        actions.forEach(act -> text.append(act.rows()));
         return text.append(String.format(Locale.ROOT, """
 
                 settled %,d, failed %,d; seed %d

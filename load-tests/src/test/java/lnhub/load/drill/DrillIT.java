@@ -30,5 +30,10 @@ class DrillIT {
         assertThat(report.actions()).extracting(DrillReport.Act::action)
                 .isEqualTo(actions.stream().map(Action::toString).toList());
         assertThat(report.actions()).allSatisfy(act -> assertThat(act.gapMaxMs()).isBetween(1.0, BACK_WITHIN_MS));
+        assertThat(report.actions()).filteredOn(act -> Action.of(act.action()).isPlanned()).isNotEmpty()
+                .allSatisfy(act -> {
+                    assertThat(act.failed()).as("payments that failed beyond retries in " + act.action()).isZero();
+                    assertThat(act.gapElsewhere().channels()).as("channels that were elsewhere").isPositive();
+                });
     }
 }

@@ -3,8 +3,6 @@ package lnhub.load.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,11 +13,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -188,14 +184,7 @@ class SyntheticChannelTest {
     }
 
     private static JsonNode published(Commitments hub) {
-        ChainTransaction commitment =
-                ChainTransaction.parse(CommitmentTransactions.signedLocal(hub, TwoEnds.open().fundeeKeys()));
-        ChainTransaction.Input input = commitment.inputs().getFirst();
-        ObjectNode shown = JsonNodeFactory.instance.objectNode()
-                .put("locktime", Integer.toUnsignedLong(commitment.lockTime()));
-        shown.putArray("vin").addObject().put("txid", input.outPoint().txid().reversed().toHex())
-                .put("vout", input.outPoint().index()).put("sequence", Integer.toUnsignedLong(input.sequence()));
-        return shown;
+        return AbsentHub.published(hub, TwoEnds.open().fundeeKeys());
     }
 
     @Test

@@ -23,7 +23,12 @@ public record TwoEnds(Signer funderKeys, Signer fundeeKeys) {
     private static final Signature NONE = Signature.wrap(new byte[Signature.SIZE]);
 
     public static TwoEnds open() {
-        return new TwoEnds(signer(1), signer(2));
+        return open(0);
+    }
+
+    /** @param number another one gives another channel */
+    static TwoEnds open(int number) {
+        return new TwoEnds(signer(2 * number + 1), signer(2 * number + 2));
     }
 
     private static Signer signer(int number) {
@@ -39,8 +44,8 @@ public record TwoEnds(Signer funderKeys, Signer fundeeKeys) {
         return commitments(false, fundeeKeys, funderKeys);
     }
 
-    private static Commitments commitments(boolean funder, Signer local, Signer remote) {
-        ChannelRef ref = new ChannelRef(Hashes.sha256(new byte[] {9}));
+    private Commitments commitments(boolean funder, Signer local, Signer remote) {
+        ChannelRef ref = new ChannelRef(Hashes.sha256(funderKeys.basepoints().payment().toArray()));
         OutPoint funding = new OutPoint(ref.value(), 0);
         PublicKey node = local.basepoints().payment();
         ChannelParams params = new ChannelParams(ref, ChannelParams.channelId(funding), node,
