@@ -45,6 +45,10 @@ final class Disturbance {
         before = now;
     }
 
+    boolean hasTurned() {
+        return !all.isEmpty();
+    }
+
     /** In this turn. */
     void touch(long pid) {
         touched.add(pid);

@@ -83,6 +83,15 @@ final class Stage {
 
     /** Just before something happens to processes, and again before each next step: it notes what is where. */
     void turn() throws IOException, InterruptedException {
+        boolean first = !disturbance.hasTurned();
+        endTurn();
+        if (first) {
+            // The asking is no part of it.
+            timeline.begin();
+        }
+    }
+
+    private void endTurn() throws IOException, InterruptedException {
         AtomicReference<Whereabouts> now = new AtomicReference<>(Whereabouts.UNKNOWN);
         until("the hub to say what is where", () -> {
             Whereabouts.ask(hub).ifPresent(now::set);
@@ -125,7 +134,7 @@ final class Stage {
         long recovered = System.nanoTime();
         until("the payments of that time to end", () -> gaps.haveEnded(recovered));
         pause(seconds - (long) timeline.seconds());
-        turn();
+        endTurn();
         gaps.silences().forEach(timeline::silence);
         List<Path> logs = IntStream.range(0, cluster.size()).mapToObj(i -> cluster.folder(i).resolve("hub.log"))
                 .toList();
