@@ -181,7 +181,10 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     @Override
     public void pauseReading() {
         paused = true;
-        channel.config().setAutoRead(false);
+        // In its turn among those that read on. Without epoll Netty would else stop later, and not know that it has.
+        if (channel.isOpen()) {
+            channel.eventLoop().execute(() -> channel.config().setAutoRead(false));
+        }
     }
 
     @Override
