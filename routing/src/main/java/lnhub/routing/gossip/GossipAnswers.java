@@ -1,15 +1,12 @@
 package lnhub.routing.gossip;
 
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
@@ -56,12 +53,8 @@ public final class GossipAnswers {
         return EncodedShortIds.decode(query.encodedShortIds()).map(ids -> {
             boolean known = query.chainHash().equals(chainHash);
             List<Channel> channels = known ? known(ids) : List.of();
-            Set<PublicKey> nodes = new HashSet<>();
             Stream<GossipMessage> about = channels.stream().flatMap(channel -> messages(channel, any -> true));
-            Stream<GossipMessage> owners = channels.stream()
-                    .flatMap(channel -> Stream.of(channel.nodeId(0), channel.nodeId(1)))
-                    .filter(nodes::add)
-                    .flatMap(nodeId -> graph.node(nodeId).flatMap(Node::announcement).stream());
+            Stream<GossipMessage> owners = Stream.of(channels).flatMap(all -> owners(all).stream());
             Stream<GossipMessage> end = Stream.of(
                     new ReplyShortChannelIdsEnd(query.chainHash(), known, TlvStream.EMPTY));
             return Stream.concat(Stream.concat(about, owners), end).iterator();
@@ -85,6 +78,12 @@ public final class GossipAnswers {
                 .map(direction -> direction.update())
                 .filter(update -> timestamps.test(update.timestamp()));
         return Stream.concat(Stream.of(channel.announcement()), updates);
+    }
+
+    /** All at once: to remember which were told takes ten times as much, for as long as the peer does not read on. */
+    private List<NodeAnnouncement> owners(List<Channel> channels) {
+        return channels.stream().flatMap(channel -> Stream.of(channel.nodeId(0), channel.nodeId(1))).distinct()
+                .flatMap(nodeId -> graph.node(nodeId).flatMap(Node::announcement).stream()).toList();
     }
 
     private List<Channel> known(List<ShortChannelId> ids) {

@@ -23,7 +23,9 @@ final class RangeAnswer implements Iterator<ReplyChannelRange> {
     private boolean ended;
 
     RangeAnswer(QueryChannelRange query, Iterator<ShortChannelId> ids) {
-        this.query = query;
+        // Without its records, which nobody reads: a stranger can make them 120 KB.
+        this.query = new QueryChannelRange(
+                query.chainHash(), query.firstBlocknum(), query.numberOfBlocks(), TlvStream.EMPTY);
         this.ids = ids;
         this.next = following();
         this.first = query.firstBlocknum();
