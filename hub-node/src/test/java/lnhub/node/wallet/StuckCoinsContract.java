@@ -75,6 +75,23 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         assertThat(amounts(reserve(OTHER_PURPOSE, 20_000))).containsExactly(400_000 - both.feeSat());
     }
 
+    /** The operator splits the only coin in two, to have one for each channel, and is in no hurry. */
+    @Test
+    void paysForAPaymentToTheWalletItself() throws Exception {
+        deposit(500_000);
+        FundedTransaction split = get(wallet.send(Wallet.UNNAMED, wallet.scriptOf(get(wallet.newAddress())),
+                100_000, 253));
+        Set<OutPoint> change = Set.of(new OutPoint(split.txid(), 1 - split.outputIndex()));
+        balance(0, 500_000 - split.feeSat(), 0);
+        Await.until("a child", Duration.ofSeconds(10), () -> {
+            assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+            return !Await.get(chain.unconfirmedSpends(change)).isEmpty();
+        });
+        ClaimRequest.Unconfirmed both = get(chain.unmined(get(chain.unconfirmedSpends(change)).getFirst().txid()))
+                .orElseThrow().withAncestors();
+        assertThat(both.feeSat() * 1000 / both.weight()).isBetween(2_480L, 2_520L);
+    }
+
     /** The mempool has come to ask for more while the peer took its time to sign. All coins are in that funding. */
     @Test
     void paysForAFundingThatTheMempoolHasRefused() throws Exception {
