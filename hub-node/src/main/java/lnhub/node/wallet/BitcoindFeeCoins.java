@@ -50,7 +50,7 @@ final class BitcoindFeeCoins {
             reservedCoins.keep(purpose, again);
             all.addAll(again);
             stuck.bringBack(purpose, amountSat, feeratePerKw, rpc.idle(waiting, reservedCoins.all(), stuck::isGivenUp));
-            stuck.change().hurry(amountSat, change(waiting, tip));
+            stuck.change().hurry(amountSat, change(waiting, tip), reservedCoins);
         }
         List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
         locks.keep(purpose, missing);

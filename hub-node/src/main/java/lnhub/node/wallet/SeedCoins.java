@@ -339,7 +339,7 @@ final class SeedCoins {
         if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
             reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.all()));
             stuck.bringBack(purpose, amountSat, feeratePerKw, ledger.idle(reservedCoins.all(), stuck::isGivenUp));
-            stuck.change().hurry(amountSat, ledger.change());
+            stuck.change().hurry(amountSat, ledger.change(), reservedCoins);
         }
         return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw));
     }

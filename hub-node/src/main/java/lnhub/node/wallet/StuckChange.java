@@ -45,14 +45,16 @@ final class StuckChange {
     /** What was allowed since the last block: claims ask every few seconds, and estimates change with blocks. */
     private long allowedSat;
 
-    /** The largest output that a transaction pays to the wallet. */
-    record Change(ChainTransaction parent, int index) {
-        /** Empty too where all outputs are the wallet's: {@link StuckCoins} replaces that. */
+    /**
+     * The largest output that a transaction pays to the wallet.
+     *
+     * @param alone whether all outputs are the wallet's
+     */
+    record Change(ChainTransaction parent, int index, boolean alone) {
         static Optional<Change> of(ChainTransaction parent, Predicate<OutPoint> own) {
-            List<Change> all = IntStream.range(0, parent.outputs().size()).filter(i -> own.test(parent.outPoint(i)))
-                    .mapToObj(i -> new Change(parent, i)).toList();
-            return all.stream().filter(change -> all.size() < parent.outputs().size()
-                    && FeeCoinSelection.isP2wpkh(change.output().scriptPubkey()))
+            int[] all = IntStream.range(0, parent.outputs().size()).filter(i -> own.test(parent.outPoint(i))).toArray();
+            return IntStream.of(all).mapToObj(i -> new Change(parent, i, all.length == parent.outputs().size()))
+                    .filter(change -> FeeCoinSelection.isP2wpkh(change.output().scriptPubkey()))
                     .max(Comparator.comparingLong(Change::sat));
         }
 
@@ -94,9 +96,12 @@ final class StuckChange {
      * Nobody waits for it: the claim asks again.
      *
      * @param amountSat what the claim wants to pay
-     * @param waiting of transactions that were published and are in no block
+     * @param all of transactions that were published and are in no block
+     * @param kept has the payments; what else pays the wallet alone, {@link StuckCoins} replaces
      */
-    synchronized void hurry(long amountSat, List<Change> waiting) {
+    synchronized void hurry(long amountSat, List<Change> all, ReservedCoins kept) {
+        List<Change> waiting = all.stream()
+                .filter(change -> !change.alone || kept.funded(change.parent.txid()).isPresent()).toList();
         waiting.forEach(change -> now.add(change.parent.txid()));
         long mostSat = DEAREST * amountSat;
         if (!waiting.isEmpty() && mostSat > 2 * allowedSat) {
