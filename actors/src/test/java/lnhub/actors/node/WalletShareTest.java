@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.FeeRates;
@@ -32,14 +34,20 @@ class WalletShareTest {
     private static final int HEIGHT = 800_000;
     private static final int CHANNELS = 120;
     private static final long WALLET_SAT = 1_200_000;
+    private static final Bytes P2WPKH = Bytes.fromHex("0014" + "33".repeat(20));
 
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, Long.MAX_VALUE));
     private final WalletShare share = new WalletShare(channels, 50_000, false);
-    private final ChainView view = new ChainView(new Tip(HEIGHT, Bytes32.ZEROES),
-            new FeeRates(new TreeMap<>(Map.of(1, FEERATE_PER_KW)), FEERATE_PER_KW), InstantSource.system(),
-            Duration.ofHours(1));
+    private ChainView view = view(FEERATE_PER_KW);
     /** Of the wallet, by method. */
-    private final Map<String, Object> answers = new HashMap<>(Map.of("unseen", List.of(), "leases", List.of()));
+    private final Map<String, Object> answers = new HashMap<>(
+            Map.of("unseen", List.of(), "leases", List.of(), "utxos", List.of()));
+
+    private static ChainView view(int feeratePerKw) {
+        return new ChainView(new Tip(HEIGHT, Bytes32.ZEROES),
+                new FeeRates(new TreeMap<>(Map.of(1, feeratePerKw)), FEERATE_PER_KW), InstantSource.system(),
+                Duration.ofHours(1));
+    }
 
     private void open(int count) {
         for (int i = 0; i < count; i++) {
@@ -65,7 +73,8 @@ class WalletShareTest {
         open(1);
         AtomicBoolean counted = new AtomicBoolean();
         Wallet wallet = (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
-                (proxy, balance, none) -> CompletableFuture.completedFuture(new Wallet.Balance(WALLET_SAT, 0, 0, 0)));
+                (proxy, method, none) -> CompletableFuture.completedFuture(answers.get(method.getName())));
+        answers.put("balance", new Wallet.Balance(WALLET_SAT, 0, 0, 0));
         Runnable look = share.follow(view, wallet, counted::get);
 
         look.run();
@@ -103,8 +112,32 @@ class WalletShareTest {
         assertThat(promisedOfLocked(10_000_000)).isEqualTo(300_000);
     }
 
+    /** Any peer knows an address of ours. For each 8,000 sat that seem to be there he has an HTLC more paid on. */
+    @Test
+    void norCrumbsThatCostMoreToSpendThanTheyAre() {
+        view = view(6_250);
+        List<Wallet.Coin> coins = new ArrayList<>(List.of(free(0, 300_000, P2WPKH)));
+        IntStream.rangeClosed(1, 1_000).forEach(i -> coins.add(free(i, 330, P2WPKH)));
+        answers.put("utxos", coins);
+        following(new Wallet.Balance(630_000, 0, 0, 300_000));
+        assertThat(view.claimSat(0)).isEqualTo(300_000);
+    }
+
+    /** A wallet of bitcoind's that is older than the hub may have them. */
+    @Test
+    void norCoinsOfAKindThatNoClaimSpends() {
+        answers.put("utxos", List.of(free(0, 20_000, P2WPKH),
+                free(1, 5_000_000, Bytes.fromHex("5120" + "44".repeat(32)))));
+        following(new Wallet.Balance(5_020_000, 0, 0, 300_000));
+        assertThat(view.claimSat(0)).isEqualTo(20_000);
+    }
+
+    private static Wallet.Coin free(int index, long sat, Bytes script) {
+        return new Wallet.Coin(new Unspent(new OutPoint(Bytes32.ZEROES, index), sat, script, HEIGHT, 1), "", false);
+    }
+
     private static Wallet.Coin locked(OutPoint coin, long sat) {
-        return new Wallet.Coin(new Unspent(coin, sat, Bytes.EMPTY, HEIGHT, 1), "", true);
+        return new Wallet.Coin(new Unspent(coin, sat, P2WPKH, HEIGHT, 1), "", true);
     }
 
     private long promisedOfLocked(long sat) {

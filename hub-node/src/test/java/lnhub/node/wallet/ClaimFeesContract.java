@@ -270,4 +270,14 @@ abstract class ClaimFeesContract extends WalletFixture {
         get(wallet.releaseFees(PURPOSE));
         check(get(wallet.fund(FUNDING, 259_000, 253)), 259_000, 253);
     }
+
+    /** Any peer knows an address of ours. At 25 sat/vB each of these costs more to spend than it is. */
+    @Test
+    void crumbsDoNotStandForTheFeeReserve() throws Exception {
+        deposit(1_000_000);
+        deposit(1_500, 1_500, 1_500, 1_500);
+        wallet.feeReserve(() -> 5_000);
+        assertThatThrownBy(() -> get(wallet.fund(FUNDING, 999_000, 253))).hasCauseInstanceOf(InsufficientFunds.class);
+        check(get(wallet.fund(FUNDING, 994_000, 253)), 994_000, 253);
+    }
 }
