@@ -14,8 +14,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import lnhub.actors.PsbtApi;
 import lnhub.actors.WalletApi.Coin;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.psbt.Psbt;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -113,7 +115,7 @@ final class PsbtCalls implements PsbtApi {
                     .filter(coin -> !coin.locked() && !taken.contains(coin.output().outPoint())
                             && coin.output().confirmations() >= Math.max(1, request.leastConfirmations()))
                     .map(PsbtCalls::shown).toList());
-            requireReserve(plan, purse.balance);
+            requireReserve(plan, purse);
             List<OutPoint> coins = plan.coins().stream().map(Coin::outPoint).toList();
             return changeScript(plan).thenCompose(script -> coins.isEmpty()
                     ? CompletableFuture.completedFuture(funded(request, plan, script, untilS))
@@ -136,11 +138,17 @@ final class PsbtCalls implements PsbtApi {
     }
 
     /** As for every payment of the wallet, what closing channels may cost stays there; the change counts as left. */
-    private static void requireReserve(PsbtTemplate.Plan plan, Wallet.Balance balance) {
+    private static void requireReserve(PsbtTemplate.Plan plan, Purse purse) {
+        Wallet.Balance balance = purse.balance;
+        Set<OutPoint> taken = Set.copyOf(plan.coins().stream().map(Coin::outPoint).toList());
+        long crumbsSat = purse.coins.stream().filter(coin -> !coin.locked()).map(Wallet.Coin::output)
+                .filter(coin -> coin.confirmations() > 0 && !taken.contains(coin.outPoint())
+                        && FeeCoins.isCrumb(coin.scriptPubkey(), coin.amountSat()))
+                .mapToLong(Unspent::amountSat).sum();
         long takenSat = plan.coins().stream().mapToLong(Coin::amountSat).sum();
         // An output of the template may be anybody's.
         long spentSat = plan.change() == PsbtTemplate.NO_CHANGE ? takenSat - plan.changeSat() : takenSat;
-        long spendableSat = balance.confirmedSat() - balance.feeReserveSat();
+        long spendableSat = balance.confirmedSat() - crumbsSat - balance.feeReserveSat();
         if (spentSat > 0 && balance.feeReserveSat() > 0 && spentSat > spendableSat) {
             throw Refusals.precondition("the wallet " + new InsufficientFunds(spentSat, Math.max(0, spendableSat),
                     balance.feeReserveSat()).getMessage());

@@ -1,7 +1,10 @@
 package lnhub.actors.node;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,6 +15,7 @@ import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.OutPoint;
 import org.slf4j.Logger;
@@ -60,17 +64,18 @@ final class WalletShare {
      */
     Runnable follow(ChainView view, Wallet wallet, BooleanSupplier counted) {
         view.claimsMayCost(ownWeight -> of(ownWeight, view.feerateWithin(FeePolicy.SECURITY_DELAY)));
-        view.onBlock(tip -> ask(wallet, tip.height(), counted));
+        view.onBlock(tip -> ask(wallet, view, tip.height(), counted));
         return () -> {
             count();
             if (counted.getAsBoolean()) {
-                ask(wallet, view.height(), counted);
+                ask(wallet, view, view.height(), counted);
             }
         };
     }
 
-    private void ask(Wallet wallet, int height, BooleanSupplier counted) {
-        wallet.balance().thenCompose(all -> staying(wallet, all)).whenComplete((has, failure) -> {
+    private void ask(Wallet wallet, ChainView view, int height, BooleanSupplier counted) {
+        wallet.balance().thenCompose(all -> wallet.utxos().thenCompose(coins -> staying(wallet,
+                useful(all, coins, view.feerateWithin(SOON)), coins))).whenComplete((has, failure) -> {
             if (failure == null && counted.getAsBoolean()) {
                 has(height, has);
             } else {
@@ -79,13 +84,28 @@ final class WalletShare {
         });
     }
 
+    /**
+     * Without what it costs to spend the free coins: anybody can send so small ones that nothing else is left of them.
+     * One coin is in the weight of every claim.
+     */
+    private static Wallet.Balance useful(Wallet.Balance all, List<Wallet.Coin> coins, int feeratePerKw) {
+        List<Unspent> free = coins.stream().filter(coin -> !coin.locked()).map(Wallet.Coin::output)
+                .filter(coin -> coin.confirmations() > 0).toList();
+        Optional<Unspent> planned = free.stream().filter(coin -> FeeCoins.isP2wpkh(coin.scriptPubkey()))
+                .max(Comparator.comparingLong(Unspent::amountSat));
+        long wastedSat = free.stream().filter(coin -> !planned.equals(Optional.of(coin)))
+                .mapToLong(coin -> FeeCoins.wastedSat(coin.scriptPubkey(), coin.amountSat(), feeratePerKw)).sum();
+        return new Wallet.Balance(Math.max(0, all.confirmedSat() - wastedSat), all.unconfirmedSat(), all.lockedSat(),
+                all.feeReserveSat());
+    }
+
     /** Without the locked coins that no claim gets: what is leased, and what a funding will take when it is signed. */
-    private static CompletionStage<Wallet.Balance> staying(Wallet wallet, Wallet.Balance all) {
+    private static CompletionStage<Wallet.Balance> staying(Wallet wallet, Wallet.Balance all, List<Wallet.Coin> coins) {
         if (all.lockedSat() == 0) {
             return CompletableFuture.completedFuture(all);
         }
         return wallet.unseen().thenApply(unseen -> unseen.stream().mapToLong(WalletShare::takenSat).sum())
-                .thenCombine(leasedSat(wallet), Long::sum)
+                .thenCombine(leasedSat(wallet, coins), Long::sum)
                 .thenApply(goneSat -> new Wallet.Balance(all.confirmedSat(), all.unconfirmedSat(),
                         Math.max(0, all.lockedSat() - goneSat), all.feeReserveSat()));
     }
@@ -98,12 +118,11 @@ final class WalletShare {
                 .mapToLong(ChainTransaction.Output::amountSat).sum();
     }
 
-    private static CompletionStage<Long> leasedSat(Wallet wallet) {
-        return wallet.leases().thenCompose(leases -> {
+    private static CompletionStage<Long> leasedSat(Wallet wallet, List<Wallet.Coin> coins) {
+        return wallet.leases().thenApply(leases -> {
             Set<OutPoint> leased = leases.stream().map(Wallet.Lease::coin).collect(Collectors.toSet());
-            return leased.isEmpty() ? CompletableFuture.completedFuture(0L) : wallet.utxos().thenApply(coins ->
-                    coins.stream().map(Wallet.Coin::output).filter(coin -> leased.contains(coin.outPoint()))
-                            .mapToLong(Unspent::amountSat).sum());
+            return coins.stream().map(Wallet.Coin::output).filter(coin -> leased.contains(coin.outPoint()))
+                    .mapToLong(Unspent::amountSat).sum();
         });
     }
 

@@ -12,6 +12,7 @@ import lnhub.node.bitcoind.RpcError;
 import lnhub.node.wallet.BitcoindWalletRpc.Listed;
 import lnhub.node.wallet.BitcoindWalletRpc.Made;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -90,6 +91,7 @@ final class BitcoindPayments {
         long keptSat = feeReserve.getAsLong();
         List<Listed> confirmed = rpc.unlocked(false).stream().filter(coin -> coin.confirmations() > 0).toList();
         List<Listed> payers = payers(order.coins, confirmed);
+        long mostSat = sumSat(confirmed) - keptSat;
         long neededSat;
         try {
             Made made = rpc.make(Map.of(order.address, order.amountSat), order.feeratePerKw, order.coins);
@@ -97,7 +99,10 @@ final class BitcoindPayments {
             if (keptSat == 0) {
                 return made;
             }
-            if (sumSat(confirmed) - neededSat >= keptSat) {
+            Set<OutPoint> spent = spent(made);
+            mostSat -= sumSat(confirmed.stream().filter(coin -> !spent.contains(coin.outPoint())
+                    && FeeCoins.isCrumb(coin.script(), coin.amountSat())).toList());
+            if (neededSat <= mostSat) {
                 return split(made, confirmed, order);
             }
         } catch (RpcError error) {
@@ -106,7 +111,7 @@ final class BitcoindPayments {
             }
             neededSat = order.amountSat + order.leastFeeSat(payers.size());
         }
-        throw CoinSelection.lacking(neededSat, sumSat(payers), sumSat(confirmed) - keptSat, keptSat);
+        throw CoinSelection.lacking(neededSat, sumSat(payers), mostSat, keptSat);
     }
 
     private Made split(Made whole, List<Listed> confirmed, Order order) throws InterruptedException {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.protocol.claims.FeeCoins;
 
 /**
  * Which coins pay. The smallest one that suffices alone, so that large coins stay whole for large channels and few
@@ -34,7 +35,8 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
      * @throws InsufficientFunds when all of them, or the 500 largest, are not enough
      */
     static CoinSelection select(Purse purse, long amountSat, int scriptLength, int feeratePerKw, long keptSat) {
-        long mostSat = sumSat(purse.free) - keptSat;
+        long mostSat = sumSat(purse.free.stream().filter(coin -> keptSat == 0
+                || !FeeCoins.isCrumb(coin.output().scriptPubkey(), coin.amountSat())).toList()) - keptSat;
         long neededSat;
         try {
             CoinSelection selection = purse.all ? all(purse.payers, amountSat, scriptLength, feeratePerKw)

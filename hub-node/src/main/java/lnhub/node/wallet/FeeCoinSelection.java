@@ -15,9 +15,8 @@ final class FeeCoinSelection {
     private FeeCoinSelection() {
     }
 
-    /** BIP 141: version 0 and a push of 20 bytes. */
     static boolean isP2wpkh(Bytes script) {
-        return script.length() == CoinSelection.P2WPKH_SCRIPT_LENGTH && script.at(0) == 0 && script.at(1) == 20;
+        return FeeCoins.isP2wpkh(script);
     }
 
     static FeeInput of(OutPoint outPoint, long amountSat) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.Bytes;
 
 /**
  * Which coins of a wallet pay the fees of claims: those kept already, then the smallest one that makes up what is
@@ -19,10 +20,28 @@ public final class FeeCoins {
     /** No mempool takes less. */
     private static final int LEAST_FEERATE_PER_KW = 253;
 
+    /** What the least reserve is meant for: 25 sat per virtual byte. */
+    private static final int RESERVE_FEERATE_PER_KW = 6_250;
     private static final Comparator<FeeInput> SMALLEST_FIRST = Comparator.comparingLong(FeeInput::amountSat)
             .thenComparing(coin -> coin.outPoint().txid()).thenComparing(coin -> coin.outPoint().index());
 
     private FeeCoins() {
+    }
+
+    /** The only kind of coin that claims spend. BIP 141: version 0 and a push of 20 bytes. */
+    public static boolean isP2wpkh(Bytes script) {
+        return script.length() == 22 && script.at(0) == 0 && script.at(1) == 20;
+    }
+
+    /** Of a coin, what pays for no claim: the fee of spending it, or all. */
+    public static long wastedSat(Bytes script, long amountSat, int feeratePerKw) {
+        long feeSat = Math.ceilDiv((long) (Claim.INPUT_WEIGHT + FeeInput.P2WPKH_WITNESS_SIZE) * feeratePerKw, 1000L);
+        return isP2wpkh(script) ? Math.min(amountSat, feeSat) : amountSat;
+    }
+
+    /** Whether most of a coin is wasted: anybody can send such ones, and they do not stand for the fee reserve. */
+    public static boolean isCrumb(Bytes script, long amountSat) {
+        return 2 * wastedSat(script, amountSat, RESERVE_FEERATE_PER_KW) > amountSat;
     }
 
     /** What coins for the transaction that takes this output first are reserved for. */
