@@ -120,9 +120,11 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         long rate = Math.max(Math.min(leastPerKw, highest),
                 FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), highest));
         int nextHeight = context.blockHeight() + 1;
-        return claims.stream().anyMatch(claim -> claim.isRacedFor(nextHeight))
-                ? FeePolicy.racingPerKw(rate, deadlines.highestPerKw(blocksLeft, context.feerateWithin(), highest))
-                : rate;
+        // All that is raced for is at stake in the next block, however much time we have chosen to give it.
+        return claims.stream().filter(claim -> claim.isRacedFor(nextHeight))
+                .map(claim -> FeePolicy.blocksLeft(List.of(claim), nextHeight)).max(Integer::compare)
+                .map(left -> FeePolicy.racingPerKw(rate,
+                        deadlines.highestPerKw(left, context.feerateWithin(), highest))).orElse(rate);
     }
 
     /**
