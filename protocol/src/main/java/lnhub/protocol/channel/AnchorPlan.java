@@ -218,8 +218,9 @@ final class AnchorPlan {
         long highest = Math.min(budgetSat * 1000 / weight, FeePolicy.HIGHEST_PER_KW);
         int waited = waited(waiting, commitments, chain, context);
         Deadlines deadlines = deadlines(commitments, context.blockHeight() + 1);
-        long dueNowPerKw = deadlines.raisedPerKw(FeePolicy.feeratePerKw(blocksLeft, context.feerateWithin(), highest),
-                waited, context.feerateWithin(), highest);
+        long firstPerKw = FeePolicy.feeratePerKw(blocksLeft, context.feerateWithin(), highest);
+        long dueNowPerKw = deadlines.raisedPerKw(firstPerKw, Math.max(firstPerKw, ownPerKw(waiting.feeSat(), weight)),
+                waited, highest);
         long hastePerKw = chain.haste().map(haste -> Math.min(haste.feeratePerKw(), highest)).orElse(0L);
         long wantedPerKw = Math.max(dueNowPerKw, hastePerKw);
         boolean paysEnough = ownPerKw(waiting.feeSat(), weight) >= wantedPerKw;

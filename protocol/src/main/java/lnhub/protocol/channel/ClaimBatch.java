@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import lnhub.protocol.claims.Batching;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
@@ -119,12 +121,9 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         long highest = highest(coins, script, context);
         long rate = Math.max(Math.min(leastPerKw, highest),
                 FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), highest));
-        int nextHeight = context.blockHeight() + 1;
-        // All that is raced for is at stake in the next block, however much time we have chosen to give it.
-        return claims.stream().filter(claim -> claim.isRacedFor(nextHeight))
-                .map(claim -> FeePolicy.blocksLeft(List.of(claim), nextHeight)).max(Integer::compare)
-                .map(left -> FeePolicy.racingPerKw(rate,
-                        deadlines.highestPerKw(left, context.feerateWithin(), highest))).orElse(rate);
+        double racedSat = claims.stream().filter(claim -> claim.isRacedFor(context.blockHeight() + 1))
+                .mapToLong(Claim::amountSat).sum();
+        return FeePolicy.racingPerKw(rate, (long) (highest * (racedSat / Math.max(1, sumSat()))));
     }
 
     /**
@@ -247,6 +246,25 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
                 .filter(claim -> !claim.isContested(nextHeight) && claim.isContested(nextHeight + LAST_BLOCKS))
                 .mapToLong(Claim::amountSat).sum();
         return 3 * dueSat > sumSat() && blocksWaited >= FeePolicy.PATIENCE ? published.feeratePerKw() * 3 / 2 : 0;
+    }
+
+    /** Those that are worth at least half of the most valuable one. */
+    List<Claim> best() {
+        long mostSat = claims.stream().mapToLong(Claim::amountSat).max().orElseThrow();
+        return claims.stream().filter(claim -> 2 * claim.amountSat() >= mostSat).toList();
+    }
+
+    /**
+     * Who is left out first where the best must be able to take the place of all stands last. What is due and worth
+     * this rate goes after what has time: without it nothing would ask for more, and it would wait with the others.
+     */
+    List<Claim> byStay(long feeratePerKw, int nextHeight) {
+        Set<Claim> best = Set.copyOf(best());
+        List<Claim> ordered = new ArrayList<>(claims);
+        ordered.subList(1, ordered.size()).sort(Comparator.<Claim>comparingInt(claim -> best.contains(claim) ? 0
+                : FeePolicy.blocksLeft(List.of(claim), nextHeight) < FeePolicy.SECURITY_DELAY
+                        && Batching.isEconomic(claim, 2 * feeratePerKw) ? 1 : 2).thenComparing(BY_WORTH));
+        return ordered;
     }
 
     /** Whether some can be left out, and others are lost by waiting for them. */

@@ -269,8 +269,8 @@ final class ClaimPlan {
         int waited = draft.link().chain().waited(published, context);
         boolean untried = published.isWellBelow(wanted.estimatePerKw(context))
                 || reserved.isPresent() && !hasItsCoins(published);
-        return wanted.deadlines().raisedPerKw(published.feeratePerKw(), untried ? Math.min(waited, 1) : waited,
-                context.feerateWithin(), highest(wanted, coins));
+        return wanted.deadlines().raisedPerKw(published.feeratePerKw(), published.feeratePerKw(),
+                untried ? Math.min(waited, 1) : waited, highest(wanted, coins));
     }
 
     private long highest(ClaimBatch wanted, int coins) {
@@ -310,12 +310,9 @@ final class ClaimPlan {
         if (!wanted.isDivisible() || !wanted.needsCoins()) {
             return wanted;
         }
-        List<Claim> claims = new ArrayList<>(wanted.claims());
-        claims.subList(1, claims.size()).sort(ClaimBatch.BY_WORTH);
-        long mostSat = claims.stream().mapToLong(Claim::amountSat).max().orElseThrow();
         int nextHeight = context.blockHeight() + 1;
-        ClaimBatch best = ClaimBatch.of(
-                claims.stream().filter(claim -> 2 * claim.amountSat() >= mostSat).toList(), nextHeight);
+        List<Claim> claims = wanted.byStay(rates.applyAsLong(wanted), nextHeight);
+        ClaimBatch best = ClaimBatch.of(wanted.best(), nextHeight);
         ClaimBatch replaceable = wanted;
         while (claims.size() > best.claims().size()) {
             long rate = rates.applyAsLong(replaceable);

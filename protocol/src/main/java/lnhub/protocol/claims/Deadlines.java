@@ -1,15 +1,14 @@
 package lnhub.protocol.claims;
 
 import java.util.List;
-import java.util.function.IntUnaryOperator;
 
 /**
- * What one transaction saves, and by when. Fees rise towards each deadline by itself, and only for what is lost then:
- * else whoever can make a small HTLC due has half of all the others spent on haste.
+ * What one transaction saves, and by when. Its fee rises towards each deadline, but leaps only as far as what is lost
+ * then pays for: else whoever can make a small HTLC due has half of all the others spent on one block.
  */
 public record Deadlines(List<Due> all) {
-    /** What is not due yet adds so many times what the next block costs: estimates may be too low. */
-    private static final int NEXT_BLOCKS = 2;
+    /** A rate that a block has passed over may always be multiplied by this. */
+    private static final int STEP = 2;
 
     /** @param chosen whether the deadline is of our own making, so that nothing changes with its last block */
     public record Due(int blocksLeft, long amountSat, boolean chosen) {
@@ -25,41 +24,23 @@ public record Deadlines(List<Due> all) {
     }
 
     /**
-     * The most that the deadline so many blocks ahead is worth, with those that follow it closely.
+     * For a transaction that has waited in the mempool: the most that any deadline asks for.
      *
+     * @param feeratePerKw from which its steps are counted
+     * @param refusedPerKw the highest rate that it has waited with
      * @param highest what the budget of all allows
      */
-    public long highestPerKw(int blocksLeft, IntUnaryOperator estimate, long highest) {
-        long allSat = 0;
-        long dueSat = 0;
-        for (Due due : all) {
-            allSat += due.amountSat;
-            dueSat += due.blocksLeft <= blocksLeft + FeePolicy.PATIENCE ? due.amountSat : 0;
-        }
-        return dueSat == allSat ? highest : Math.min(highest,
-                (long) ((double) highest * dueSat / allSat) + (long) NEXT_BLOCKS * estimate.applyAsInt(1));
+    public long raisedPerKw(long feeratePerKw, long refusedPerKw, int blocksWaited, long highest) {
+        double allSat = Math.max(1, all.stream().mapToLong(Due::amountSat).sum());
+        return all.stream().mapToInt(Due::blocksLeft).distinct().mapToLong(blocksLeft -> Math.min(
+                        FeePolicy.raisedPerKw(feeratePerKw, blocksWaited, blocksLeft, highest),
+                        Math.max(STEP * refusedPerKw, (long) (highest * (lostSat(blocksLeft) / allSat)))))
+                .max().orElseThrow();
     }
 
-    /**
-     * For a transaction that has waited in the mempool at this rate: the most that any deadline asks for.
-     *
-     * @param highest what the budget of all allows
-     */
-    public long raisedPerKw(long feeratePerKw, int blocksWaited, IntUnaryOperator estimate, long highest) {
-        long raised = Math.min(feeratePerKw, highest);
-        for (Due due : all.stream().map(due -> new Due(due.blocksLeft, 0, due.chosen)).distinct().toList()) {
-            long most = highestPerKw(due.blocksLeft, estimate, highest);
-            long step = FeePolicy.raisedPerKw(feeratePerKw, blocksWaited, due.blocksLeft, most);
-            boolean mayLeap = !due.chosen || due.blocksLeft == 0 || due.blocksLeft >= FeePolicy.PATIENCE;
-            raised = Math.max(raised, mayLeap ? step : Math.min(step, evenStep(feeratePerKw, blocksWaited,
-                    Math.min(feeratePerKw, estimate.applyAsInt(FeePolicy.SECURITY_DELAY)), most)));
-        }
-        return raised;
-    }
-
-    /** Who begins just before a deadline of his own takes as many steps as one who begins just after it. */
-    private static long evenStep(long feeratePerKw, int blocksWaited, long firstPerKw, long most) {
-        double way = Math.max(1, (double) most / Math.max(1, firstPerKw));
-        return (long) (feeratePerKw * Math.pow(way, (double) blocksWaited / FeePolicy.PATIENCE));
+    /** What is overdue rises in steps of its own, and is no reason to leap for something else. */
+    private long lostSat(int blocksLeft) {
+        return all.stream().filter(due -> blocksLeft == 0 ? due.blocksLeft == 0
+                : !due.chosen && due.blocksLeft > 0 && due.blocksLeft <= blocksLeft).mapToLong(Due::amountSat).sum();
     }
 }

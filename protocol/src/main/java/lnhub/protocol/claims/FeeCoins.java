@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 
 /**
  * Which coins of a wallet pay the fees of claims: those kept already, then the smallest one that makes up what is
