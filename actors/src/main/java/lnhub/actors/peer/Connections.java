@@ -105,6 +105,11 @@ public final class Connections {
         return peer.incoming() && !hasOpenChannel.test(peer.nodeId());
     }
 
+    /** Also whoever has not said init: only then does a connection of a peer end its other ones. */
+    boolean mayBeStranger(PeerConnection peer) {
+        return isStranger(peer) || peer.incoming() && !numbers.containsKey(peer);
+    }
+
     /** Why no entity is to be woken for this one now, if so. */
     Optional<String> refusal(PeerConnection peer) {
         return leftBehind.get() >= MAX_LEFT_BEHIND && isStranger(peer)

@@ -63,6 +63,6 @@ public final class Intake implements Transport.Inbound {
 
     @Override
     public boolean isStranger() {
-        return connections.isStranger(peer);
+        return connections.mayBeStranger(peer);
     }
 }

@@ -36,6 +36,14 @@ class ConnectionsTest {
         assertThat(connections.isEmpty()).isTrue();
     }
 
+    /** Else one small channel would let thousands of connections hold half a message each. */
+    @Test
+    void aPeerWithAChannelCountsAsAStrangerUntilItHasSaidInit() {
+        TestConnection connection = connection(1);
+        assertThat(connections.mayBeStranger(connection)).isTrue();
+        assertThat(connections.mayBeStranger(connection.openIn(connections))).isFalse();
+    }
+
     @Test
     void aPingIsKeptWhileTheConnectionIsOpen() {
         TestConnection first = connection(1).openIn(connections);

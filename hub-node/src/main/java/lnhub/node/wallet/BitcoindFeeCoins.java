@@ -117,7 +117,7 @@ final class BitcoindFeeCoins {
         spent.removeAll(reservedCoins.all());
         List<FeeInput> coins = new ArrayList<>();
         for (OutPoint input : spent) {
-            await(chain.unspentOutput(input)).filter(coin -> FeeCoinSelection.isP2wpkh(coin.scriptPubkey()))
+            await(chain.unspentOutput(input)).filter(coin -> FeeCoins.isP2wpkh(coin.scriptPubkey()))
                     .ifPresent(coin -> coins.add(FeeCoinSelection.of(input, coin.amountSat())));
         }
         return coins;

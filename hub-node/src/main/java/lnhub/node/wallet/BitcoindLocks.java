@@ -15,6 +15,7 @@ import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.RpcError;
 import lnhub.node.wallet.WalletState.Funded;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -115,7 +116,7 @@ final class BitcoindLocks {
 
     List<FeeInput> freeForFees() throws InterruptedException {
         List<FeeInput> free = new ArrayList<>(rpc.unlocked(false).stream()
-                .filter(coin -> coin.confirmations() > 0 && FeeCoinSelection.isP2wpkh(coin.script()))
+                .filter(coin -> coin.confirmations() > 0 && FeeCoins.isP2wpkh(coin.script()))
                 .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList());
         Set<OutPoint> taken = overlooked(free.stream().map(FeeInput::outPoint).collect(Collectors.toSet()));
         free.removeIf(coin -> taken.contains(coin.outPoint()));

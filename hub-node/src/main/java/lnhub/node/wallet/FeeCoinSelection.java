@@ -7,16 +7,11 @@ import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes;
 
 /** What is asked of a wallet for the fees of claims; {@link FeeCoins} chooses. */
 final class FeeCoinSelection {
 
     private FeeCoinSelection() {
-    }
-
-    static boolean isP2wpkh(Bytes script) {
-        return FeeCoins.isP2wpkh(script);
     }
 
     static FeeInput of(OutPoint outPoint, long amountSat) {

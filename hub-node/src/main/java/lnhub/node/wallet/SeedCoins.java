@@ -334,8 +334,7 @@ final class SeedCoins {
 
     /** @param stuck told of what it may bring back, when the coins do not suffice */
     synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, StuckCoins stuck) {
-        List<FeeInput> free = free().stream()
-                .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList();
+        List<FeeInput> free = free().stream().map(own -> FeeCoinSelection.of(own.outPoint(), own.amountSat())).toList();
         if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
             reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.all()));
             stuck.bringBack(purpose, amountSat, feeratePerKw, ledger.idle(reservedCoins.all(), stuck::isGivenUp));
@@ -387,9 +386,8 @@ final class SeedCoins {
         return reservedCoins.leased().all();
     }
 
-    synchronized void keep(Bytes32 name, FundedTransaction transaction) {
-        WalletState.Funded entry = new WalletState.Funded(
-                transaction, ChainTransaction.parse(transaction.signedTx()), Optional.empty());
+    synchronized void keep(Bytes32 name, FundedTransaction funded) {
+        var entry = new WalletState.Funded(funded, ChainTransaction.parse(funded.signedTx()), Optional.empty());
         if (reservedCoins.isMissing(name, entry)) {
             reservedCoins.put(entry);
         }

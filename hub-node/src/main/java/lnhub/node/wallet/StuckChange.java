@@ -21,6 +21,7 @@ import lnhub.actors.chain.Unspent;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest.Unconfirmed;
+import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -54,7 +55,7 @@ final class StuckChange {
         static Optional<Change> of(ChainTransaction parent, Predicate<OutPoint> own) {
             int[] all = IntStream.range(0, parent.outputs().size()).filter(i -> own.test(parent.outPoint(i))).toArray();
             return IntStream.of(all).mapToObj(i -> new Change(parent, i, all.length == parent.outputs().size()))
-                    .filter(change -> FeeCoinSelection.isP2wpkh(change.output().scriptPubkey()))
+                    .filter(change -> FeeCoins.isP2wpkh(change.output().scriptPubkey()))
                     .max(Comparator.comparingLong(Change::sat));
         }
 
@@ -144,7 +145,7 @@ final class StuckChange {
                 .thenCompose(all -> chain.unconfirmedSpends(change.spent()))
                 .thenCombine(chain.unmined(parent.txid()), (spends, waiting) -> {
                     List<Unspent> coins = inputs.stream().flatMap(input -> input.join().stream())
-                            .filter(coin -> FeeCoinSelection.isP2wpkh(coin.scriptPubkey())).toList();
+                            .filter(coin -> FeeCoins.isP2wpkh(coin.scriptPubkey())).toList();
                     return coins.size() < inputs.size() || !spends.stream().allMatch(change::isParentOrChild)
                             ? Optional.empty() : waiting.map(Unmined::alone).or(() -> dropped(parent, coins));
                 });

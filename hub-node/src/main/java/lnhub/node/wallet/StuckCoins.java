@@ -116,7 +116,7 @@ final class StuckCoins {
     }
 
     private static long sumSat(ChainTransaction tx) {
-        return tx.outputs().stream().filter(output -> FeeCoinSelection.isP2wpkh(output.scriptPubkey()))
+        return tx.outputs().stream().filter(output -> FeeCoins.isP2wpkh(output.scriptPubkey()))
                 .mapToLong(ChainTransaction.Output::amountSat).sum();
     }
 
@@ -137,11 +137,11 @@ final class StuckCoins {
             List<Unspent> confirmed = inputs.stream().flatMap(input -> input.join().stream()).toList();
             // What a claim takes first is no coin, though our balance without anchors looks like one.
             List<Unspent> own = inputs.stream().skip(givenUp ? 1 : 0).flatMap(input -> input.join().stream())
-                    .filter(input -> FeeCoinSelection.isP2wpkh(input.scriptPubkey())).toList();
+                    .filter(input -> FeeCoins.isP2wpkh(input.scriptPubkey())).toList();
             List<FeeInput> coins = own.stream().map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat()))
                     .toList();
             boolean isIdle = confirmed.size() == inputs.size() && confirmed.stream().allMatch(input ->
-                    FeeCoinSelection.isP2wpkh(input.scriptPubkey()) || input.amountSat() <= Trimming.ANCHOR_SAT);
+                    FeeCoins.isP2wpkh(input.scriptPubkey()) || input.amountSat() <= Trimming.ANCHOR_SAT);
             return chain.unmined(stuck.txid()).thenCombine(chain.feeRates(), (waiting, rates) -> waiting
                     .filter(paid -> !own.isEmpty() && (isIdle || givenUp) && isBehind(paid, rates.within(1)))
                     .flatMap(paid -> ReturnTransaction.of(coins, paid.alone().feeSat(), own.getFirst().scriptPubkey(),
