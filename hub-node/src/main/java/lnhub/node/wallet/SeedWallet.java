@@ -186,8 +186,7 @@ public final class SeedWallet implements Wallet {
      */
     private CompletionStage<List<OwnOutput>> present() {
         List<OwnOutput> unspent = coins.unspent();
-        List<OutPoint> unconfirmed = unspent.stream().filter(output -> output.height() == 0)
-                .map(OwnOutput::outPoint).toList();
+        List<OutPoint> unconfirmed = unspent.stream().filter(o -> o.height() == 0).map(OwnOutput::outPoint).toList();
         return gone(unconfirmed, () -> { }).thenCompose(gone -> coins.forgetUnlessConfirmed(gone)
                 ? present() : CompletableFuture.completedFuture(unspent));
     }
