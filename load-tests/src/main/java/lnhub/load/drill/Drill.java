@@ -21,8 +21,8 @@ import lnhub.node.sandbox.processes.Folders;
 public final class Drill {
     private static final long TELL_SECONDS = 10;
     private static final long LOOK_MS = 20;
-    /** For ten seconds, and as long as the hub takes to refuse them. */
-    private static final int RETRIES = 50;
+    /** For a minute, as lnd tries a payment, and as long as the hub takes to refuse them. */
+    private static final int RETRIES = 300;
 
     private final DrillSettings settings;
     private final Consumer<String> progress;
