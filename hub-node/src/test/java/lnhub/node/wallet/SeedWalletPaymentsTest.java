@@ -167,6 +167,35 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         assertThat(get(again)).isEmpty();
     }
 
+    /** A block makes room in the mempool while the refusal is on its way. Who is told no pays again, with more. */
+    @Test
+    void aPaymentThatIsRefusedIsNotMadeByABlockThatOvertakesTheAnswer() throws Exception {
+        deposit(500_000, 600_000);
+        regtest.mempoolMinimum(50_000);
+        wallet.close();
+        Chain late = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> {
+                    if (!method.getName().equals("publish")) {
+                        return method.invoke(chain, arguments);
+                    }
+                    return chain.publish((Bytes) arguments[0]).thenCompose(answer -> asked.complete(null)
+                            ? mayAnswer.thenApply(now -> answer) : CompletableFuture.completedFuture(answer));
+                });
+        wallet = SeedWallet.open(late, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+        CompletionStage<FundedTransaction> first = wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 250_000, 253);
+        get(asked);
+        regtest.mempoolMinimum(1_000);
+        for (int block = 0; block < 3; block++) {
+            regtest.generate(1, TestMoney.SCRIPT);
+            until(() -> get(wallet.utxos()).stream().anyMatch(coin ->
+                    coin.output().height() + coin.output().confirmations() - 1 == regtest.tip().height()));
+        }
+        mayAnswer.complete(null);
+        assertThatThrownBy(() -> get(first)).hasMessageContaining("nothing was paid");
+        assertThat(regtest.unconfirmed()).isEmpty();
+        assertThat(get(wallet.balance()).confirmedSat()).isEqualTo(1_100_000);
+    }
+
     /** A block that comes while the coins are being looked up must not let the payment be made twice. */
     @Test
     void paysOnceWhateverHappensMeanwhile() throws Exception {
