@@ -305,8 +305,8 @@ final class SeedCoins {
     }
 
     /** Our own payments that are in no block: a mempool that had them may have thrown them out, or be lost. */
-    synchronized List<WalletState.Funded> toPublish() {
-        return reservedCoins.funded().stream()
+    synchronized List<WalletState.Funded> toPublish(Set<Bytes32> without) {
+        return reservedCoins.funded().stream().filter(entry -> !without.contains(entry.tx().txid()))
                 .filter(entry -> entry.publish() && !ledger.isConfirmed(entry.tx().txid())).toList();
     }
 

@@ -2,27 +2,78 @@ package lnhub.node.wallet;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Asks the mempool about the coins of a {@link SeedWallet}. A claim that lost to another is gone from there without a
  * word: what was to pay for it is whole again. Nor is it told what comes into a crowded one, where coins get stuck.
+ * The wallet's payments are handed to it here, too.
  */
 final class SeedMempool {
+    private static final Logger LOG = LoggerFactory.getLogger(SeedMempool.class);
+
     private final Chain chain;
     private final SeedCoins coins;
+    /** Payments that may yet be refused. They are not published again: their payers would be told no, and pay twice. */
+    private final Set<Bytes32> unanswered = ConcurrentHashMap.newKeySet();
 
     SeedMempool(Chain chain, SeedCoins coins) {
         this.chain = chain;
         this.coins = coins;
+    }
+
+    /** Keeps a payment and hands it over; one that is refused is forgotten. */
+    CompletionStage<FundedTransaction> publish(Bytes32 request, FundedTransaction payment) {
+        unanswered.add(payment.txid());
+        return CompletableFuture.completedFuture(payment).thenCompose(now -> first(request, payment))
+                .whenComplete((paid, failure) -> unanswered.remove(payment.txid()));
+    }
+
+    private CompletionStage<FundedTransaction> first(Bytes32 request, FundedTransaction payment) {
+        coins.willPublish(request, payment);
+        // Who is not told what became of it looks for it among the wallet's transactions, before he pays again.
+        coins.see(ChainTransaction.parse(payment.signedTx()));
+        return chain.publish(payment.signedTx()).handle((published, silence) -> {
+            if (silence != null) {
+                LOG.warn("the payment {} will be published when the chain answers again: {}",
+                        payment.txid().reversed(), StageFailure.cause(silence).getMessage());
+                return payment;
+            }
+            return published(payment, published);
+        });
+    }
+
+    private FundedTransaction published(FundedTransaction payment, Published published) {
+        if (published instanceof Published.Rejected rejected) {
+            coins.forget(payment.txid());
+            throw new IllegalArgumentException("nothing was paid, the network refuses: " + rejected.reason());
+        }
+        return payment;
+    }
+
+    void publishAgain() {
+        for (WalletState.Funded entry : coins.toPublish(unanswered)) {
+            coins.see(entry.tx());
+            chain.publish(entry.tx().raw()).whenComplete((published, failure) ->
+                    LOG.info("published {} again: {}", entry.tx().txid().reversed(),
+                            failure == null ? published : failure.getMessage()));
+        }
     }
 
     /** About all coins. Nobody waits for it. */

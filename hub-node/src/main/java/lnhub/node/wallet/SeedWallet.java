@@ -20,7 +20,6 @@ import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.PaymentName;
-import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
@@ -102,7 +101,7 @@ public final class SeedWallet implements Wallet {
             coins.connect(block, ready.isDone());
             if (ready.isDone()) {
                 stuck.newBlock();
-                publishAgain();
+                mempool.publishAgain();
                 mempool.look();
             }
             return CompletableFuture.completedFuture(null);
@@ -112,7 +111,7 @@ public final class SeedWallet implements Wallet {
         public void upToDate(boolean recent) {
             if (!ready.isDone()) {
                 coins.caughtUp();
-                publishAgain();
+                mempool.publishAgain();
                 mempool.look();
                 ready.completeAsync(() -> null);
             }
@@ -136,15 +135,6 @@ public final class SeedWallet implements Wallet {
                 LOG.error("the wallet cannot read the chain, and all that needs its coins waits, claims too: {}",
                         cause.getMessage());
             }
-        }
-    }
-
-    private void publishAgain() {
-        for (WalletState.Funded entry : coins.toPublish()) {
-            coins.see(entry.tx());
-            chain.publish(entry.tx().raw()).whenComplete((published, failure) ->
-                    LOG.info("published {} again: {}", entry.tx().txid().reversed(),
-                            failure == null ? published : failure.getMessage()));
         }
     }
 
@@ -258,7 +248,7 @@ public final class SeedWallet implements Wallet {
     public CompletionStage<FundedTransaction> send(
             Bytes32 request, Bytes scriptPubkey, long amountSat, int feeratePerKw, CoinChoice choice) {
         return once(request, scriptPubkey, () -> fund(scriptPubkey, amountSat, feeratePerKw, choice)
-                .thenCompose(payment -> publish(request, payment)));
+                .thenCompose(payment -> mempool.publish(request, payment)));
     }
 
     private CompletionStage<FundedTransaction> once(
@@ -277,28 +267,6 @@ public final class SeedWallet implements Wallet {
     public CompletionStage<Optional<FundedTransaction>> sent(Bytes32 request, Bytes scriptPubkey) {
         return sending.getOrDefault(PaymentName.id(request), ready)
                 .thenApply(over -> coins.paid(request, scriptPubkey, new Addresses(network)));
-    }
-
-    private CompletionStage<FundedTransaction> publish(Bytes32 request, FundedTransaction payment) {
-        coins.willPublish(request, payment);
-        // Who is not told what became of it looks for it among the wallet's transactions, before he pays again.
-        coins.see(ChainTransaction.parse(payment.signedTx()));
-        return chain.publish(payment.signedTx()).handle((published, silence) -> {
-            if (silence != null) {
-                LOG.warn("the payment {} will be published when the chain answers again: {}",
-                        payment.txid().reversed(), StageFailure.cause(silence).getMessage());
-                return payment;
-            }
-            return published(payment, published);
-        });
-    }
-
-    private FundedTransaction published(FundedTransaction payment, Published published) {
-        if (published instanceof Published.Rejected rejected) {
-            coins.forget(payment.txid());
-            throw new IllegalArgumentException("nothing was paid, the network refuses: " + rejected.reason());
-        }
-        return payment;
     }
 
     @Override
@@ -385,7 +353,7 @@ public final class SeedWallet implements Wallet {
     @Override
     public CompletionStage<Void> pay(Bytes32 name, FundedTransaction transaction) {
         return once(name, transaction.script(), () -> keep(name, transaction)
-                .thenCompose(kept -> publish(name, transaction))).thenAccept(paid -> { });
+                .thenCompose(kept -> mempool.publish(name, transaction))).thenAccept(paid -> { });
     }
 
     @Override
