@@ -16,6 +16,7 @@ import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +66,11 @@ final class SeedMempool {
             throw new IllegalArgumentException("nothing was paid, the network refuses: " + rejected.reason());
         }
         return payment;
+    }
+
+    /** No child may bring such a payment into a mempool either. */
+    boolean mayBeRefused(Bytes transaction) {
+        return unanswered.contains(ChainTransaction.parse(transaction).txid());
     }
 
     void publishAgain() {

@@ -64,7 +64,9 @@ public final class SeedWallet implements Wallet {
         this.network = network;
         this.coins = coins;
         this.mempool = new SeedMempool(chain, coins);
-        this.stuck = new StuckCoins(chain, this::signFeeInputs);
+        this.stuck = new StuckCoins(chain, (bare, parent) -> parent.filter(mempool::mayBeRefused).isPresent()
+                ? CompletableFuture.failedStage(new IllegalStateException("the network has not answered its payment"))
+                : signFeeInputs(bare, parent));
     }
 
     /**
