@@ -49,7 +49,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
     private static final int UPSTREAM_LEFT = 60;
 
     /** Before a deadline: the last one may come before a transaction has reached its miner. */
-    private static final int LAST_BLOCKS = 2;
+    static final int LAST_BLOCKS = 2;
 
     /**
      * Who asks first may get the only coin: what somebody else can take for good, soon or now; then HTLCs of ours that
@@ -124,6 +124,14 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         double racedSat = claims.stream().filter(claim -> claim.isRacedFor(context.blockHeight() + 1))
                 .mapToLong(Claim::amountSat).sum();
         return FeePolicy.racingPerKw(rate, (long) (highest * (racedSat / Math.max(1, sumSat()))));
+    }
+
+    /** The same, where others that are as due offer this already: as far as what is due of these pays for it. */
+    long rate(int coins, long offeredPerKw, Bytes script, Context context) {
+        double dueSat = claims.stream().filter(claim -> claim.isContested(context.blockHeight() + 1 + LAST_BLOCKS))
+                .mapToLong(Claim::amountSat).sum();
+        long mostPerKw = (long) (highest(coins, script, context) * (dueSat / Math.max(1, sumSat())));
+        return Math.max(rate(coins, script, context), Math.min(offeredPerKw, mostPerKw));
     }
 
     /**

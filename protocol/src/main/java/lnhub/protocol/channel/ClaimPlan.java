@@ -35,6 +35,7 @@ final class ClaimPlan {
     private final Set<Bytes32> replaced = new HashSet<>();
     private final List<Map.Entry<ClaimBatch, Effect.ReserveCoins>> asks = new ArrayList<>();
     private boolean spendsReserved;
+    private LastBlocks last = LastBlocks.NONE;
 
     /** @param reserved what the wallet has just given: then only the claims that it is for are planned */
     ClaimPlan(OnChain state, DecisionDraft draft, Context context, Optional<Command.CoinsReserved> reserved) {
@@ -48,6 +49,7 @@ final class ClaimPlan {
     /** @param open claims that nobody has taken */
     void publish(List<Claim> open) {
         int nextHeight = context.blockHeight() + 1;
+        last = LastBlocks.of(open, nextHeight);
         Map<OutPoint, Claim> byOutPoint = new HashMap<>();
         open.forEach(claim -> byOutPoint.put(claim.outPoint(), claim));
         for (PublishedClaim published : List.copyOf(state.claims())) {
@@ -136,8 +138,9 @@ final class ClaimPlan {
         }
         List<FeeInput> given = reserved.map(got -> all.useful(got, 0, script, context)).orElse(List.of());
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
-        ClaimBatch wanted = replaceable(worthwhile, batch -> batch.rate(given.size(), script, context), 0);
-        long rate = wanted.rate(given.size(), script, context);
+        long offered = last.offeredPerKw(worthwhile, state.claims());
+        ClaimBatch wanted = replaceable(worthwhile, batch -> batch.rate(given.size(), offered, script, context), 0);
+        long rate = wanted.rate(given.size(), offered, script, context);
         if (!wanted.needsCoins() || reserved.isPresent() && rate >= wanted.leastWorthACoin(context)) {
             // Many small coins may use up the budget: no block would take that, and no large coin could outbid it.
             ClaimBatch payable = payable(wanted, given, 0, 0);

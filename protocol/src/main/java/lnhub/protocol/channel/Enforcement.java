@@ -200,6 +200,12 @@ final class Enforcement {
                     .filter(batch -> batch.purpose().equals(reserved.purpose()))
                     .forEach(batch -> draft.link(draft.link().refusedClaim(batch.claims().getFirst().outPoint())));
         }
+        OnChain before = state;
+        state = (OnChain) draft.applyTo(state);
+        if (!state.claims().equals(before.claims()) && ChainClaims.of(state, context.signer()).filter(claims ->
+                LastBlocks.of(claims.open(), context.blockHeight() + 1).isAnyLeftOutOf(state.claims())).isPresent()) {
+            publish(Optional.empty());
+        }
         return draft.decision();
     }
 

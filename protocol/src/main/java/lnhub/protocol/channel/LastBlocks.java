@@ -1,0 +1,33 @@
+package lnhub.protocol.channel;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.transactions.OutPoint;
+
+/**
+ * HTLCs that want coins and that the peer can take in a block or two. One that a transaction leaves out, so that the
+ * most valuable can pay more, has no time to be taken later, nor to take its steps from the estimate again.
+ */
+record LastBlocks(Set<OutPoint> outputs) {
+    static final LastBlocks NONE = new LastBlocks(Set.of());
+
+    static LastBlocks of(List<Claim> open, int nextHeight) {
+        return new LastBlocks(open.stream().filter(claim -> claim.secondStage().isPresent()
+                        && !claim.isContested(nextHeight) && claim.isContested(nextHeight + ClaimBatch.LAST_BLOCKS))
+                .map(Claim::outPoint).collect(Collectors.toSet()));
+    }
+
+    /** Whether none of these transactions takes one of them. */
+    boolean isAnyLeftOutOf(List<PublishedClaim> published) {
+        return outputs.stream().anyMatch(output -> published.stream().noneMatch(claim -> claim.spends(output)));
+    }
+
+    /** What a first transaction for these would have paid together with the others that are due; 0 if it has time. */
+    long offeredPerKw(ClaimBatch batch, List<PublishedClaim> published) {
+        return batch.claims().stream().map(Claim::outPoint).noneMatch(outputs::contains) ? 0
+                : published.stream().filter(claim -> claim.outputs().stream().anyMatch(outputs::contains))
+                        .mapToLong(PublishedClaim::feeratePerKw).max().orElse(0);
+    }
+}
