@@ -9,7 +9,7 @@ import lnhub.protocol.wire.GossipMessage;
 
 /**
  * What one peer is still to be sent, as iterators that make the messages only when the connection has room: a slow
- * peer costs a few snapshots that it shares with everybody else, however much it has asked for.
+ * peer costs a few snapshots of the last hour, which it shares with everybody else, however much it has asked for.
  */
 final class GossipOutbox {
     /** Rounds of relaying a peer may lag behind before it misses one. */
@@ -19,13 +19,15 @@ final class GossipOutbox {
     private static final long ROOM_BYTES = 32 * 1024;
     /** Sent without a pause, however fast the peer reads: the uplink and the processor are the channels'. */
     private static final int MAX_CHUNKS = 8;
+    /** An hour of ticks: time for the whole graph at 10 KB a second. */
+    private static final int MAX_TICKS = 120;
 
     /** Where messages come from. */
     enum Kind {
         RANGE_ANSWER, CHANNELS_ANSWER, OWN, BACKLOG, RELAY
     }
 
-    private record Source(Kind kind, Iterator<? extends GossipMessage> messages) {
+    private record Source(Kind kind, Iterator<? extends GossipMessage> messages, long sinceTick) {
     }
 
     private final ActorRef<ConnectionCommand> connection;
@@ -34,6 +36,7 @@ final class GossipOutbox {
     private boolean asked;
     private boolean full;
     private int chunks;
+    private long ticks;
 
     GossipOutbox(ActorRef<ConnectionCommand> connection) {
         this.connection = connection;
@@ -46,7 +49,7 @@ final class GossipOutbox {
 
     /** An answer overtakes what is relayed, because the peer waits for it. */
     void answer(Kind kind, Iterator<? extends GossipMessage> messages) {
-        answers.add(new Source(kind, messages));
+        answers.add(new Source(kind, messages, ticks));
         send();
     }
 
@@ -59,7 +62,7 @@ final class GossipOutbox {
         if (others.size() >= MAX_SOURCES) {
             return false;
         }
-        others.add(new Source(kind, messages));
+        others.add(new Source(kind, messages, ticks));
         send();
         return true;
     }
@@ -71,6 +74,17 @@ final class GossipOutbox {
         chunks = full ? 0 : chunks;
         send();
         return !full;
+    }
+
+    /** What has waited too long is given up: who reads a little now and then would keep old graphs alive for ever. */
+    void tick() {
+        ticks++;
+        answers.removeIf(this::isStale);
+        others.removeIf(this::isStale);
+    }
+
+    private boolean isStale(Source source) {
+        return ticks - source.sinceTick() > MAX_TICKS;
     }
 
     void askForRoom() {

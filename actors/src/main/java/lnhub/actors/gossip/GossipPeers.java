@@ -117,6 +117,11 @@ final class GossipPeers {
         }
     }
 
+    void tick() {
+        all().forEach(peer -> peer.outbox.tick());
+        syncs.tick(all());
+    }
+
     /** A new filter takes effect at once, and for what is known already with the next flush. */
     void startBacklogs(Graph graph) {
         for (GossipPeer peer : byConnection.values()) {
