@@ -118,6 +118,21 @@ class ChainWatcherTest extends ChainWatcherHarness {
         expectNothingBut(new Command.FundingDeep(ShortChannelId.of(START + 4, 0, 0)));
     }
 
+    /** Nobody says that a block is undone of which he has never told. Its funder has spent the coins elsewhere. */
+    @Test
+    void norDoesOneThatWasLookedUpAndIsGoneBeforeItWasTold() throws Exception {
+        start();
+        Block missed = chain.add();
+        chain.add(funding);
+        watchFunding();
+        chain.connect(missed);
+        chain.drop();
+        chain.mine();
+        expectCaughtUp();
+        chain.mine();
+        expectNothingBut();
+    }
+
     /** It may be in another block now, or in none ever again. */
     @Test
     void aFundingThatWasDeepAndIsUndoneIsToldAgainWhenItIsDeep() throws Exception {
