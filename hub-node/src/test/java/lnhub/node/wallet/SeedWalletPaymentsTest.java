@@ -9,10 +9,13 @@ import java.lang.reflect.Proxy;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.FeeRates;
+import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Coin;
 import lnhub.actors.chain.Wallet.FundedTransaction;
@@ -194,6 +197,39 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         assertThatThrownBy(() -> get(first)).hasMessageContaining("nothing was paid");
         assertThat(regtest.unconfirmed()).isEmpty();
         assertThat(get(wallet.balance()).confirmedSat()).isEqualTo(1_100_000);
+    }
+
+    /** A claim lacks its change, and the refusal comes while the wallet still asks what a child should pay. */
+    @Test
+    void aPaymentThatIsRefusedIsNotMadeByAChildThatTheAnswerOvertakes() throws Exception {
+        deposit(500_000);
+        regtest.mempoolMinimum(2_000);
+        wallet.close();
+        CompletableFuture<FeeRates> rates = new CompletableFuture<>();
+        Chain late = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "publish" -> chain.publish((Bytes) arguments[0]).whenComplete((no, e) -> asked.complete(null))
+                            .thenCombine(mayAnswer, (answer, now) -> answer);
+                    case "feeRates" -> rates;
+                    case "publishPackage" -> CompletableFuture.completedFuture(
+                            get((CompletionStage<?>) method.invoke(chain, arguments)));
+                    default -> method.invoke(chain, arguments);
+                });
+        wallet = SeedWallet.open(late, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+        CompletionStage<FundedTransaction> first = wallet.send(Wallet.UNNAMED, FUNDING, 250_000, 253);
+        get(asked);
+        Callable<Boolean> claimAsks = () -> {
+            assertThatThrownBy(() -> get(wallet.reserveForFees(Bytes32.ZEROES, 20_000, 2_500)))
+                    .hasCauseInstanceOf(InsufficientFunds.class);
+            return rates.getNumberOfDependents() > 0;
+        };
+        claimAsks.call();
+        regtest.generate(1, TestMoney.SCRIPT);
+        until(claimAsks);
+        mayAnswer.complete(null);
+        assertThatThrownBy(() -> get(first)).hasMessageContaining("nothing was paid");
+        rates.complete(get(chain.feeRates()));
+        assertThat(regtest.unconfirmed().size()).as("the payment and its child").isZero();
     }
 
     /** A block that comes while the coins are being looked up must not let the payment be made twice. */
