@@ -251,7 +251,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         fundings.watch(ref, request.watch());
         LookUp lookUp = begin(ref, Set.of(funding));
         int told = view.height();
-        tellSelf(lookUp, unspentAt(request).thenCompose(height -> height.orElse(-1) >= told
+        tellSelf(lookUp, unspentAt(request, told).thenCompose(height -> height.orElse(-1) >= told
                 ? CompletableFuture.completedFuture(
                         new LookedUp(lookUp, Optional.empty(), List.of(), height.getAsInt()))
                 : spends(request.watch()).thenCompose(spends ->
@@ -291,7 +291,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     /** The height at which nobody had spent it; empty if somebody may have. Where it is, is told before. */
-    private CompletionStage<OptionalInt> unspentAt(WatchFunding request) {
+    private CompletionStage<OptionalInt> unspentAt(WatchFunding request, int told) {
         ActorRef<Message> self = getContext().getSelf();
         ChannelRef ref = request.ref();
         Effect.WatchFunding watch = request.watch();
@@ -300,6 +300,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 return CompletableFuture.completedFuture(OptionalInt.empty());
             }
             OptionalInt tip = OptionalInt.of(unspent.get().height() + unspent.get().confirmations() - 1);
+            if (unspent.get().height() > told) {
+                // It comes with its block. Should that be gone before, nobody would say so.
+                return CompletableFuture.completedFuture(tip);
+            }
             Optional<Fundings.Found> known = Fundings.known(watch, unspent.get());
             known.ifPresent(place -> self.tell(new Placed(ref, place)));
             return known.isPresent() ? CompletableFuture.completedFuture(tip)
