@@ -64,9 +64,10 @@ public final class SeedWallet implements Wallet {
         this.network = network;
         this.coins = coins;
         this.mempool = new SeedMempool(chain, coins);
+        // Not by what the parent shows: one that was refused meanwhile is forgotten, and its change with it.
         this.stuck = new StuckCoins(chain, (bare, parent) -> parent.filter(mempool::mayBeRefused).isPresent()
                 ? CompletableFuture.failedStage(new IllegalStateException("the network has not answered its payment"))
-                : signFeeInputs(bare, parent));
+                : signFeeInputs(bare, Optional.empty()));
     }
 
     /**
