@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.claims.ChainTransaction;
@@ -58,6 +59,22 @@ class UndoneDuringALookUpTest extends ChainWatcherHarness {
         watchFunding();
         expectCaughtUp();
         expectNothingBut();
+    }
+
+    /** It would not claim that output any more, and nobody says that a block is undone of which he has never told. */
+    @Test
+    void whatWasFoundInABlockThatIsGoneBeforeItWasToldHasTakenNothing() throws Exception {
+        chain.add(funding);
+        Block seen = chain.add(close);
+        start();
+        chain.add(claim);
+        CompletableFuture<Void> search = chain.holdBlocks();
+        watchOutputs(close.outPoint(0), seen.height(), Map.of());
+        told.awaitAssert(Duration.ofSeconds(60), () -> assertThat(chain.blocksFetched()).isPositive());
+        chain.drop();
+        chain.mine();
+        search.complete(null);
+        expectCaughtUp();
     }
 
     /** It has asked once more before it heard that its close is gone. The other one may be a revoked commitment. */
