@@ -40,7 +40,8 @@ final class SpendLookups {
      * @param known outputs whose spending whoever asks has seen: where its block has been pruned it is left out
      */
     CompletionStage<List<Found>> find(Set<OutPoint> outputs, int lowest, Set<OutPoint> known) {
-        return notBehind().thenCompose(there -> spent(outputs)).thenCompose(spent -> {
+        int told = tip.getAsInt();
+        return notBehind(told).thenCompose(there -> spent(outputs)).thenCompose(spent -> {
             if (spent.isEmpty()) {
                 return CompletableFuture.completedFuture(List.of());
             }
@@ -49,15 +50,14 @@ final class SpendLookups {
                 waiting.add(question);
             }
             walk();
-            // What the listener is still to be told comes with its block.
+            // What the listener was still to be told comes with its block, unless another takes the place of that.
             return question.answer().thenApply(found -> found.stream()
-                    .filter(spend -> spend.block().height() <= tip.getAsInt()).toList());
+                    .filter(spend -> spend.block().height() <= told).toList());
         });
     }
 
     /** After a crash bitcoind lacks its last blocks for a while. Of what they spend nobody would be told again. */
-    private CompletionStage<Void> notBehind() {
-        int told = tip.getAsInt();
+    private CompletionStage<Void> notBehind(int told) {
         return chain.tip().thenAccept(top -> {
             if (top.height() < told) {
                 throw new ChainException(ChainException.Kind.BUSY, "the chain is not at block " + told + " again");
