@@ -143,8 +143,9 @@ final class ClaimPlan {
         long rate = wanted.rate(given.size(), offered, script, context);
         if (!wanted.needsCoins() || reserved.isPresent() && rate >= wanted.leastWorthACoin(context)) {
             // Many small coins may use up the budget: no block would take that, and no large coin could outbid it.
-            ClaimBatch payable = payable(wanted, given, 0, 0);
-            build(payable, given, affordable(payable, given, rate), 0, List.of());
+            ClaimBatch payable = new Purse(given, script, state, context).payable(wanted, rate, 0, 0);
+            long ownRate = Math.min(rate, payable.rate(given.size(), offered, script, context));
+            build(payable, given, affordable(payable, given, ownRate), 0, List.of());
         } else if (reserved.isPresent()) {
             draft.link(draft.link().tooDear(wanted, rate));
         } else if (wanted.isWorthAsking(rate, context)) {
@@ -176,9 +177,10 @@ final class ClaimPlan {
             return;
         }
         if (reserved.isPresent() || !wanted.needsCoins()) {
-            ClaimBatch payable = hasTime ? wanted : payable(wanted, given, replacedFeeSat,
+            Purse purse = new Purse(given, script, state, context);
+            ClaimBatch payable = hasTime ? wanted : purse.payable(wanted, rate, replacedFeeSat,
                     wanted.lastTryPerKw(published, draft.link().chain().waited(published, context), context));
-            replace(published, payable, given, affordable(payable, given, rate));
+            replace(published, payable, given, purse.affordable(payable, Math.min(rate, rates.applyAsLong(payable))));
         } else {
             // The wallet knows whether somebody has spent a coin that pays for it, and whether there are more.
             boolean waited = isUpToDate() && context.blocksWaited(published.height()) > 0;
@@ -331,40 +333,9 @@ final class ClaimPlan {
         return replaceable.budgetSat() < replacedFeeSat + replaceable.relayFeeSat() ? wanted : replaceable;
     }
 
-    /**
-     * Where the coins do not pay for all HTLCs what confirms in time, the most valuable ones are taken, and the others
-     * with what comes back: all together would confirm too late, or enter no mempool. The coins are kept in the name of
-     * the first, so that stays.
-     *
-     * @param replacedFeeSat of what waits in the mempool for the same outputs, and must be outbid
-     */
-    private ClaimBatch payable(ClaimBatch wanted, List<FeeInput> given, long replacedFeeSat, long leastPerKw) {
-        if (!wanted.isDivisible()) {
-            return wanted;
-        }
-        long least = Math.max(Math.max(leastPerKw, context.feerates().mempoolMinimum()), FeePolicy.feeratePerKw(
-                wanted.blocksLeft(), context.feerateWithin(), highest(wanted, given.size())));
-        List<Claim> claims = new ArrayList<>(wanted.claims());
-        claims.subList(1, claims.size()).sort(ClaimBatch.BY_WORTH);
-        ClaimBatch payable = wanted;
-        boolean enough = affordable(payable, given, least) >= least;
-        while (claims.size() > 1 && !enough) {
-            claims.removeLast();
-            payable = ClaimBatch.of(List.copyOf(claims), context.blockHeight() + 1);
-            enough = affordable(payable, given, least) >= least
-                    && Math.min(ClaimBatch.spendableSat(given, script), payable.budgetSat())
-                            >= replacedFeeSat + payable.relayFeeSat();
-        }
-        return enough || replacedFeeSat == 0 ? payable : wanted;
-    }
-
     /** At most what these coins can pay, where claims do not pay for themselves. */
     private long affordable(ClaimBatch wanted, List<FeeInput> given, long rate) {
-        if (!wanted.needsCoins()) {
-            return rate;
-        }
-        return Math.min(rate, wanted.affordablePerKw(ClaimBatch.spendableSat(given, script), given.size(), state,
-                context));
+        return new Purse(given, script, state, context).affordable(wanted, rate);
     }
 
     /**

@@ -1,0 +1,93 @@
+package lnhub.protocol.channel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.FeePolicy;
+import lnhub.protocol.units.Bytes;
+
+/** What the coins that the wallet has given for a transaction pay for. */
+record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context) {
+    /** At most what these coins can pay, where claims do not pay for themselves. */
+    long affordable(ClaimBatch wanted, long rate) {
+        return !wanted.needsCoins() ? rate
+                : Math.min(rate, wanted.affordablePerKw(spendableSat(), coins.size(), state, context));
+    }
+
+    /**
+     * Where the coins do not pay for all HTLCs what confirms in time, some are taken, and the others with what comes
+     * back: all together would confirm too late, or enter no mempool. The coins are kept in the name of the first, so
+     * that stays.
+     *
+     * @param replacedFeeSat of what waits in the mempool for the same outputs, and must be outbid
+     */
+    ClaimBatch payable(ClaimBatch wanted, long rate, long replacedFeeSat, long leastPerKw) {
+        if (!wanted.isDivisible() || paysInTime(wanted, wanted, leastPerKw)) {
+            return wanted;
+        }
+        // What takes the place of all pays for all, and its next steps would take what was left for the others.
+        return dueFirst(wanted, Math.max(rate, neededPerKw(wanted, wanted, leastPerKw)))
+                .filter(due -> replacedFeeSat == 0)
+                .orElseGet(() -> mostValuable(wanted, replacedFeeSat, leastPerKw));
+    }
+
+    /**
+     * What has time until the change is back need not pay for the haste of others: that would use up coins that suffice
+     * for all. Only where they do: else small ones that are due would leave nothing for large ones.
+     */
+    private Optional<ClaimBatch> dueFirst(ClaimBatch wanted, long rate) {
+        List<Claim> later = wanted.claims().stream().skip(1).filter(claim -> hasTimeAfter(claim, wanted)).toList();
+        if (later.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Claim> due = new ArrayList<>(wanted.claims());
+        due.subList(1, due.size()).removeIf(claim -> hasTimeAfter(claim, wanted));
+        ClaimBatch first = batch(due);
+        ClaimBatch second = batch(later);
+        long firstSat = rate * first.weight(coins.size()) / 1000;
+        long secondSat = second.estimatePerKw(context) * second.weight(1) / 1000;
+        return firstSat <= first.budgetSat() && firstSat + secondSat <= spendableSat() ? Optional.of(first)
+                : Optional.empty();
+    }
+
+    private boolean hasTimeAfter(Claim claim, ClaimBatch due) {
+        return FeePolicy.blocksLeft(List.of(claim), context.blockHeight() + 1)
+                >= due.blocksLeft() + FeePolicy.SECURITY_DELAY;
+    }
+
+    private ClaimBatch mostValuable(ClaimBatch wanted, long replacedFeeSat, long leastPerKw) {
+        List<Claim> claims = new ArrayList<>(wanted.claims());
+        claims.subList(1, claims.size()).sort(ClaimBatch.BY_WORTH);
+        ClaimBatch payable = wanted;
+        boolean enough = false;
+        while (claims.size() > 1 && !enough) {
+            claims.removeLast();
+            payable = batch(claims);
+            enough = paysInTime(payable, wanted, leastPerKw)
+                    && Math.min(spendableSat(), payable.budgetSat()) >= replacedFeeSat + payable.relayFeeSat();
+        }
+        return enough || replacedFeeSat == 0 ? payable : wanted;
+    }
+
+    private boolean paysInTime(ClaimBatch part, ClaimBatch all, long leastPerKw) {
+        long neededPerKw = neededPerKw(part, all, leastPerKw);
+        return affordable(part, neededPerKw) >= neededPerKw;
+    }
+
+    /** Those that stay are in no hurry for one that was left out. */
+    private long neededPerKw(ClaimBatch part, ClaimBatch all, long leastPerKw) {
+        return Math.max(Math.max(leastPerKw, context.feerates().mempoolMinimum()),
+                FeePolicy.feeratePerKw(Math.max(all.blocksLeft(), part.payWithin()), context.feerateWithin(),
+                        all.highest(coins.size(), script, context)));
+    }
+
+    private ClaimBatch batch(List<Claim> claims) {
+        return ClaimBatch.of(List.copyOf(claims), context.blockHeight() + 1);
+    }
+
+    private long spendableSat() {
+        return ClaimBatch.spendableSat(coins, script);
+    }
+}
