@@ -34,6 +34,7 @@ final class ClaimPlan {
     private final Bytes script;
     private final Set<Bytes32> replaced = new HashSet<>();
     private final List<Map.Entry<ClaimBatch, Effect.ReserveCoins>> asks = new ArrayList<>();
+    private final List<Claim> planned = new ArrayList<>();
     private boolean spendsReserved;
     private LastBlocks last = LastBlocks.NONE;
 
@@ -136,6 +137,7 @@ final class ClaimPlan {
         if (!isMeant(all)) {
             return;
         }
+        planned.addAll(all.claims());
         List<FeeInput> given = reserved.map(got -> all.useful(got, 0, script, context)).orElse(List.of());
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
         long offered = last.offeredPerKw(worthwhile, state.claims());
@@ -161,6 +163,7 @@ final class ClaimPlan {
         if (!isMeant(all)) {
             return;
         }
+        planned.addAll(all.claims());
         boolean waits = !isThrownOut(published);
         boolean hasTime = waits && all.blocksLeft() >= FeePolicy.SECURITY_DELAY;
         long replacedFeeSat = waits ? published.feeSat() : 0;
@@ -237,6 +240,11 @@ final class ClaimPlan {
 
     private boolean raises(PublishedClaim published, long rate) {
         return isThrownOut(published) || published.isWellBelow(rate);
+    }
+
+    /** All that were to be in a transaction, also those that were left out of it. */
+    List<Claim> planned() {
+        return planned;
     }
 
     /** Whether the coins that have just come pay for something. */

@@ -194,7 +194,8 @@ final class Enforcement {
         if (hasLostItsChild(reserved)) {
             draft.link(draft.link().closing(context.blockHeight(), true));
         }
-        if (!publish(Optional.of(reserved)).spendsReserved()) {
+        ClaimPlan plan = publish(Optional.of(reserved));
+        if (!plan.spendsReserved()) {
             draft.effect(new Effect.ReleaseCoins(reserved.purpose()));
             AnchorPlan.wanted(state, draft.link().chain(), context).stream()
                     .filter(batch -> batch.purpose().equals(reserved.purpose()))
@@ -202,8 +203,8 @@ final class Enforcement {
         }
         OnChain before = state;
         state = (OnChain) draft.applyTo(state);
-        if (!state.claims().equals(before.claims()) && ChainClaims.of(state, context.signer()).filter(claims ->
-                LastBlocks.of(claims.open(), context.blockHeight() + 1).isAnyLeftOutOf(state.claims())).isPresent()) {
+        if (!state.claims().equals(before.claims())
+                && LastBlocks.of(plan.planned(), context.blockHeight() + 1).isAnyLeftOutOf(state.claims())) {
             publish(Optional.empty());
         }
         return draft.decision();
