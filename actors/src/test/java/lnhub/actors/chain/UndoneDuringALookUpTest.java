@@ -77,6 +77,24 @@ class UndoneDuringALookUpTest extends ChainWatcherHarness {
         expectCaughtUp();
     }
 
+    /** Its funder has spent the coins elsewhere. That its block is gone was heard before that it was in there. */
+    @Test
+    void aFundingIsNotDeepByABlockThatWasUndoneWhileItWasRead() throws Exception {
+        chain.add(funding);
+        chain.add();
+        start();
+        CompletableFuture<Void> read = chain.holdBlocks();
+        watchFunding();
+        told.awaitAssert(Duration.ofSeconds(60), () -> assertThat(chain.blocksFetched()).isPositive());
+        chain.undo();
+        chain.undo();
+        for (int i = 0; i < DEPTH; i++) {
+            chain.mine();
+        }
+        read.complete(null);
+        expectNothingBut(new Command.BlocksUndone(START + 2), new Command.BlocksUndone(START + 1));
+    }
+
     /** It has asked once more before it heard that its close is gone. The other one may be a revoked commitment. */
     @Test
     void anotherCloseInAnEarlierBlockIsFoundAfterAQuestionThatCameLate() throws Exception {
