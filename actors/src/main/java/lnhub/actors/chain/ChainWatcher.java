@@ -69,7 +69,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private record MempoolKnown() implements Message {
     }
 
-    private record Placed(ChannelRef ref, Fundings.Found found) implements Message {
+    private record Placed(LookUp lookUp, Fundings.Found found) implements Message {
     }
 
     /** The funding output is unspent, and in a block that bitcoind does not have any more. */
@@ -215,10 +215,12 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 disconnected(disconnected.block());
                 disconnected.done().complete(null);
             }
-            case Placed placed -> fundings.confirmed(placed.ref(), placed.found(), view.tip().height());
+            case Placed placed when placed.lookUp().abandoned() == abandoned ->
+                    fundings.confirmed(placed.lookUp().ref(), placed.found(), view.tip().height());
             case Pruned pruned -> fundings.pruned(pruned.ref());
             case LookedUp result when isWanted(result.lookUp()) -> lookedUp(result);
             case NotLookedUp failed when isWanted(failed.lookUp()) -> notLookedUp(failed.lookUp());
+            case Placed perhapsUndone -> { }
             case LookedUp late -> { }
             case NotLookedUp late -> { }
         }
@@ -251,7 +253,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         fundings.watch(ref, request.watch());
         LookUp lookUp = begin(ref, Set.of(funding));
         int told = view.height();
-        tellSelf(lookUp, unspentAt(request, told).thenCompose(height -> height.orElse(-1) >= told
+        tellSelf(lookUp, unspentAt(lookUp, request.watch(), told).thenCompose(height -> height.orElse(-1) >= told
                 ? CompletableFuture.completedFuture(
                         new LookedUp(lookUp, Optional.empty(), List.of(), height.getAsInt()))
                 : spends(request.watch()).thenCompose(spends ->
@@ -291,10 +293,8 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     /** The height at which nobody had spent it; empty if somebody may have. Where it is, is told before. */
-    private CompletionStage<OptionalInt> unspentAt(WatchFunding request, int told) {
+    private CompletionStage<OptionalInt> unspentAt(LookUp lookUp, Effect.WatchFunding watch, int told) {
         ActorRef<Message> self = getContext().getSelf();
-        ChannelRef ref = request.ref();
-        Effect.WatchFunding watch = request.watch();
         return chain.unspentOutput(watch.funding()).thenCompose(unspent -> {
             if (unspent.isEmpty()) {
                 return CompletableFuture.completedFuture(OptionalInt.empty());
@@ -305,10 +305,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 return CompletableFuture.completedFuture(tip);
             }
             Optional<Fundings.Found> known = Fundings.known(watch, unspent.get());
-            known.ifPresent(place -> self.tell(new Placed(ref, place)));
+            known.ifPresent(place -> self.tell(new Placed(lookUp, place)));
             return known.isPresent() ? CompletableFuture.completedFuture(tip)
                     : Fundings.isIn(chain.block(unspent.get().height()), watch.funding(),
-                                    place -> self.tell(new Placed(ref, place)), () -> self.tell(new Pruned(ref)))
+                            place -> self.tell(new Placed(lookUp, place)), () -> self.tell(new Pruned(lookUp.ref())))
                             .thenApply(found -> found ? tip : OptionalInt.empty());
         });
     }
