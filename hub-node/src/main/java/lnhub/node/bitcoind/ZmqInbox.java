@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import lnhub.protocol.claims.ChainTransaction;
 
-/** What one follower of the chain was told and has not looked at yet. Bounded: what does not fit is asked for later. */
+/**
+ * What one follower of the chain was told and has not looked at yet. Bounded: what does not fit is asked for later, in
+ * a large mempool only with the next look for spends.
+ */
 final class ZmqInbox {
     static final int MAX_TRANSACTIONS = 5_000;
     static final int MAX_BYTES = 16 << 20;
