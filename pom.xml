@@ -57,8 +57,9 @@
     <!-- Flags that reach every test JVM: how many seeded schedules, and which one seed to replay. -->
     <simulation.schedules>200</simulation.schedules>
     <simulation.seed/>
-    <!-- Tags of tests that a plain build leaves out: each has a profile below, but for benchmarks, run one by one. -->
-    <excluded>interop,benchmark,proof</excluded>
+    <!-- Tags of tests that a plain build leaves out: each has a profile below, but for benchmarks, run one by one,
+         and for "found": they fail, and show losses that the guide names as limits. -->
+    <excluded>interop,benchmark,found,proof</excluded>
   </properties>
 
   <profiles>
@@ -66,7 +67,7 @@
       <!-- All that a plain build runs, and the long proofs: many seeds, planted faults, processes killed. -->
       <id>proofs</id>
       <properties>
-        <excluded>interop,benchmark</excluded>
+        <excluded>interop,benchmark,found</excluded>
         <simulation.schedules>500</simulation.schedules>
       </properties>
     </profile>

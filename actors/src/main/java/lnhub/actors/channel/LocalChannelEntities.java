@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.protocol.channel.CoinTurns;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.units.ChannelRef;
 
@@ -15,11 +16,16 @@ import lnhub.protocol.units.ChannelRef;
 public final class LocalChannelEntities {
     private final Map<ChannelRef, ActorRef<ChannelCommand>> channels = new ConcurrentHashMap<>();
     private final WakingOrder waking = new WakingOrder();
+    private final CoinTurns coinTurns = new CoinTurns();
     private volatile long lastNanos = System.nanoTime();
 
     /** In which order those come that are to live here. */
     public WakingOrder waking() {
         return waking;
+    }
+
+    CoinTurns coinTurns() {
+        return coinTurns;
     }
 
     /** @param recovered whether it has records: new ones anybody can open, all the time */

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainWatcher;
+import lnhub.protocol.channel.CoinTurns;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Publication;
@@ -119,8 +120,14 @@ final class OnChainEffects {
     }
 
     private CompletionStage<List<FeeInput>> reserve(Effect.ReserveCoins reserve) {
+        CoinTurns turns = services.node().localEntities().coinTurns();
+        if (turns.mustWait(reserve, services.chain().view().height())) {
+            // Not in this call, which would go as deep as there are requests.
+            return CompletableFuture.supplyAsync(List::of);
+        }
         return findWallet().thenCompose(known -> services.chain().wallet().reserveForFees(
                 reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw())).whenComplete((coins, failure) -> {
+            turns.answered(reserve, failure == null, services.chain().view().height());
             if (failure == null && asked.isEmpty()) {
                 giveBack(reserve.purpose());
             } else if (failure == null) {

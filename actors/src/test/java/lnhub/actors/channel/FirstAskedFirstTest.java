@@ -6,11 +6,19 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import lnhub.actors.chain.ChainView;
+import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Wallet;
+import lnhub.protocol.channel.CoinTurns;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.FeeInput;
@@ -18,6 +26,8 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** A wallet that takes its time has one coin: it is for the claim that a channel asks for first. */
@@ -30,8 +40,12 @@ class FirstAskedFirstTest {
     private final List<Object> asked = new ArrayList<>();
     private final List<CompletableFuture<List<FeeInput>>> answers = new ArrayList<>();
     private final List<Command> told = new ArrayList<>();
-    private final OnChainEffects effects = new OnChainEffects(new ChannelRef(Bytes32.ZEROES), new ChannelServices(null,
-            null, new ChannelServices.ChainAccess(null, null, null, wallet()), null, null), told::add);
+    private final ChainView view = new ChainView(new Tip(800_000, Bytes32.ZEROES),
+            new FeeRates(new TreeMap<>(Map.of(1, 253)), 253), InstantSource.system(), Duration.ofHours(1));
+    private final ChannelServices services = new ChannelServices(null, null,
+            new ChannelServices.ChainAccess(view, null, null, wallet()),
+            new ChannelServices.Surroundings(null, null, null, new LocalChannelEntities(), null, null), null);
+    private final OnChainEffects effects = new OnChainEffects(new ChannelRef(Bytes32.ZEROES), services, told::add);
 
     private Wallet wallet() {
         return (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
@@ -46,7 +60,7 @@ class FirstAskedFirstTest {
     }
 
     private void ask(Bytes32 purpose) {
-        effects.run(new Effect.ReserveCoins(purpose, 1_000, 253));
+        effects.run(new Effect.ReserveCoins(purpose, 1_000, 253, CoinTurns.Need.OTHER, 0));
     }
 
     private void answer() {
@@ -62,6 +76,17 @@ class FirstAskedFirstTest {
         ask(EXPIRED);
         answer();
         assertThat(asked).containsExactly(DUE, EXPIRED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, true", "4000000, false"})
+    void whileWhatIsDueLacksACoinAnotherChannelAsksForNoneForLess(long expiredSat, boolean waits) {
+        script.complete(Bytes.fromHex("0014" + "00".repeat(20)));
+        effects.run(new Effect.ReserveCoins(DUE, 1_000, 253, CoinTurns.Need.DUE, 3_000_000));
+        answers.getLast().completeExceptionally(new InsufficientFunds(1_000, 0));
+        new OnChainEffects(new ChannelRef(EXPIRED), services, told::add)
+                .run(new Effect.ReserveCoins(EXPIRED, 1_000, 253, CoinTurns.Need.EXPIRED, expiredSat));
+        assertThat(asked.contains(EXPIRED)).isNotEqualTo(waits);
     }
 
     /** Hundreds of channels have closed at once, and each asks again every five seconds. */

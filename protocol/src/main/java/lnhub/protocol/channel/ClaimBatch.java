@@ -182,13 +182,18 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      * @param replacedFeeSat of the transaction that it is to take the place of
      */
     Effect.ReserveCoins coins(long feeratePerKw, long replacedFeeSat, Bytes script, OnChain state) {
+        long dueSat = deadlines.dueSat();
+        boolean expired = claims.getFirst().kind() == Claim.Kind.HTLC_TIMEOUT && state.claims().stream()
+                .noneMatch(published -> claims.stream().map(Claim::outPoint).anyMatch(published::spends));
+        CoinTurns.Need need = dueSat > 0 ? CoinTurns.Need.DUE : expired ? CoinTurns.Need.EXPIRED : CoinTurns.Need.OTHER;
         long weight = weight(0);
         long feeSat = Math.max(feeratePerKw * weight / 1000 - unconfirmed.feeSat(),
                 replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000);
         long leftSat = precedesHtlcs(state) ? (feeSat + feeratePerKw * COIN_WEIGHT / 1000) / (SPARE_SHARE - 1) : 0;
         boolean steps = replacedFeeSat > 0 && blocksLeft < FeePolicy.SECURITY_DELAY;
         return new Effect.ReserveCoins(purpose(), feeSat + Math.max(leftSat, steps ? promisedSat : 0)
-                + ShutdownScript.dustThresholdSat(script) + 1, (int) feeratePerKw);
+                + ShutdownScript.dustThresholdSat(script) + 1, (int) feeratePerKw, need,
+                dueSat > 0 ? dueSat : sumSat());
     }
 
     /**

@@ -118,8 +118,10 @@ public sealed interface Effect {
      * not suffice.
      *
      * @param amountSat what they must be worth after the fee for spending them
+     * @param worthSat of the HTLCs that are due, or have expired
      */
-    record ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw) implements Unbinding {
+    record ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat)
+            implements Unbinding {
     }
 
     /** Ask the wallet where it is paid, and look again at what can be claimed once it has said so. */

@@ -38,6 +38,11 @@ public record Deadlines(List<Due> all) {
                 .max().orElseThrow();
     }
 
+    /** What is urgent, and lost unless it is in a block by its deadline. */
+    public long dueSat() {
+        return lostSat(FeePolicy.SECURITY_DELAY);
+    }
+
     /** What is overdue rises in steps of its own, and is no reason to leap for something else. */
     private long lostSat(int blocksLeft) {
         return all.stream().filter(due -> blocksLeft == 0 ? due.blocksLeft == 0

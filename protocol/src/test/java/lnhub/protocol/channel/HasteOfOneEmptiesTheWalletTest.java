@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,13 @@ class HasteOfOneEmptiesTheWalletTest {
     @Test
     void nobodyHurriesForOneThatIsLeftOut() {
         assertThat(lostSat(60_000, 7, 18_750)).as("what the peer can take back").isLessThanOrEqualTo(60_000);
+    }
+
+    @Test
+    @Tag("found")
+    void manyAreNotGivenUpForOneThatIsWorthNoMoreThanEach() {
+        assertThat(lostSat(DISTANT_SAT, 7, 18_750)).as("what the peer can take back")
+                .isLessThanOrEqualTo(DISTANT_SAT);
     }
 
     /** @param left blocks until the first expires when the preimages come; the commitment takes one */

@@ -118,7 +118,7 @@ final class SimChain {
             case Effect.PublishClaimAgain publish -> publish(node, publish.publication());
             case Effect.WatchFunding watch -> watch(ref, Set.of(watch.funding()), Map.of(), false);
             case Effect.WatchOutputs watch -> watch(ref, watch.outputs(), watch.seen(), mustAsk.remove(ref));
-            case Effect.ReserveCoins reserve -> wallets.get(node).reserve(reserve).map(List::of).orElse(List.of());
+            case Effect.ReserveCoins reserve -> wallets.get(node).reserve(reserve, ledger.height()).stream().toList();
             case Effect.ReleaseCoins release -> {
                 wallets.get(node).release(release.purpose());
                 yield List.of();

@@ -15,6 +15,7 @@ import lnhub.protocol.units.Bytes32;
 final class SimWallet {
     private final Bytes script;
     private final Ledgerbook book;
+    private final CoinTurns turns = new CoinTurns();
     private final Map<Bytes32, List<OutPoint>> reserved = new HashMap<>();
     SimChainFault fault = SimChainFault.NONE;
 
@@ -23,8 +24,17 @@ final class SimWallet {
         this.book = book;
     }
 
+    Optional<Command> reserve(Effect.ReserveCoins wanted, int height) {
+        if (turns.mustWait(wanted, height)) {
+            return Optional.empty();
+        }
+        Optional<Command> given = reserve(wanted);
+        turns.answered(wanted, given.isPresent(), height);
+        return given;
+    }
+
     /** The same coins as before, unless they are spent, and more while they are not enough and there are any. */
-    Optional<Command> reserve(Effect.ReserveCoins wanted) {
+    private Optional<Command> reserve(Effect.ReserveCoins wanted) {
         Map<OutPoint, Long> coins = book.unspentSat(script);
         coins.keySet().removeIf(coin -> fault == SimChainFault.COIN_FOR_EACH && !book.isPaidOut(coin));
         List<OutPoint> given = reserved.computeIfAbsent(wanted.purpose(), purpose -> new ArrayList<>());

@@ -1,0 +1,87 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The hub, Bob, claims HTLCs on his own commitment together, and one block passes over that. Now the first has expired,
+ * and the peer pins it where the miners are; the hub's bitcoind may not show that, and take every claim. Nobody else
+ * can touch the other HTLCs for most of a day.
+ */
+@Tag("found")
+class PinThatOnlyMinersHaveTest {
+    private static final int EXPIRY = TestNode.HEIGHT + 60;
+    private static final int LATER = 100;
+    private static final int DISTANT = 10;
+    private static final long HTLC_SAT = 400_000;
+
+    private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
+    private ChainedPair chained;
+    private ChainEnd hub;
+
+    /** At its weight the pin pays less than blocks ask for, and in all more than the hub ever offers. */
+    @ParameterizedTest
+    @CsvSource({"100000, 2500, 400000, 400000, true", "100000, 2500, 400000, 400000, false",
+        "2000000, 10000, 2300000, 400000, true", "2000000, 10000, 2300000, 400000, false",
+        "2000000, 10000, 2300000, 60000, true", "2000000, 10000, 2300000, 60000, false"})
+    void whatHasTimeIsNotKeptWithWhatHasExpired(long coinSat, int perKw, long pinSat, long firstSat, boolean shown) {
+        chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(3, coinSat, true),
+                ChannelPolicy.DEFAULT, 0);
+        hub = chained.bob;
+        OutPoint first = passedOver(firstSat, perKw);
+        Bytes pin = chained.rival(chained.alice, List.of(first), 2 * pinSat, pinSat);
+        assertThat(ledger.publish(List.of(pin))).isEmpty();
+        Bytes32 txid = ChainTransaction.parse(pin).txid();
+        ledger.pin(Set.of(txid));
+        hub.hearsRefusals = shown;
+        if (shown) {
+            hub.tell(new Command.OutputSpentUnconfirmed(first, pin));
+        }
+        chained.mine(LATER);
+
+        assertThat(open().stream().filter(claim -> claim.kind() == Claim.Kind.HTLC_SUCCESS
+                && !claim.outPoint().equals(first)).mapToLong(Claim::amountSat).sum())
+                .as("what the peer can take back beside the one that it has pinned").isZero();
+        assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(HTLC_SAT / 2);
+    }
+
+    /** @return the output that the peer can take in the next block */
+    private OutPoint passedOver(long firstSat, int perKw) {
+        chained.pair.hold = true;
+        chained.pair.pay(chained.alice.end, 1, firstSat * 1000, EXPIRY);
+        for (int i = 0; i < DISTANT; i++) {
+            chained.pair.pay(chained.alice.end, i + 2, HTLC_SAT * 1000, EXPIRY + LATER);
+        }
+        chained.pair.exchange();
+        chained.pair.disconnect();
+        chained.alice.mute = true;
+        chained.mine(EXPIRY - 2 - ledger.height());
+        hub.end.node.feeratePerKw = perKw;
+        for (int id = 0; id <= DISTANT; id++) {
+            hub.tell(new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty()));
+        }
+        hub.tell(new Command.ForceClose("test"));
+        chained.mine(1);
+        ledger.fullBelowPerKw = perKw * 5L / 4;
+        chained.mine(1);
+        ledger.fullBelowPerKw = perKw * 3L / 4;
+        return open().stream().filter(claim -> claim.isContested(EXPIRY + 1)).findFirst().orElseThrow().outPoint();
+    }
+
+    private List<Claim> open() {
+        return ChainClaims.of((OnChain) hub.end.state(), hub.end.node.signer(hub.end.ref)).orElseThrow().open();
+    }
+}
