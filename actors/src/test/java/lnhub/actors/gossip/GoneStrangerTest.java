@@ -10,6 +10,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.QueryChannelRange;
 import lnhub.protocol.wire.ReplyChannelRange;
+import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,7 @@ class GoneStrangerTest extends GossipFixture {
     private static final int STRANGERS = 8;
     private static final int REPLIES = 20;
     private static final int IDS = 8_000;
+    private static final int WRONGS = 10;
 
     @Test
     void leavesLittleBehind() {
@@ -43,6 +45,30 @@ class GoneStrangerTest extends GossipFixture {
         }
         witness.settled();
         assertThat(megabytesAlive() - before).as("megabytes of strangers who are gone").isLessThan(20);
+    }
+
+    /** The next one has his turn at once, but his connection lasts for seconds if he does not read our last words. */
+    @Test
+    void holdsLittleWhileHeIsSentAway() {
+        TestNode node = node(US);
+        RawPeer witness = new RawPeer(kit, node, A, false);
+        witness.settled();
+        long before = megabytesAlive();
+
+        for (int i = 0; i < STRANGERS; i++) {
+            RawPeer stranger = peer(node, Party.of(100 + i));
+            stranger.awaits(QueryChannelRange.class);
+            for (int reply = 0; reply < REPLIES; reply++) {
+                stranger.sends(reply(reply));
+            }
+            for (int wrong = 0; wrong < WRONGS; wrong++) {
+                stranger.sends(new ReplyShortChannelIdsEnd(Party.CHAIN, true, TlvStream.EMPTY));
+            }
+            stranger.awaitsClose();
+        }
+
+        witness.settled();
+        assertThat(megabytesAlive() - before).as("megabytes of strangers who are sent away").isLessThan(20);
     }
 
     private static ReplyChannelRange reply(int number) {
