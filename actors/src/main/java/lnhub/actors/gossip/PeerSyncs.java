@@ -57,7 +57,9 @@ final class PeerSyncs {
         }
     }
 
+    /** What it said we lack goes with its turn: its connection may last a while yet, and the next one is asked now. */
     void forget(GossipPeer peer) {
+        peer.sync = new SyncState.Idle();
         queued.remove(peer);
         if (active.remove(peer)) {
             next();
