@@ -21,8 +21,6 @@ final class GossipPeer {
     final ArrayDeque<GossipMessage> received = new ArrayDeque<>();
     long receivedBytes;
     GossipFilter filter = GossipFilter.NOTHING;
-    /** A new filter: what is known already is still to be sent. */
-    boolean wantsBacklog;
     /** With the latest flush it began to be sent all that its filter lets through. */
     boolean backlogBegun;
     SyncState sync = new SyncState.Idle();

@@ -5,8 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -31,12 +33,16 @@ final class GossipPeers {
     private static final Logger LOG = LoggerFactory.getLogger(GossipPeers.class);
     /** A peer that has broken so many rules is not worth the connection. */
     private static final int MAX_WRONGS = 10;
+    /** Begun with one flush. Each goes through the whole graph, even if nothing passes: some seconds for so many. */
+    private static final int MAX_BACKLOGS = 250;
 
     private final GossipServices services;
     private final GossipInbox inbox;
     private final PeerSyncs syncs;
     private final Map<ActorRef<ConnectionCommand>, GossipPeer> byConnection = new LinkedHashMap<>();
     private final EarlyChannels.Room room = new EarlyChannels.Room();
+    /** Who has a new filter, and is still to be sent what is known already; the first to ask first. */
+    private final Set<GossipPeer> wantBacklog = new LinkedHashSet<>();
 
     GossipPeers(GossipServices services, GossipInbox inbox, PeerSyncs syncs) {
         this.services = services;
@@ -67,6 +73,7 @@ final class GossipPeers {
         }
         peer.closing = true;
         peer.earlyChannels.end();
+        wantBacklog.remove(peer);
         inbox.forget(peer);
         syncs.forget(peer);
         return true;
@@ -122,19 +129,29 @@ final class GossipPeers {
         syncs.tick(all());
     }
 
-    /** A new filter takes effect at once, and for what is known already with the next flush. */
+    /** A new filter takes effect at once, and for what is known already with a flush, in its turn. */
     void startBacklogs(Graph graph) {
-        for (GossipPeer peer : byConnection.values()) {
-            peer.backlogBegun = peer.wantsBacklog && !peer.outbox.has(GossipOutbox.Kind.BACKLOG)
+        all().forEach(peer -> peer.backlogBegun = false);
+        int begun = 0;
+        for (Iterator<GossipPeer> waiting = wantBacklog.iterator(); waiting.hasNext() && begun < MAX_BACKLOGS;) {
+            GossipPeer peer = waiting.next();
+            peer.backlogBegun = !peer.outbox.has(GossipOutbox.Kind.BACKLOG)
                     && peer.outbox.add(GossipOutbox.Kind.BACKLOG, answers(graph).backlog(peer.filter));
-            peer.wantsBacklog &= !peer.backlogBegun;
+            if (peer.backlogBegun) {
+                waiting.remove();
+                begun++;
+            }
         }
     }
 
     private void filter(GossipPeer peer, GossipTimestampFilter m) {
         if (m.chainHash().equals(services.chainHash())) {
             peer.filter = GossipFilter.of(m);
-            peer.wantsBacklog = m.timestampRange() > 0;
+            if (m.timestampRange() > 0) {
+                wantBacklog.add(peer);
+            } else {
+                wantBacklog.remove(peer);
+            }
         }
     }
 
