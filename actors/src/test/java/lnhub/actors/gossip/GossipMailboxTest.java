@@ -2,7 +2,8 @@ package lnhub.actors.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.ActorPaths;
+import akka.actor.testkit.typed.internal.TestInboxImpl;
 import akka.actor.typed.ActorRef;
 import akka.dispatch.Envelope;
 import java.util.List;
@@ -21,6 +22,7 @@ class GossipMailboxTest {
     private static final ChannelUpdate UPDATE = A.updates(ShortChannelId.of(1, 1, 1), Party.of(3), 1);
 
     private final GossipMailbox.Waiting mailbox = new GossipMailbox.Waiting();
+    private int connections;
 
     @Test
     void whoSaysTooMuchLosesNewsAndNotTheEndOfHisAnswer() {
@@ -43,8 +45,20 @@ class GossipMailboxTest {
         assertThat(taken()).hasSizeLessThan(66_000).endsWith(modest, ours);
     }
 
-    private static ActorRef<ConnectionCommand> connection() {
-        return TestInbox.<ConnectionCommand>create().getRef();
+    /** While the actor is behind: what they said stays when they go, and each new connection is somebody else. */
+    @Test
+    void soAreThoseWhoComeAndGo() {
+        for (int stranger = 0; stranger < 60_000; stranger++) {
+            says(connection(), UPDATE, 4);
+        }
+
+        assertThat((long) mailbox.numberOfMessages() * GossipSize.of(UPDATE) >> 20).as("megabytes").isLessThan(150);
+    }
+
+    /** Each with a uid of its own, as real ones have: references are compared and hashed by it. */
+    private ActorRef<ConnectionCommand> connection() {
+        return new TestInboxImpl<ConnectionCommand>(
+                ActorPaths.fromString("akka://test/connection").withUid(++connections)).ref();
     }
 
     private GossipCommand says(ActorRef<ConnectionCommand> connection, GossipMessage message, int times) {
