@@ -26,8 +26,10 @@ public final class GossipMailbox implements MailboxType {
 
     private static final long MAX_BYTES = 4L << 20;
     private static final long MAX_TOTAL_BYTES = 64L << 20;
-    /** So much of each account finds room however much others say. */
+    /** So much of each account finds room however much others say, unless they are more than can be here at once. */
     private static final long SURE_BYTES = 4L << 10;
+    /** For that too: what a connection has said stays when it ends, and strangers come and go. */
+    private static final long MAX_WITH_SURE_BYTES = 2 * MAX_TOTAL_BYTES;
 
     /** As Akka calls it. */
     public GossipMailbox(ActorSystem.Settings settings, Config config) {
@@ -55,7 +57,7 @@ public final class GossipMailbox implements MailboxType {
             if (envelope.message() instanceof GossipCommand.FromPeer m) {
                 int size = GossipSize.of(m.message());
                 long own = bytes.getOrDefault(new Account(m), 0L) + size;
-                if (own > MAX_BYTES || own > SURE_BYTES && totalBytes + size > MAX_TOTAL_BYTES) {
+                if (own > MAX_BYTES || totalBytes + size > (own > SURE_BYTES ? MAX_TOTAL_BYTES : MAX_WITH_SURE_BYTES)) {
                     return;
                 }
                 count(m, size);
