@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,5 +51,25 @@ class ExpiredOfAnotherChannelTest {
             hub.mineUntil(height);
         }
         assertThat(HubWithOneWallet.isClaimed(due)).as("the large HTLC is claimed before it expires").isTrue();
+    }
+
+    /** The process dies between the wallet's record and the channel's. Every block takes what pays the estimate. */
+    @Test
+    void whatWaitsForItsTurnKeepsNoCoinOfWhichItNeverHeard() {
+        hub.earn(1, 100_000);
+        Pair due = hub.closedWith(3_000_000, EXPIRY);
+        Pair small = hub.open(5_000_000);
+        small.pay(small.bob, 2, 50_000_000, EXPIRY - 15);
+        small.exchange();
+        hub.close(small);
+        hub.mineUntil(EXPIRY - 16);
+        hub.deafToWallet = true;
+        hub.mineUntil(EXPIRY - 15);
+        hub.learnsPreimage(due);
+        hub.deafToWallet = false;
+        hub.restarts();
+        hub.mineUntil(EXPIRY);
+        assertThat(HubWithOneWallet.isClaimed(due)).as("the large HTLC is claimed before it expires").isTrue();
+        assertThat(HubWithOneWallet.state(small).facts().taken()).as("and the expired one").isNotEmpty();
     }
 }

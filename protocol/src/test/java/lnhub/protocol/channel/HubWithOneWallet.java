@@ -16,6 +16,8 @@ import lnhub.protocol.units.Bytes32;
 final class HubWithOneWallet {
     final SimChain chain = new SimChain();
     final TestNode hub = new TestNode(100);
+    /** While true the wallet keeps coins, and its answer is lost. */
+    boolean deafToWallet;
     private final List<Pair> pairs = new ArrayList<>();
 
     void earn(int coins, long coinSat) {
@@ -129,6 +131,7 @@ final class HubWithOneWallet {
             List<Effect> effects = List.copyOf(pair.bob.effects);
             pair.bob.effects.clear();
             effects.forEach(effect -> chain.run(hub, pair.bob.ref, effect).forEach(mail::add));
+            mail.removeIf(answer -> deafToWallet && answer instanceof Command.CoinsReserved);
         }
     }
 }
