@@ -44,6 +44,8 @@ final class OnChainEffects {
     private volatile Optional<Bytes32> asked = Optional.empty();
     /** For what there were no coins, said once of each: with few coins many claims wait for their turn. */
     private final Set<Bytes32> lacking = ConcurrentHashMap.newKeySet();
+    /** For these the wallet keeps no coins that the channel was not told of, by a crash or an answer that was lost. */
+    private final Set<Bytes32> accounted = ConcurrentHashMap.newKeySet();
 
     /** @param self tells the channel; any thread may call it */
     OnChainEffects(ChannelRef ref, ChannelServices services, Consumer<Command> self) {
@@ -122,9 +124,14 @@ final class OnChainEffects {
     private CompletionStage<List<FeeInput>> reserve(Effect.ReserveCoins reserve) {
         CoinTurns turns = services.node().localEntities().coinTurns();
         if (turns.mustWait(reserve, services.chain().view().height())) {
+            if (accounted.add(reserve.purpose())) {
+                // What it waits for may lack just these coins.
+                giveBack(reserve.purpose());
+            }
             // Not in this call, which would go as deep as there are requests.
             return CompletableFuture.supplyAsync(List::of);
         }
+        accounted.remove(reserve.purpose());
         return findWallet().thenCompose(known -> services.chain().wallet().reserveForFees(
                 reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw())).whenComplete((coins, failure) -> {
             turns.answered(reserve, failure == null, services.chain().view().height());
@@ -132,6 +139,7 @@ final class OnChainEffects {
                 giveBack(reserve.purpose());
             } else if (failure == null) {
                 self.accept(new Command.CoinsReserved(reserve.purpose(), coins));
+                accounted.add(reserve.purpose());
                 lacking.remove(reserve.purpose());
             } else if (lacking.add(reserve.purpose())) {
                 LOG.error("channel {}: no coins to pay {} sat of fees on chain, it is tried again all the time: {}",

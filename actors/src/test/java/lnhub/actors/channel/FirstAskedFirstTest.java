@@ -39,6 +39,7 @@ class FirstAskedFirstTest {
     private final CompletableFuture<Bytes> script = new CompletableFuture<>();
     private final List<Object> asked = new ArrayList<>();
     private final List<CompletableFuture<List<FeeInput>>> answers = new ArrayList<>();
+    private final List<Object> released = new ArrayList<>();
     private final List<Command> told = new ArrayList<>();
     private final ChainView view = new ChainView(new Tip(800_000, Bytes32.ZEROES),
             new FeeRates(new TreeMap<>(Map.of(1, 253)), 253), InstantSource.system(), Duration.ofHours(1));
@@ -52,6 +53,9 @@ class FirstAskedFirstTest {
                 (proxy, method, arguments) -> {
                     if (method.getName().equals("closingScript")) {
                         return script;
+                    }
+                    if (method.getName().equals("releaseFees")) {
+                        released.add(arguments[0]);
                     }
                     asked.add(arguments[0]);
                     answers.add(new CompletableFuture<>());
@@ -86,7 +90,23 @@ class FirstAskedFirstTest {
         answers.getLast().completeExceptionally(new InsufficientFunds(1_000, 0));
         new OnChainEffects(new ChannelRef(EXPIRED), services, told::add)
                 .run(new Effect.ReserveCoins(EXPIRED, 1_000, 253, CoinTurns.Need.EXPIRED, expiredSat));
+        released.forEach(asked::remove);
         assertThat(asked.contains(EXPIRED)).isNotEqualTo(waits);
+    }
+
+    /** The request may be older than a transaction that was made with the coins that the channel was told of. */
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void whatMustWaitGivesBackOnlyCoinsOfWhichItHasNotHeard(boolean heard) {
+        Effect.ReserveCoins expired = new Effect.ReserveCoins(EXPIRED, 1_000, 253, CoinTurns.Need.EXPIRED, 5_000);
+        if (heard) {
+            effects.run(expired);
+        }
+        answer();
+        effects.run(new Effect.ReserveCoins(DUE, 1_000, 253, CoinTurns.Need.DUE, 3_000_000));
+        answers.getLast().completeExceptionally(new InsufficientFunds(1_000, 0));
+        effects.run(expired);
+        assertThat(released).isEqualTo(heard ? List.of() : List.of(EXPIRED));
     }
 
     /** Hundreds of channels have closed at once, and each asks again every five seconds. */

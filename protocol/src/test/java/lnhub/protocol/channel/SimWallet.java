@@ -26,6 +26,7 @@ final class SimWallet {
 
     Optional<Command> reserve(Effect.ReserveCoins wanted, int height) {
         if (turns.mustWait(wanted, height)) {
+            release(wanted.purpose());
             return Optional.empty();
         }
         Optional<Command> given = reserve(wanted);
