@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
@@ -27,10 +28,33 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
         if (!wanted.isDivisible() || paysInTime(wanted, wanted, leastPerKw)) {
             return wanted;
         }
+        ClaimBatch valuable = mostValuable(wanted, replacedFeeSat, leastPerKw);
         // What takes the place of all pays for all, and its next steps would take what was left for the others.
-        return dueFirst(wanted, Math.max(rate, neededPerKw(wanted, wanted, leastPerKw)))
-                .filter(due -> replacedFeeSat == 0)
-                .orElseGet(() -> mostValuable(wanted, replacedFeeSat, leastPerKw));
+        ClaimBatch part = dueFirst(wanted, Math.max(rate, neededPerKw(wanted, wanted, leastPerKw)))
+                .filter(due -> replacedFeeSat == 0).orElse(valuable);
+        return givesUpMoreThanItSaves(part, wanted, leastPerKw) ? wanted : part;
+    }
+
+    /**
+     * Together the coins may pay enough for those that have time. Haste for the others then costs those of them that
+     * are left out, and that the rest of the wallet does not pay for.
+     */
+    private boolean givesUpMoreThanItSaves(ClaimBatch part, ClaimBatch all, long leastPerKw) {
+        long togetherPerKw = affordable(all, FeePolicy.HIGHEST_PER_KW);
+        Predicate<Claim> isInTime = claim -> batch(List.of(claim)).blocksLeft() >= FeePolicy.SECURITY_DELAY
+                && batch(List.of(claim)).estimatePerKw(context) <= togetherPerKw;
+        long savedSat = part.claims().stream().filter(isInTime.negate()).mapToLong(Claim::amountSat).sum();
+        long leftSat = Math.max(spendableSat(), context.feerates().claimSat(ClaimWeight.of(state)))
+                - neededPerKw(part, all, leastPerKw) * part.weight(coins.size()) / 1000;
+        long laterPerKw = context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY);
+        long lostSat = 0;
+        for (Claim claim : all.claims().stream().filter(isInTime).sorted(ClaimBatch.BY_WORTH).toList()) {
+            if (!part.claims().contains(claim)) {
+                leftSat -= laterPerKw * claim.weight() / 1000;
+                lostSat += leftSat < 0 ? claim.amountSat() : 0;
+            }
+        }
+        return lostSat > savedSat;
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +46,6 @@ class HasteOfOneEmptiesTheWalletTest {
     }
 
     @Test
-    @Tag("found")
     void manyAreNotGivenUpForOneThatIsWorthNoMoreThanEach() {
         assertThat(lostSat(DISTANT_SAT, 7, 18_750)).as("what the peer can take back")
                 .isLessThanOrEqualTo(DISTANT_SAT);
