@@ -83,7 +83,7 @@ final class ClaimPlan {
      */
     private List<Claim> free(PublishedClaim published, List<Claim> claims) {
         if (!isDisplaced(published)) {
-            return claims;
+            return ClaimBatch.of(claims, context.blockHeight() + 1).apartFromExpired(published, context);
         }
         List<List<Claim>> parts = rivals().apart(claims);
         Predicate<ClaimBatch> isWorthACoin = batch -> highest(batch, 1) >= batch.leastWorthACoin(context);
@@ -183,7 +183,8 @@ final class ClaimPlan {
             Purse purse = new Purse(given, script, state, context);
             ClaimBatch payable = hasTime ? wanted : purse.payable(wanted, rate, replacedFeeSat,
                     wanted.lastTryPerKw(published, draft.link().chain().waited(published, context), context));
-            replace(published, payable, given, purse.affordable(payable, Math.min(rate, rates.applyAsLong(payable))));
+            replace(published, payable, given, purse.affordable(payable, Math.min(rate, rates.applyAsLong(payable))),
+                    all.claims().size() < published.outputs().size());
         } else {
             // The wallet knows whether somebody has spent a coin that pays for it, and whether there are more.
             boolean waited = isUpToDate() && context.blocksWaited(published.height()) > 0;
@@ -215,9 +216,10 @@ final class ClaimPlan {
         }
     }
 
-    private void replace(PublishedClaim published, ClaimBatch wanted, List<FeeInput> given, long rate) {
+    /** @param parts whether it must leave outputs to another transaction, though it need not pay more */
+    private void replace(PublishedClaim published, ClaimBatch wanted, List<FeeInput> given, long rate, boolean parts) {
         boolean thrownOut = isThrownOut(published);
-        boolean raises = !wanted.isPresigned() && raises(published, rate);
+        boolean raises = !wanted.isPresigned() && (raises(published, rate) || parts);
         boolean coinsGone = !hasItsCoins(published);
         boolean outbids = !coinsGone && !(thrownOut && wanted.claims().size() < published.outputs().size());
         // Two claims could each keep a coin that is too small for either, and none would be made.
