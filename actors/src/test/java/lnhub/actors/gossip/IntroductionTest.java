@@ -1,0 +1,61 @@
+package lnhub.actors.gossip;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Clock;
+import java.util.Iterator;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.GossipMessage;
+import lnhub.routing.gossip.GossipRules;
+import lnhub.routing.gossip.LocalGossip;
+import lnhub.routing.graph.Channel;
+import lnhub.routing.graph.Direction;
+import lnhub.routing.graph.Graph;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Whoever connects is told of our channels. If all of them are gone through before the first is sent, a stranger costs
+ * the one actor of gossip many times his handshake, and nothing bounds the connections that wait in its mailbox.
+ */
+class IntroductionTest {
+    private static final Party US = Party.of(1);
+    private static final Party OTHER = Party.of(2);
+    private static final int CHANNELS = 10_000;
+
+    private final OwnNode own = new OwnNode(new GossipServices(US.nodeKey(), GossipRules.standard(Party.CHAIN, US.id()),
+            null, null, null, Clock.systemUTC(), null, null, null, null));
+
+    @Test
+    void whoTakesLittleOfItCostsLittle() {
+        Graph graph = ours();
+        Iterator<GossipMessage> all = own.introduction(graph);
+        assertThat(all).toIterable().hasSize(2 * CHANNELS);
+
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        own.introduction(graph).next();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        own.introduction(graph).next();
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).as("bytes for the first message")
+                .isLessThan(20_000);
+    }
+
+    /** Nobody looks at the signatures here. */
+    private static Graph ours() {
+        PublicKey us = US.id();
+        PublicKey other = OTHER.id();
+        ChannelUpdate update = US.updates(ShortChannelId.of(1, 0, 0), OTHER, 1);
+        Graph graph = Graph.EMPTY;
+        for (int i = 0; i < CHANNELS; i++) {
+            graph = graph.with(Channel.announced(LocalGossip.unsigned(Party.CHAIN, ShortChannelId.of(1, i, 0),
+                    Features.EMPTY, us, other, us, other), Party.CAPACITY_SAT)
+                    .with(Direction.of(update), new Direction(update, null)));
+        }
+        return graph;
+    }
+}
