@@ -24,12 +24,15 @@ import lnhub.protocol.wire.UnknownMessage;
  */
 public final class Connections {
     private static final int MAX_LEFT_BEHIND = 1_000;
+    /** A new one ends the one before, but not at once; and nobody counts what those of a peer with a channel hold. */
+    private static final int MAX_OF_ONE_PEER = 8;
     /** An entity that cannot be read ends without an answer. */
     private static final Duration READ_WITHIN = Duration.ofMinutes(1);
 
     private final Predicate<PublicKey> hasOpenChannel;
     private final AtomicLong last = new AtomicLong();
     private final Map<PeerConnection, Long> numbers = new ConcurrentHashMap<>();
+    private final Map<PublicKey, Integer> ofPeer = new ConcurrentHashMap<>();
     private final ConcurrentNavigableMap<Long, Open> open = new ConcurrentSkipListMap<>();
     /** Those of peers that came without a channel, in the order in which they came. */
     private final SequencedSet<PeerConnection> strangers = new LinkedHashSet<>();
@@ -54,6 +57,7 @@ public final class Connections {
     void opened(PeerConnection connection) {
         long number = last.incrementAndGet();
         numbers.put(connection, number);
+        ofPeer.merge(connection.nodeId(), 1, Integer::sum);
         open.put(number, new Open(number, connection, Duration.ZERO));
     }
 
@@ -112,6 +116,9 @@ public final class Connections {
 
     /** Why no entity is to be woken for this one now, if so. */
     Optional<String> refusal(PeerConnection peer) {
+        if (ofPeer.getOrDefault(peer.nodeId(), 0) >= MAX_OF_ONE_PEER && peer.incoming() && !isStranger(peer)) {
+            return Optional.of("too many of your connections have not ended yet");
+        }
         return leftBehind.get() >= MAX_LEFT_BEHIND && isStranger(peer)
                 ? Optional.of("too many nodes without a channel come and go") : Optional.empty();
     }
@@ -122,6 +129,7 @@ public final class Connections {
         }
         Long number = numbers.remove(connection);
         if (number != null) {
+            ofPeer.computeIfPresent(connection.nodeId(), (peer, count) -> count == 1 ? null : count - 1);
             open.remove(number);
         }
     }

@@ -21,6 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import lnhub.actors.api.TestStates;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
@@ -284,8 +285,9 @@ class ConnectionActorTest {
     @Test
     void whenManyAreConnectedThoseWithoutAChannelMakeRoom() throws Exception {
         ActorRef<PeerCommand> entity = kit.spawn(Behaviors.<PeerCommand>ignore());
+        PublicKey other = TestStates.key(77);
         for (int i = 0; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
-            TestConnection.of(PEER, i, true, i).openIn(connections);
+            TestConnection.of(other, i, true, i).openIn(connections);
         }
         connection.tell(new ConnectionCommand.Attach(Map.of(), entity));
         assertThat(List.of(next(), next())).last().asString().startsWith("closed: no room");
@@ -303,8 +305,9 @@ class ConnectionActorTest {
         connection.tell(new ConnectionCommand.Heartbeat());
         connection.tell(new ConnectionCommand.Heartbeat());
         assertThat(next()).isInstanceOf(Ping.class);
+        PublicKey other = TestStates.key(77);
         for (int i = 0; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
-            TestConnection.of(PEER, i, true, i).openIn(connections);
+            TestConnection.of(other, i, true, i).openIn(connections);
         }
         start();
         connection.tell(new ConnectionCommand.Attach(Map.of(), entity));
