@@ -98,6 +98,32 @@ class WhoEndsTest extends ProcessesFixture {
         }
     }
 
+    /**
+     * Its machine was cut off, and it was struck off and started elsewhere under the same name. Now it reaches the
+     * database again, and none of the others, which have no reason to ask anything.
+     */
+    @Test
+    void whoWasStruckOffIsNotTakenForItsSuccessorAtTheSameAddress() throws Exception {
+        TestDatabase database = TestDatabase.fresh(Dialect.H2, folder);
+        try (HikariDataSource tables = database.dataSource()) {
+            Schema.migrate(tables);
+            Processes processes = new Processes(tables);
+            ActorSystem<Void> late = member(WITH_LINKS.withFallback(database.config()), tables);
+            ActorSystem<Void> well = member(WITH_LINKS.withFallback(away(database.config())), tables);
+            processes.gone(processes.all().getFirst().id());
+            processes.start("successor", "", address(late).toString(), Duration.ofMinutes(1));
+            processes.heard("successor", Processes.Stage.MEMBER);
+            CompletableFuture<Object> ended = end(late, "who was struck off");
+
+            link(late, well, Blackhole.getInstance());
+
+            await(() -> ended.isDone() || akka.cluster.Cluster.get(late).state().members().size() < 2);
+            assertThat(processes.all()).extracting(Processes.Row::address)
+                    .containsExactly(address(well).toString(), address(late).toString());
+            assertThat(ended).succeedsWithin(Duration.ofSeconds(40));
+        }
+    }
+
     /** A process that swaps, say: it is back each time before it is given up, and no new one gets in meanwhile. */
     @Test
     void whoIsLostAgainAndAgainIsGivenUp() throws Exception {
