@@ -7,6 +7,7 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.javadsl.Adapter;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,6 +31,7 @@ import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.shared.SharedWallet;
 import lnhub.actors.cluster.Settled;
+import lnhub.actors.cluster.Survivors;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.node.NodeSettings;
@@ -127,7 +129,8 @@ public final class HubNode implements RunningNode {
         own(Compaction.start(tables));
         // Who is not heard of there is given up: that must wait for nobody's query.
         Processes processes = new Processes(own(DatabaseStartup.open(journal, 1, DATABASE_WITHIN)));
-        Membership membership = membership(config, folder.newProcess(), processes);
+        DataFolder.ProcessId process = folder.newProcess();
+        Membership membership = membership(config, process, processes);
         DatabaseEpoch epoch = own(DatabaseEpoch.open(folder.path(), tables, config.journal().olderDatabase(),
                 this::stop));
 
@@ -135,8 +138,7 @@ public final class HubNode implements RunningNode {
         Chain chain = own(new BitcoindChain(network.chainConfig(config.chain()), feeRates::keep));
         ChainView view = view(chain, feeRates, config.chain().longestOutage());
 
-        system = ActorSystem.create("hub", ActorSystemSetup.create(BootstrapSetup.create(journal),
-                AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest()));
+        system = actorSystem(journal, process, epoch);
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
                 tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
         own(this::stopActors);
@@ -153,6 +155,12 @@ public final class HubNode implements RunningNode {
         membership.join(system);
         listen(config, seed, tables);
         settle(config.cluster().enabled());
+    }
+
+    private static ActorSystem actorSystem(Config journal, DataFolder.ProcessId process, DatabaseEpoch epoch) {
+        Config config = journal.withValue(Survivors.PROCESS_ID, ConfigValueFactory.fromAnyRef(process.id()));
+        return ActorSystem.create("hub", ActorSystemSetup.create(BootstrapSetup.create(config),
+                AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest()));
     }
 
     /** @param beside whether there may be other processes, from which channels will move here */

@@ -44,6 +44,9 @@ import scala.concurrent.duration.FiniteDuration;
  * everybody when one who said it dies too, or when only one link is cut. Named in the configuration; Akka makes it.
  */
 public final class Survivors extends DowningProvider {
+    /** The setting, made at each start, that says by which id the database knows this process. */
+    public static final String PROCESS_ID = "hub-process-id";
+
     private static final Logger LOG = LoggerFactory.getLogger(Survivors.class);
     private static final Duration LOOK = Duration.ofMillis(500);
     /** Nothing has changed for so long. */
@@ -203,7 +206,8 @@ public final class Survivors extends DowningProvider {
                         // It leaves, and knows no members any more: who stays is for them to say.
                         return new Answer(Set.of(), true);
                     }
-                    return new Answer(others, new Processes(tables).goOnWith(cluster.selfAddress().toString(),
+                    String id = cluster.system().settings().config().getString(PROCESS_ID);
+                    return new Answer(others, new Processes(tables).goOnWith(id,
                             side.stream().map(Address::toString).collect(Collectors.toSet())));
                 } catch (SQLException failed) {
                     throw new CompletionException(failed);

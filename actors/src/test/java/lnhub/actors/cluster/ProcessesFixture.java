@@ -22,6 +22,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
@@ -47,6 +48,7 @@ abstract class ProcessesFixture {
     ActorSystem<Void> process(Config settings) {
         Config config = ConfigFactory.parseString("akka.coordinated-shutdown.run-by-actor-system-terminate = off")
                 .withValue(DOWNING, PRODUCTION.getValue(DOWNING))
+                .withValue(Survivors.PROCESS_ID, ConfigValueFactory.fromAnyRef(UUID.randomUUID().toString()))
                 .withFallback(settings).withFallback(TestClusters.config(""));
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "hub", ActorSystemSetup.create(
                 BootstrapSetup.create(config), AkkaKryoSerializer.setup(NodeRegistry.create())));
@@ -56,6 +58,10 @@ abstract class ProcessesFixture {
 
     static Address address(ActorSystem<?> system) {
         return Cluster.get(system).selfMember().address();
+    }
+
+    static String id(ActorSystem<?> system) {
+        return system.settings().config().getString(Survivors.PROCESS_ID);
     }
 
     static CompletableFuture<Object> join(ActorSystem<?> system, Address whom) {
@@ -78,9 +84,8 @@ abstract class ProcessesFixture {
 
     ActorSystem<Void> member(ActorSystem<Void> system, HikariDataSource tables) throws SQLException {
         join(system, address(systems.getFirst())).join();
-        String id = address(system).toString();
-        new Processes(tables).start(id, "", id, Duration.ofMinutes(1));
-        new Processes(tables).heard(id, Stage.MEMBER);
+        new Processes(tables).start(id(system), "", address(system).toString(), Duration.ofMinutes(1));
+        new Processes(tables).heard(id(system), Stage.MEMBER);
         return system;
     }
 

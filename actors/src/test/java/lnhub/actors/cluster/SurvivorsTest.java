@@ -114,7 +114,7 @@ class SurvivorsTest extends ProcessesFixture {
         try (HikariDataSource tables = JournalConfig.dataSource(database, 1)) {
             for (ActorSystem<Void> system : systems) {
                 join(system, address(systems.getFirst())).join();
-                member(new Processes(tables), address(system));
+                member(new Processes(tables), system);
             }
         }
     }
@@ -155,8 +155,8 @@ class SurvivorsTest extends ProcessesFixture {
                 : CompletableFuture.anyOf(outcome, join(process(database), contact)).join();
     }
 
-    private static void member(Processes processes, Address address) throws SQLException {
-        processes.start(address.toString(), "", address.toString(), Duration.ofMinutes(1));
-        processes.heard(address.toString(), Stage.MEMBER);
+    private static void member(Processes processes, ActorSystem<?> system) throws SQLException {
+        processes.start(id(system), "", address(system).toString(), Duration.ofMinutes(1));
+        processes.heard(id(system), Stage.MEMBER);
     }
 }

@@ -158,8 +158,7 @@ class WhoEndsTest extends ProcessesFixture {
             ActorSystem<Void> dies = member(away, tables);
             dies.terminate();
             ActorSystem<Void> fresh = process(database.config());
-            String id = address(fresh).toString();
-            new Processes(tables).start(id, "", id, Duration.ofMinutes(1));
+            new Processes(tables).start(id(fresh), "", address(fresh).toString(), Duration.ofMinutes(1));
             CompletableFuture<Object> ended = end(fresh, "who was let in");
             CompletableFuture<Object> joined = join(fresh, address(stays));
             CompletableFuture.delayedExecutor(12, TimeUnit.SECONDS).execute(

@@ -216,7 +216,7 @@ class MembershipTest {
         one.join(system);
         processes.start("other", "", "akka://hub@127.0.0.1:2", DEAD);
         processes.heard("other", Processes.Stage.MEMBER);
-        assertThat(processes.goOnWith("akka://hub@127.0.0.1:2", Set.of("akka://hub@127.0.0.1:2"))).isTrue();
+        assertThat(processes.goOnWith("other", Set.of("akka://hub@127.0.0.1:2"))).isTrue();
         assertThat(excluded.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
     }
 

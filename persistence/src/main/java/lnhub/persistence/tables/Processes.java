@@ -99,14 +99,14 @@ public final class Processes {
     /**
      * One side of a cluster that has parted strikes the other side's members off, unless that was faster.
      *
-     * @param self the address of a member
-     * @param side of all members on its side, its own too
+     * @param id   of the member that asks: its address may be its successor's by now
+     * @param side the addresses of all members on its side, its own too
      * @return false when this member was struck off itself: it must not go on
      */
-    public boolean goOnWith(String self, Set<String> side) throws SQLException {
+    public boolean goOnWith(String id, Set<String> side) throws SQLException {
         return inTurn(connection -> {
             List<Row> members = all(connection).stream().filter(Row::isMember).toList();
-            if (members.stream().noneMatch(row -> row.address().equals(self))) {
+            if (members.stream().noneMatch(row -> row.id().equals(id))) {
                 return false;
             }
             for (Row member : members) {

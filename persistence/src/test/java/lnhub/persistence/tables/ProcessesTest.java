@@ -126,7 +126,7 @@ class ProcessesTest {
     }
 
     private static boolean goOn(Processes processes, String... side) throws SQLException {
-        return processes.goOnWith("akka://hub@" + side[0],
+        return processes.goOnWith(side[0],
                 Stream.of(side).map(name -> "akka://hub@" + name).collect(Collectors.toSet()));
     }
 
