@@ -171,15 +171,18 @@ public final class HubNode implements RunningNode {
         Settled.in(Adapter.toTyped(system)).after(SETTLING);
     }
 
-    /** What channels were promised for the HTLCs that they have taken is not spent meanwhile, see WalletShare. */
     private void keepReserve(Wallet wallet, NodeConfig.Chain config, boolean mainnet, ChainView view, int slots) {
         NodeChannels channels = assembly.actors().directory();
-        boolean promises = mainnet && config.feeReservePerChannelSat() > 0;
-        wallet.feeReserve(() -> {
-            long weight = promises ? channels.claimWeight() + channels.remote().claimWeight() : 0;
-            return Math.max(config.feeReserveSat(channels.withAnchors()), weight == 0 ? 0
-                    : (weight + ClaimWeight.ofSlots(slots)) * view.feerateWithin(FeePolicy.SECURITY_DELAY) / 1000);
-        });
+        wallet.feeReserve(() ->
+                reserveSat(channels, config, mainnet, view.feerateWithin(FeePolicy.SECURITY_DELAY), slots));
+    }
+
+    /** What channels were promised for the HTLCs that they have taken is not spent meanwhile, see WalletShare. */
+    static long reserveSat(NodeChannels channels, NodeConfig.Chain config, boolean mainnet, int feeratePerKw,
+            int slots) {
+        long weight = mainnet && config.feeReservePerChannelSat() > 0 ? channels.promisedWeight() : 0;
+        return Math.max(config.feeReserveSat(channels.withAnchors()),
+                weight == 0 ? 0 : (weight + ClaimWeight.ofSlots(slots)) * feeratePerKw / 1000);
     }
 
     /** The wallet is opened once the process has joined its cluster: there are actors by then. */

@@ -150,6 +150,11 @@ public final class NodeChannels {
         return claimWeight.get();
     }
 
+    /** The same for the channels of all processes: they have one wallet. */
+    public long promisedWeight() {
+        return claimWeight() + remote.claimWeight();
+    }
+
     private void weigh(Seen before, Optional<ChannelState> now) {
         claimWeight.addAndGet(
                 now.map(ClaimWeight::of).orElse(0L) - (before == null ? 0 : ClaimWeight.of(before.state)));
