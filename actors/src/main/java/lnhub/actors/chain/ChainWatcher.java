@@ -292,25 +292,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         });
     }
 
-    /** The height at which nobody had spent it; empty if somebody may have. Where it is, is told before. */
     private CompletionStage<OptionalInt> unspentAt(LookUp lookUp, Effect.WatchFunding watch, int told) {
         ActorRef<Message> self = getContext().getSelf();
-        return chain.unspentOutput(watch.funding()).thenCompose(unspent -> {
-            if (unspent.isEmpty()) {
-                return CompletableFuture.completedFuture(OptionalInt.empty());
-            }
-            OptionalInt tip = OptionalInt.of(unspent.get().height() + unspent.get().confirmations() - 1);
-            if (unspent.get().height() > told) {
-                // It comes with its block. Should that be gone before, nobody would say so.
-                return CompletableFuture.completedFuture(tip);
-            }
-            Optional<Fundings.Found> known = Fundings.known(watch, unspent.get());
-            known.ifPresent(place -> self.tell(new Placed(lookUp, place)));
-            return known.isPresent() ? CompletableFuture.completedFuture(tip)
-                    : Fundings.isIn(chain.block(unspent.get().height()), watch.funding(),
-                            place -> self.tell(new Placed(lookUp, place)), () -> self.tell(new Pruned(lookUp.ref())))
-                            .thenApply(found -> found ? tip : OptionalInt.empty());
-        });
+        return Fundings.unspentAt(chain, watch, told, place -> self.tell(new Placed(lookUp, place)),
+                () -> self.tell(new Pruned(lookUp.ref())));
     }
 
     // --- outputs of channels on chain ---

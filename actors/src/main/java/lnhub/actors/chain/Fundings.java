@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -155,8 +157,28 @@ final class Fundings {
         return new Watch(watch.wanted(), Optional.empty(), false);
     }
 
+    /** The height at which nobody had spent it; empty if somebody may have. Where it is, is told before. */
+    static CompletionStage<OptionalInt> unspentAt(Chain chain, Effect.WatchFunding watch, int told,
+            Consumer<Found> placed, Runnable pruned) {
+        return chain.unspentOutput(watch.funding()).thenCompose(unspent -> {
+            if (unspent.isEmpty()) {
+                return CompletableFuture.completedFuture(OptionalInt.empty());
+            }
+            OptionalInt tip = OptionalInt.of(unspent.get().height() + unspent.get().confirmations() - 1);
+            if (unspent.get().height() > told) {
+                // It comes with its block. Should that be gone before, nobody would say so.
+                return CompletableFuture.completedFuture(tip);
+            }
+            Optional<Found> known = known(watch, unspent.get());
+            known.ifPresent(placed);
+            return known.isPresent() ? CompletableFuture.completedFuture(tip)
+                    : isIn(chain.block(unspent.get().height()), watch.funding(), placed, pruned)
+                            .thenApply(found -> found ? tip : OptionalInt.empty());
+        });
+    }
+
     /** Whether the block has this output, or is pruned: then it is believed. Where it is, is told before. */
-    static CompletionStage<Boolean> isIn(CompletionStage<Optional<Block>> asked, OutPoint funding,
+    private static CompletionStage<Boolean> isIn(CompletionStage<Optional<Block>> asked, OutPoint funding,
             Consumer<Found> placed, Runnable pruned) {
         return asked.handle((block, failure) -> {
             if (ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK)) {
