@@ -1,6 +1,7 @@
 package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
@@ -95,13 +96,37 @@ class ClaimsOfManyHtlcsTest {
 
     @Test
     void oneCoinPaysForHtlcsThatAreClaimedTogether() {
+        tellPreimages();
+        close();
+        takesAllWithOneCoin();
+    }
+
+    /** The planted fault: the channel comes to each HTLC only when it has made the claim for the one before. */
+    @Test
+    void whoClaimsEachByItselfIsNoticed() {
+        chained.bob.earn(HTLCS);
+        close();
+        tellPreimages();
+
+        assertThat(claims(chained.bob)).as("what is planted").isEqualTo(HTLCS);
+        assertThatThrownBy(this::takesAllWithOneCoin).isInstanceOf(AssertionError.class)
+                .hasMessageContaining("claims that keep coins");
+    }
+
+    private void tellPreimages() {
         for (int i = 0; i < HTLCS; i++) {
             chained.bob.tell(new Command.Settle(i, new Settlement.Fulfilled(Onions.preimage(i + 1)),
                     Optional.empty()));
         }
+    }
+
+    private void close() {
         chained.bob.tell(new Command.ForceClose("test"));
         chained.mine(1);
-        assertThat(chained.bob.keepsCoinsFor()).hasSize(1);
+    }
+
+    private void takesAllWithOneCoin() {
+        assertThat(chained.bob.keepsCoinsFor()).as("claims that keep coins").hasSize(1);
         chained.mine(1);
         assertThat(claims(chained.bob)).isEqualTo(1);
         assertThat(chained.book.refusals).isEmpty();
