@@ -248,6 +248,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             inquiries.put(ref, inquiries.get(ref).anew());
         }
         if (outputs.isWatched(ref, funding)) {
+            if (fundings.seeksAgain(ref)) {
+                seekAgain(ref, request.watch());
+            }
             return;
         }
         fundings.watch(ref, request.watch());
@@ -258,6 +261,14 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                         new LookedUp(lookUp, Optional.empty(), List.of(), height.getAsInt()))
                 : spends(request.watch()).thenCompose(spends ->
                         chain.tip().thenApply(tip -> new LookedUp(lookUp, Optional.empty(), spends, tip.height())))));
+    }
+
+    /** A spent output does not show its block, and nobody tells when a close of which we have not heard is gone. */
+    private void seekAgain(ChannelRef ref, Effect.WatchFunding watch) {
+        unspentAt(new LookUp(ref, inquiries.get(ref), Set.of(), abandoned), watch, view.height()).exceptionally(why -> {
+            LOG.debug("channel {}: its funding is looked for again after the next block: {}", ref, why.getMessage());
+            return OptionalInt.empty();
+        });
     }
 
     private LookUp begin(ChannelRef ref, Set<OutPoint> fresh) {

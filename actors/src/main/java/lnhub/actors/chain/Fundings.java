@@ -45,6 +45,8 @@ final class Fundings {
     /** By channel: whoever funds one names the output, and may name another channel's. */
     private final Map<ChannelRef, Watch> watches = new HashMap<>();
     private final Map<Bytes32, Set<ChannelRef>> byTxid = new HashMap<>();
+    /** Whose funding was looked for since the last block. */
+    private final Set<ChannelRef> sought = new HashSet<>();
 
     Fundings(BiConsumer<ChannelRef, Command> channels) {
         this.channels = channels;
@@ -79,9 +81,17 @@ final class Fundings {
     void watch(ChannelRef ref, Effect.WatchFunding wanted) {
         watches.put(ref, new Watch(wanted, Optional.empty(), false));
         byTxid.computeIfAbsent(wanted.funding().txid(), txid -> new HashSet<>()).add(ref);
+        sought.add(ref);
+    }
+
+    /** True once for each block while it is not known where the channel's funding is. */
+    boolean seeksAgain(ChannelRef ref) {
+        Watch watch = watches.get(ref);
+        return watch != null && watch.place().isEmpty() && !watch.told() && sought.add(ref);
     }
 
     void forget(ChannelRef ref) {
+        sought.remove(ref);
         Watch watch = watches.remove(ref);
         if (watch != null) {
             byTxid.computeIfPresent(watch.wanted().funding().txid(), (txid, refs) ->
@@ -117,7 +127,9 @@ final class Fundings {
                 Math.max(wanted.depth(), COINBASE_MATURITY), wanted.sinceHeight(), wanted.place());
     }
 
+    /** A block has come. */
     void tellDeep(int tip) {
+        sought.clear();
         Set.copyOf(watches.keySet()).forEach(ref -> tellIfDeep(ref, tip));
     }
 
