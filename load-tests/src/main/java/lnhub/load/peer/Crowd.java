@@ -241,7 +241,8 @@ public final class Crowd implements AutoCloseable {
     static Normal normal(Commitments commitments, ShortChannelId place) {
         return new Normal(new Funded(commitments, new Debts(Map.of(), Map.of(), Map.of(),
                 new RevokedQueue(0, List.of())), Optional.empty(), Optional.of(place), true, Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty(), place.blockHeight(), OptionalInt.empty()));
+                Optional.empty(), Optional.empty(), Optional.empty(), place.blockHeight(), OptionalInt.empty(),
+                OptionalInt.empty()));
     }
 
     private static void await(String what, List<? extends CompletableFuture<?>> all) throws InterruptedException {

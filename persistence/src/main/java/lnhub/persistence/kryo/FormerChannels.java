@@ -115,13 +115,30 @@ final class FormerChannels {
             Optional<Bytes> remoteShutdown, int openedAtHeight) {
         Funded now() {
             return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                    localShutdown, remoteShutdown, openedAtHeight, OptionalInt.empty());
+                    localShutdown, remoteShutdown, openedAtHeight, OptionalInt.empty(), OptionalInt.empty());
         }
     }
 
     record ShutdownDecidedV1(Bytes script) {
         Event.ShutdownDecided now() {
             return new Event.ShutdownDecided(script);
+        }
+    }
+
+    /** Before the operator's rate for it did. */
+    record FundedV2(Commitments commitments, Debts debts, Optional<Bytes> fundingTx,
+            Optional<ShortChannelId> shortChannelId, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
+            Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown,
+            Optional<Bytes> remoteShutdown, int openedAtHeight, OptionalInt highestClosingPerKw) {
+        Funded now() {
+            return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
+                    localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, OptionalInt.empty());
+        }
+    }
+
+    record ShutdownDecidedV2(Bytes script, OptionalInt highestPerKw) {
+        Event.ShutdownDecided now() {
+            return new Event.ShutdownDecided(script, highestPerKw, OptionalInt.empty());
         }
     }
 
@@ -132,7 +149,9 @@ final class FormerChannels {
         table.former(Update.Add.class, 1, AddV1.class, AddV1::now);
         table.former(Debts.class, 1, DebtsV1.class, DebtsV1::now);
         table.former(Funded.class, 1, FundedV1.class, FundedV1::now);
+        table.former(Funded.class, 2, FundedV2.class, FundedV2::now);
         table.former(Event.ShutdownDecided.class, 1, ShutdownDecidedV1.class, ShutdownDecidedV1::now);
+        table.former(Event.ShutdownDecided.class, 2, ShutdownDecidedV2.class, ShutdownDecidedV2::now);
         table.former(Closing.class, 1, ClosingV1.class, ClosingV1::now);
         table.former(DataLost.class, 1, DataLostV1.class, DataLostV1::now);
         table.former(OnChain.class, 1, OnChainV1.class, OnChainV1::now);

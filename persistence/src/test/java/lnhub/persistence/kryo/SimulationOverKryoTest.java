@@ -80,7 +80,8 @@ class SimulationOverKryoTest {
                 funded.debts().revoked());
         return live.with(new Funded(funded.commitments(), debts, funded.fundingTx(), funded.shortChannelId(),
                 funded.remoteReady(), funded.remoteAlias(), funded.remoteHalf(), funded.localShutdown(),
-                funded.remoteShutdown(), funded.openedAtHeight(), funded.highestClosingPerKw()));
+                funded.remoteShutdown(), funded.openedAtHeight(), funded.highestClosingPerKw(),
+                funded.chosenClosingPerKw()));
     }
 
     private static void isNoticed(UnaryOperator<Event.Recorded> events, UnaryOperator<ChannelState> snapshots) {

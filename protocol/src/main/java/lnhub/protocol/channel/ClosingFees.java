@@ -1,6 +1,5 @@
 package lnhub.protocol.channel;
 
-import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -13,12 +12,10 @@ import java.util.regex.Pattern;
  * @param cuts how many connections ended over a proposal of ours
  * @param ticks for how many more {@link Command.PayDebts} we say nothing by ourselves: an answer may come, or we leave
  *     the new connection to the other channels
- * @param chosenPerKw the fee rate that the operator has asked for
  * @param addresses how many new ones the peer has named in shutdown on this connection
  */
-public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cuts, int ticks,
-        OptionalInt chosenPerKw, int addresses) {
-    static final ClosingFees NONE = new ClosingFees(-1, -1, 0, 0, 0, OptionalInt.empty(), 0);
+public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cuts, int ticks, int addresses) {
+    static final ClosingFees NONE = new ClosingFees(-1, -1, 0, 0, 0, 0);
 
     /** One may come right after the proposal: two are a silence. */
     private static final int TICKS_FOR_AN_ANSWER = 2;
@@ -29,22 +26,17 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
     private static final int LEAST_MOVE = 20;
     private static final Pattern SATOSHI = Pattern.compile("\\b(\\d{1,15}) ?sat");
 
-    ClosingFees choosing(Command.Close close) {
-        return new ClosingFees(sentSat, receivedSat, wantedSat, cuts, ticks, close.feeratePerKw(), addresses);
-    }
-
     ClosingFees connected() {
         if (sentSat < 0) {
-            return new ClosingFees(-1, -1, wantedSat, cuts, ticks, chosenPerKw, 0);
+            return new ClosingFees(-1, -1, wantedSat, cuts, ticks, 0);
         }
         int over = cuts + 1 - CUTS_WITHOUT_PAUSE;
-        return new ClosingFees(-1, -1, wantedSat, cuts + 1, over <= 0 ? 0 : 1 << Math.min(over, MOST_DOUBLINGS),
-                chosenPerKw, 0);
+        return new ClosingFees(-1, -1, wantedSat, cuts + 1, over <= 0 ? 0 : 1 << Math.min(over, MOST_DOUBLINGS), 0);
     }
 
     /** The peer names a new address: what was proposed paid to another one. */
     ClosingFees anew() {
-        return new ClosingFees(-1, -1, wantedSat, cuts, ticks, chosenPerKw, addresses + 1);
+        return new ClosingFees(-1, -1, wantedSat, cuts, ticks, addresses + 1);
     }
 
     /** Whether too many connections have ended over our proposals for another one now. */
@@ -53,11 +45,11 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
     }
 
     ClosingFees sending(long feeSat) {
-        return new ClosingFees(feeSat, receivedSat, wantedSat, cuts, TICKS_FOR_AN_ANSWER, chosenPerKw, addresses);
+        return new ClosingFees(feeSat, receivedSat, wantedSat, cuts, TICKS_FOR_AN_ANSWER, addresses);
     }
 
     ClosingFees receiving(long feeSat) {
-        return new ClosingFees(sentSat, feeSat, wantedSat, cuts, ticks, chosenPerKw, addresses);
+        return new ClosingFees(sentSat, feeSat, wantedSat, cuts, ticks, addresses);
     }
 
     /** Once a mutual close was agreed: whether over this connection, so that the peer knows. */
@@ -66,7 +58,7 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
     }
 
     ClosingFees ticking() {
-        return new ClosingFees(sentSat, receivedSat, wantedSat, cuts, Math.max(0, ticks - 1), chosenPerKw, addresses);
+        return new ClosingFees(sentSat, receivedSat, wantedSat, cuts, Math.max(0, ticks - 1), addresses);
     }
 
     /** The peer warns of our last proposal. Most say what would do: then it is that, else twice as much. */
@@ -76,8 +68,7 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
         }
         long enoughSat = SATOSHI.matcher(text).results().mapToLong(match -> Long.parseLong(match.group(1)))
                 .filter(namedSat -> namedSat > sentSat).min().orElse(2 * sentSat);
-        return new ClosingFees(sentSat, receivedSat, Math.max(wantedSat, enoughSat), cuts, ticks, chosenPerKw,
-                addresses);
+        return new ClosingFees(sentSat, receivedSat, Math.max(wantedSat, enoughSat), cuts, ticks, addresses);
     }
 
     /** Whether the peer comes towards us: its first fee is no reason to think otherwise. */

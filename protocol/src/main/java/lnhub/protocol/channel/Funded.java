@@ -19,11 +19,12 @@ import lnhub.protocol.units.ShortChannelId;
  * @param remoteShutdown the script of the peer's shutdown, once received
  * @param openedAtHeight block height when the channel was made
  * @param highestClosingPerKw the most that the operator lets a mutual close pay
+ * @param chosenClosingPerKw what the operator wants it to pay
  */
 public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundingTx,
         Optional<ShortChannelId> shortChannelId, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
         Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown, Optional<Bytes> remoteShutdown,
-        int openedAtHeight, OptionalInt highestClosingPerKw) {
+        int openedAtHeight, OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw) {
 
     public ChannelParams params() {
         return commitments.params();
@@ -31,38 +32,40 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
 
     Funded with(Commitments commitments) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
     }
 
     Funded with(Debts debts) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
     }
 
     /** Once it is in the chain for good there is no need to keep the funding transaction. */
     Funded confirmed(ShortChannelId id) {
         return new Funded(commitments, debts, Optional.empty(), Optional.of(id), remoteReady, remoteAlias,
-                remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
+                remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
     }
 
     Funded remoteReady(Event.ChannelReadyReceived event) {
         return new Funded(commitments.withRemoteNextPoint(event.nextPoint()), debts, fundingTx, shortChannelId, true,
-                event.alias(), remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
+                event.alias(), remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw,
+                chosenClosingPerKw);
     }
 
     Funded announced(Event.AnnouncementSigned half) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, Optional.of(half),
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw);
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
     }
 
     Funded shutdownDecided(Event.ShutdownDecided decided) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                Optional.of(decided.script()), remoteShutdown, openedAtHeight, decided.highestPerKw());
+                Optional.of(decided.script()), remoteShutdown, openedAtHeight, decided.highestPerKw(),
+                decided.chosenPerKw());
     }
 
     Funded shutdownReceived(Bytes script) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, Optional.of(script), openedAtHeight, highestClosingPerKw);
+                localShutdown, Optional.of(script), openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
     }
 
     /** A fundee has nothing but the peer's word that there will be a funding transaction. */

@@ -147,7 +147,7 @@ public record NegotiatingClose(Funded funded) implements Live {
 
     /** As funder: proposes what we hold for right, or {@code leastSat}, unless that says nothing new. */
     private Decision offer(long leastSat, long mostSat, Link link, Context context) {
-        int feeratePerKw = link.closingFees().chosenPerKw().orElse(context.feeratePerKw());
+        int feeratePerKw = funded.chosenClosingPerKw().orElse(context.feeratePerKw());
         long rightSat = Math.max(relayingSat(context), feeSat(feeratePerKw));
         long feeSat = Math.min(mostSat, Math.max(rightSat, leastSat));
         boolean due = funded.params().funder() && link.isUp() && !link.closingFees().isPausing()
@@ -162,7 +162,7 @@ public record NegotiatingClose(Funded funded) implements Live {
                 "closing fee of " + Long.toUnsignedString(fee) + " sat is more than the funder has");
         ClosingTransaction closing = verified(message);
         long sentSat = link.closingFees().sentSat();
-        boolean agreed = !funder || fee <= sentSat && fee >= lowestSat(sentSat, link, context);
+        boolean agreed = !funder || fee <= sentSat && fee >= lowestSat(sentSat, context);
         if (agreed && closing.pays(context.feerates().mempoolMinimum())) {
             return agree(closing, message, link, context);
         }
@@ -225,7 +225,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     /** With the range that we take: LDK picks the highest fee in it, so it ends with what we propose. */
     private ClosingSigned message(Signature signature, long feeSat, Link link, Context context) {
         ChannelTlvs.FeeRange range = funded.params().funder()
-                ? new ChannelTlvs.FeeRange(lowestSat(feeSat, link, context), feeSat)
+                ? new ChannelTlvs.FeeRange(lowestSat(feeSat, context), feeSat)
                 : new ChannelTlvs.FeeRange(Math.min(feeSat, relayingSat(context)), Long.MAX_VALUE);
         return new ClosingSigned(funded.params().channelId(), feeSat, signature, ChannelTlvs.ofFeeRange(range));
     }
@@ -291,8 +291,8 @@ public record NegotiatingClose(Funded funded) implements Live {
     }
 
     /** As funder, the least that we take where {@code feeSat} is our proposal: all of it, if the operator chose it. */
-    private long lowestSat(long feeSat, Link link, Context context) {
-        return link.closingFees().chosenPerKw().isPresent() ? feeSat
+    private long lowestSat(long feeSat, Context context) {
+        return funded.chosenClosingPerKw().isPresent() ? feeSat
                 : Math.min(feeSat, feeSat(context.feerates().feerateWithin(BLOCKS_PER_DAY)));
     }
 

@@ -1,7 +1,6 @@
 package lnhub.protocol.channel;
 
 import java.util.List;
-import java.util.OptionalInt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
@@ -22,26 +21,27 @@ final class ShuttingDown {
     private ShuttingDown() {
     }
 
-    /** The operator wants to close. Its limit is recorded, and may be changed until a fee is agreed. */
+    /** The operator wants to close. Its rate and limit are recorded; the limit may change until a fee is agreed. */
     static Decision close(Live state, Command.Close close, Link link) {
         Funded funded = state.funded();
         if (funded.localShutdown().isPresent()) {
             return close.highestPerKw().isEmpty() || close.highestPerKw().equals(funded.highestClosingPerKw())
-                    ? Decision.none(link) : Decision.recorded(link,
-                            new Event.ShutdownDecided(funded.localShutdown().orElseThrow(), close.highestPerKw()));
+                    ? Decision.none(link) : Decision.recorded(link, new Event.ShutdownDecided(
+                            funded.localShutdown().orElseThrow(), close.highestPerKw(), funded.chosenClosingPerKw()));
         }
         if (!link.isUp()) {
             return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
                     "the peer is not connected; close with force, or wait for it")));
         }
-        DecisionDraft draft = new DecisionDraft(link.with(link.closingFees().choosing(close)));
-        sayIfDue(decide(state, close.highestPerKw(), draft), draft);
+        DecisionDraft draft = new DecisionDraft(link);
+        sayIfDue(decide(state, close, draft), draft);
         return draft.decision();
     }
 
     /** Recorded first: neither a lost connection nor a crash loses what the operator wants. */
-    private static Live decide(Live state, OptionalInt highestPerKw, DecisionDraft draft) {
-        Event event = new Event.ShutdownDecided(state.funded().params().closeScript(), highestPerKw);
+    private static Live decide(Live state, Command.Close close, DecisionDraft draft) {
+        Event event = new Event.ShutdownDecided(state.funded().params().closeScript(), close.highestPerKw(),
+                close.feeratePerKw());
         draft.event(event);
         draft.link(draft.link().shutdown(Link.ShutdownDue.SOON));
         return (Live) state.apply(event);
@@ -126,7 +126,7 @@ final class ShuttingDown {
     static Live answer(Live state, DecisionDraft draft) {
         Funded funded = state.funded();
         return funded.remoteShutdown().isEmpty() || funded.localShutdown().isPresent() ? state
-                : decide(state, OptionalInt.empty(), draft);
+                : decide(state, new Command.Close(), draft);
     }
 
     /** Peers learn of new forms after the opening, and lnd sends old ones where its operator asks for them. */

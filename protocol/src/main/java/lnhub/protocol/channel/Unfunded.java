@@ -258,6 +258,6 @@ public record Unfunded() implements ChannelState {
 
     private static Funded funded(Commitments first, Event.Opened opened, Optional<Bytes> tx) {
         return new Funded(first, Debts.NONE, tx, Optional.empty(), false, Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty(), opened.height(), OptionalInt.empty());
+                Optional.empty(), Optional.empty(), opened.height(), OptionalInt.empty(), OptionalInt.empty());
     }
 }

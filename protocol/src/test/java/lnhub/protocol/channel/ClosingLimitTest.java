@@ -35,6 +35,24 @@ class ClosingLimitTest {
         assertThat(pair.alice.sent(ClosingSigned.class).getLast().feeSat()).isLessThan(2_000);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theChosenRateOutlastsARestart(boolean limitedLater) {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT / 2 * 1000);
+        pair.alice.node.feeratePerKw = 20 * TEN_PER_VBYTE;
+        pair.alice.tell(new Command.Close(OptionalInt.of(TEN_PER_VBYTE)));
+        if (limitedLater) {
+            pair.alice.tell(new Command.Close(OptionalInt.empty(), OptionalInt.of(10 * TEN_PER_VBYTE)));
+        }
+        pair.disconnect();
+        pair.alice.crash();
+        pair.connect();
+        pair.exchange();
+
+        assertThat(Pair.CAPACITY_SAT - ChainTransaction.parse(((Closing) pair.alice.state()).transaction()).outputs()
+                .stream().mapToLong(ChainTransaction.Output::amountSat).sum()).isBetween(1_500L, 2_000L);
+    }
+
     @Test
     void aLimitThatIsTooLowForThePeerCanBeRaised() {
         Pair pair = Pair.open(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT / 2 * 1000);
