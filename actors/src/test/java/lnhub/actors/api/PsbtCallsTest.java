@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Refused.Code;
 import lnhub.actors.PsbtApi;
@@ -151,6 +153,19 @@ class PsbtCallsTest {
         assertRefused(Code.FAILED_PRECONDITION, "70000", () -> psbts.fund(fund(pay(95_000))));
         assertThat(hub.wallet.leases).isEmpty();
         TestHub.get(psbts.fund(fund(pay(50_000))));
+    }
+
+    /** Anybody can send them, and a claim would pay most of each for spending it. */
+    @Test
+    void crumbsDoNotStandForTheReserve() throws Exception {
+        hub.wallet.feeReserveSat = 70_000;
+        hub.wallet.coins = Stream.concat(hub.wallet.coins.stream(),
+                IntStream.range(10, 30).mapToObj(n -> coin(n, 500, false))).toList();
+        hub.wallet.confirmedSat += 20 * 500;
+
+        assertRefused(Code.FAILED_PRECONDITION, "70000", () -> psbts.fund(fund(pay(95_000, TestStates.funding(2)))));
+        hub.wallet.feeReserveSat = 60_000;
+        TestHub.get(psbts.fund(fund(pay(95_000, TestStates.funding(2)))));
     }
 
     @Test
