@@ -164,8 +164,10 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
     }
 
     private void check() {
-        DirectoryMessage mark = new DirectoryMessage.Mark(getContext().getSelf(), sequence.get(),
-                channels.claimWeight());
+        long claimWeight = channels.claimWeight();
+        // Which channels have left goes first: else the others take what those weighed for settled.
+        tell();
+        DirectoryMessage mark = new DirectoryMessage.Mark(getContext().getSelf(), sequence.get(), claimWeight);
         listeners.forEach(listener -> listener.tell(mark));
         members.values().forEach(member -> member.check(timing.silence()));
         if (loadAgain) {

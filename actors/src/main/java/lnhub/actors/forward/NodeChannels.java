@@ -150,9 +150,9 @@ public final class NodeChannels {
         return claimWeight.get();
     }
 
-    /** The same for the channels of all processes: they have one wallet. */
+    /** The same for the channels of all processes, which have one wallet; more than that while some move. */
     public long promisedWeight() {
-        return claimWeight() + remote.claimWeight();
+        return claimWeight() + remote.claimWeight() + remote.movingWeight(seen::containsKey);
     }
 
     private void weigh(Seen before, Optional<ChannelState> now) {
@@ -245,12 +245,13 @@ public final class NodeChannels {
         unconfirmed.remove(ref);
         boolean wasFunding = funding.remove(ref);
         Seen was = seen.remove(ref);
+        if (was != null && was.hasAnchors()) {
+            remote.keep(ref, ClaimWeight.of(was.state));
+            remote.moves(ref);
+        }
         weigh(was, Optional.empty());
         open.remove(ref);
         uptimes.forget(ref);
-        if (was != null && was.hasAnchors()) {
-            remote.moves(ref);
-        }
         if (was != null || wasFunding) {
             show(ref, false);
         }

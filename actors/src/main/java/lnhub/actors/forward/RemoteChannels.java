@@ -27,6 +27,8 @@ import lnhub.routing.forward.RelayPolicy;
 public final class RemoteChannels {
     /** A channel that nobody hosts is counted for the fee reserve no longer: it may have ended unheard. */
     private static final Duration MOVING_AT_MOST = Duration.ofMinutes(10);
+    /** A new host tells its claim weight every second, and may have told of the channel before. */
+    private static final Duration WEIGHED_WITHIN = Duration.ofSeconds(5);
 
     private static final Comparator<Claim> LATEST =
             Comparator.<Claim>comparingLong(claim -> claim.channel.revision()).thenComparingLong(Claim::order);
@@ -34,9 +36,16 @@ public final class RemoteChannels {
     private final Map<ChannelRef, List<Claim>> claims = new ConcurrentHashMap<>();
     private final Map<ChannelRef, Long> moving = new ConcurrentHashMap<>();
     private final Map<Object, Long> claimWeights = new ConcurrentHashMap<>();
+    /** Of members that channels have left, and of channels that have left this one. */
+    private final Map<Object, Kept> kept = new ConcurrentHashMap<>();
     private final AtomicLong order = new AtomicLong();
     private final LongSupplier nanoTime;
     private final Consumer<ChannelRef> changed;
+    /** When a channel last left its host, or came to another member. */
+    private volatile long movedNanos;
+
+    private record Kept(long weight, long sinceNanos) {
+    }
 
     /** @param order in which members were heard of as hosts; decides only between equal revisions */
     private record Claim(Object member, HostedChannel channel, long order) {
@@ -51,6 +60,9 @@ public final class RemoteChannels {
     /** The member hosts the channel, and this is how it is. */
     public void here(Object member, HostedChannel channel) {
         claims.compute(channel.ref(), (ref, known) -> with(known == null ? List.of() : known, member, channel));
+        if (moving.containsKey(channel.ref())) {
+            movedNanos = nanoTime.getAsLong();
+        }
         moving.remove(channel.ref());
         changed.accept(channel.ref());
     }
@@ -82,6 +94,7 @@ public final class RemoteChannels {
     public void left(Object member, ChannelRef ref) {
         claims.computeIfPresent(ref, (key, known) -> {
             List<Claim> rest = without(known, member);
+            keep(member, claimWeights.getOrDefault(member, 0L));
             if (rest.isEmpty() && known.stream().anyMatch(claim -> claim.channel.anchors())) {
                 moves(ref);
             }
@@ -130,9 +143,9 @@ public final class RemoteChannels {
 
     /** Nothing that was told so far counts. */
     public void clear() {
-        claimWeights.clear();
         List.copyOf(claims.keySet()).forEach(ref -> List.copyOf(claims.getOrDefault(ref, List.of()))
                 .forEach(claim -> left(claim.member, ref)));
+        claimWeights.clear();
     }
 
     private List<ChannelRef> of(Object member) {
@@ -161,14 +174,42 @@ public final class RemoteChannels {
         moving.put(ref, now);
     }
 
+    /** The claim weight of a member that a channel leaves, or of one that leaves us, counts until all have a host. */
+    void keep(Object of, long weight) {
+        long now = nanoTime.getAsLong();
+        movedNanos = now;
+        kept.values().removeIf(old -> now - old.sinceNanos >= MOVING_AT_MOST.toNanos());
+        if (weight > 0) {
+            kept.merge(of, new Kept(weight, now), (old, fresh) -> new Kept(Math.max(old.weight, weight), now));
+        }
+    }
+
+    /**
+     * What is missing from the claim weights while channels move. Members tell only their sums, so what has arrived
+     * counts twice until all have: a payment waits for that, a claim cannot.
+     *
+     * @param here the channels that this process has
+     */
+    long movingWeight(Predicate<ChannelRef> here) {
+        long now = nanoTime.getAsLong();
+        if (now - movedNanos >= WEIGHED_WITHIN.toNanos() && between(here) == 0) {
+            kept.values().removeIf(old -> now - old.sinceNanos >= WEIGHED_WITHIN.toNanos());
+        }
+        return kept.entrySet().stream().mapToLong(entry ->
+                Math.max(0, entry.getValue().weight - claimWeights.getOrDefault(entry.getKey(), 0L))).sum();
+    }
+
     /** How many channels with anchors others host, or nobody for the moment. @param here those that this process has */
     int withAnchors(Predicate<ChannelRef> here) {
-        long now = nanoTime.getAsLong();
         long hosted = claims.entrySet().stream().filter(entry -> !here.test(entry.getKey())
                 && entry.getValue().stream().anyMatch(claim -> claim.channel.anchors())).count();
-        long between = moving.entrySet().stream().filter(entry -> !here.test(entry.getKey())
+        return (int) (hosted + between(here));
+    }
+
+    private long between(Predicate<ChannelRef> here) {
+        long now = nanoTime.getAsLong();
+        return moving.entrySet().stream().filter(entry -> !here.test(entry.getKey())
                 && !claims.containsKey(entry.getKey())
                 && now - entry.getValue() < MOVING_AT_MOST.toNanos()).count();
-        return (int) (hosted + between);
     }
 }

@@ -201,6 +201,20 @@ class SharedDirectoryTest {
         assertThat(next(DirectoryMessage.Mark.class).sequence()).isEqualTo(all.sequence());
     }
 
+    /** Else the wallet would not keep the coins for a channel that is on its way. */
+    @Test
+    void thatAChannelHasLeftIsToldBeforeTheWeightWithoutIt() {
+        channels.update(TestStates.ref(1), TestStates.withOutgoing(TestStates.normal(1), 30_000_000), true, 1);
+        start(new DirectoryTiming(LONG, LONG, LONG));
+        listen();
+
+        channels.left(TestStates.ref(1));
+        directory.tell(new DirectoryMessage.Check());
+
+        assertThat(next(DirectoryMessage.Changes.class).left()).containsExactly(TestStates.ref(1));
+        assertThat(next(DirectoryMessage.Mark.class).claimWeight()).isZero();
+    }
+
     // --- sizes ---
 
     private static HostedChannel largest(int n) {
