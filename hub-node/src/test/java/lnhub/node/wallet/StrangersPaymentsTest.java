@@ -1,0 +1,106 @@
+package lnhub.node.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import fr.acinq.bitcoin.Transaction;
+import fr.acinq.bitcoin.TxOut;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Wallet;
+import lnhub.node.bitcoind.BitcoindConfig;
+import lnhub.node.bitcoind.RealBitcoind;
+import lnhub.node.bitcoind.TestMoney;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Whoever begins to open a channel learns an address of the wallet. bitcoind lists all that he has ever offered to
+ * that, also what no block will have: he chooses how long its answers are.
+ */
+class StrangersPaymentsTest extends WalletFixture {
+    private static final long COIN_SAT = 500_000;
+    private static final long DUST_SAT = 294;
+
+    private RealBitcoind bitcoind;
+    private Bytes address;
+
+    @Override
+    BitcoindConfig node() throws IOException {
+        if (bitcoind == null) {
+            bitcoind = RealBitcoind.start();
+        }
+        return bitcoind.config();
+    }
+
+    @Override
+    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
+        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
+    }
+
+    @BeforeEach
+    void fill() throws Exception {
+        mine(20, TestMoney.ADDRESS);
+        deposit(COIN_SAT);
+        address = get(wallet.closingScript());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        if (bitcoind != null) {
+            bitcoind.close();
+        }
+    }
+
+    private Transaction reward(int height) throws Exception {
+        return TestMoney.of(get(chain.block(height)).orElseThrow().transactions().getFirst());
+    }
+
+    private Transaction offer(Transaction from, int crumbs, long feeSat) throws Exception {
+        List<TxOut> outputs = new ArrayList<>(Collections.nCopies(crumbs, TestMoney.pay(DUST_SAT, address)));
+        outputs.addFirst(TestMoney.pay(from.txOut.getFirst().amount.toLong() - crumbs * DUST_SAT - feeSat));
+        Transaction offered = TestMoney.spend(from, outputs.toArray(TxOut[]::new));
+        assertThat(get(chain.publish(TestMoney.raw(offered)))).isInstanceOf(Published.Accepted.class);
+        return offered;
+    }
+
+    /** Each is listed with all its rivals. With their parent they are gone, and the wallet never hears of that. */
+    private void offerAndTakeBack() throws Exception {
+        Transaction parent = offer(reward(1), 0, 200);
+        for (int version = 1; version <= 120; version++) {
+            offer(parent, 20, version * 740L);
+        }
+        offer(reward(1), 0, 90_000);
+        mine(1, TestMoney.ADDRESS);
+    }
+
+    @Test
+    void whatWasOfferedAndTakenBackDoesNotKeepTheWalletFromOpening() throws Exception {
+        offerAndTakeBack();
+        restart();
+        assertThat(get(wallet.reserveForFees(PURPOSE, 100_000, 253))).extracting(FeeInput::amountSat)
+                .containsExactly(COIN_SAT);
+    }
+
+    @Test
+    void norAClaimFromPayingWhatThereIs() throws Exception {
+        offerAndTakeBack();
+        assertThat(get(wallet.reserveForFees(PURPOSE, 2 * COIN_SAT, 253))).extracting(FeeInput::amountSat)
+                .containsExactly(COIN_SAT);
+    }
+
+    @Test
+    void crumbsInTheMempoolKeepNoCoinFromAClaim() throws Exception {
+        for (int height = 1; height <= 12; height++) {
+            offer(reward(height), 3_000, 94_000);
+        }
+        assertThat(get(wallet.reserveForFees(PURPOSE, 100_000, 253))).extracting(FeeInput::amountSat)
+                .containsExactly(COIN_SAT);
+    }
+}
