@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
@@ -89,7 +90,12 @@ public final class BitcoindRpc implements AutoCloseable {
     }
 
     private static HttpResponse.BodyHandler<byte[]> limited() {
-        return HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_ANSWER);
+        return head -> isTooLong(head.headers()) ? HttpResponse.BodySubscribers.replacing(new byte[0])
+                : HttpResponse.BodySubscribers.limiting(HttpResponse.BodySubscribers.ofByteArray(), MAX_ANSWER);
+    }
+
+    private static boolean isTooLong(HttpHeaders headers) {
+        return headers.firstValueAsLong("Content-Length").orElse(0) > MAX_ANSWER;
     }
 
     private HttpRequest request(byte[] body, Duration longer) throws IOException {
@@ -115,6 +121,10 @@ public final class BitcoindRpc implements AutoCloseable {
             case 503 -> throw new ChainException(Kind.BUSY, "bitcoind at " + config.uri()
                     + " has too many calls queued (rpcworkqueue), or is stopping");
             default -> { }
+        }
+        if (isTooLong(response.headers())) {
+            throw new RpcError(RpcError.TOO_LONG, "the answer to " + method + " has more than " + MAX_ANSWER
+                    + " bytes");
         }
         JsonNode answer = json(method, response);
         JsonNode error = answer.path("error");

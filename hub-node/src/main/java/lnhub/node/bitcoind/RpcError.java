@@ -19,6 +19,8 @@ public final class RpcError extends RuntimeException {
     public static final int INVALID_REQUEST = -32600;
     public static final int METHOD_NOT_FOUND = -32601;
     public static final int PARSE = -32700;
+    /** Not one of bitcoind's: it has answered, with more than is read. */
+    public static final int TOO_LONG = -32001;
 
     private final int code;
 

@@ -31,19 +31,26 @@ import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The calls to one named wallet of a bitcoind, which is made when it is missing and loaded when it is not. */
 final class BitcoindWalletRpc implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BitcoindWalletRpc.class);
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     /** In an output descriptor (BIP 380), as in {@code wpkh([d34db33f/84h/0h/0h]xpub...)}. */
     private static final Pattern KEY_ORIGIN = Pattern.compile("\\[([0-9a-f]{8})[/\\]]");
     private static final int MOST_CONFIRMATIONS = 9_999_999;
+    /** Who sends more coins of this size than can be listed has given us bitcoins. */
+    private static final long LARGE_SAT = 10_000;
 
     private final BitcoindConfig config;
     private final String name;
     private final BitcoindRpc node;
     private final BitcoindRpc wallet;
     private final Map<Bytes32, ChainTransaction> waiting = new HashMap<>();
+    /** Methods of which that was said. */
+    private final Set<String> tooLong = new HashSet<>();
 
     /** A transaction that bitcoind made and signed. */
     record Made(Bytes rawTransaction, long feeSat) {
@@ -69,6 +76,22 @@ final class BitcoindWalletRpc implements AutoCloseable {
             }
             load(false);
             return wallet.call(method, params);
+        }
+    }
+
+    /** Empty when it is too long: anybody who knows an address of the wallet can see to that. */
+    private Optional<JsonNode> list(String method, Object... params) throws InterruptedException {
+        try {
+            return Optional.of(call(method, params));
+        } catch (RpcError error) {
+            if (error.code() != RpcError.TOO_LONG) {
+                throw error;
+            }
+            if (tooLong.add(method)) {
+                LOG.error("bitcoind's wallet {} is flooded, and not all of its coins may be found: {}", name,
+                        error.getMessage());
+            }
+            return Optional.empty();
         }
     }
 
@@ -196,10 +219,15 @@ final class BitcoindWalletRpc implements AutoCloseable {
         return new OutPoint(Bytes32.fromHex(coin.path("txid").asText()).reversed(), (int) coin.path("vout").asLong());
     }
 
-    /** All unspent and unlocked outputs, immature rewards and what is only in the mempool included. */
+    /**
+     * All unspent and unlocked outputs, immature rewards and what is only in the mempool included. Where they are too
+     * many, the large ones in blocks.
+     */
     List<Listed> unlocked(boolean immature) throws InterruptedException {
-        JsonNode coins = call("listunspent", 0, MOST_CONFIRMATIONS, JSON.arrayNode(), true,
-                JSON.objectNode().put("include_immature_coinbase", immature));
+        ObjectNode options = JSON.objectNode().put("include_immature_coinbase", immature);
+        Optional<JsonNode> all = list("listunspent", 0, MOST_CONFIRMATIONS, JSON.arrayNode(), true, options);
+        JsonNode coins = all.isPresent() ? all.get() : call("listunspent", 1, MOST_CONFIRMATIONS, JSON.arrayNode(),
+                true, options.put("minimumAmount", bitcoin(LARGE_SAT)));
         return coins.valueStream().map(coin -> new Listed(outPoint(coin), sat(coin.path("amount")),
                 Bytes.fromHex(coin.path("scriptPubKey").asText()), coin.path("address").asText(),
                 coin.path("confirmations").asInt())).toList();
@@ -244,9 +272,11 @@ final class BitcoindWalletRpc implements AutoCloseable {
         return address.isPresent() && call("getaddressinfo", address.get()).path("ismine").asBoolean();
     }
 
+    /** None where they are too many: claims get the coins that are free all the same. */
     private Stream<OutPoint> unconfirmed(Bytes32 tip, String category) throws InterruptedException {
         // The last is include_change: what brings a coin back may pay nothing but change, and would have no entry.
-        return call("listsinceblock", tip.reversed().toHex(), 1, true, true, true).path("transactions").valueStream()
+        return list("listsinceblock", tip.reversed().toHex(), 1, true, true, true).stream()
+                .flatMap(listed -> listed.path("transactions").valueStream())
                 .filter(entry -> entry.path("category").asText().equals(category)
                         && entry.path("confirmations").asInt() == 0 && !entry.path("abandoned").asBoolean())
                 .map(BitcoindWalletRpc::outPoint);
