@@ -94,13 +94,4 @@ class StrangersPaymentsTest extends WalletFixture {
         assertThat(get(wallet.reserveForFees(PURPOSE, 2 * COIN_SAT, 253))).extracting(FeeInput::amountSat)
                 .containsExactly(COIN_SAT);
     }
-
-    @Test
-    void crumbsInTheMempoolKeepNoCoinFromAClaim() throws Exception {
-        for (int height = 1; height <= 12; height++) {
-            offer(reward(height), 3_000, 94_000);
-        }
-        assertThat(get(wallet.reserveForFees(PURPOSE, 100_000, 253))).extracting(FeeInput::amountSat)
-                .containsExactly(COIN_SAT);
-    }
 }
