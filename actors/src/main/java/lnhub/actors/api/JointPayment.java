@@ -20,6 +20,7 @@ import lnhub.actors.PsbtApi.Template;
 import lnhub.actors.TransactionApi.SendMany;
 import lnhub.actors.TransactionApi.SendOutputs;
 import lnhub.actors.chain.PaymentName;
+import lnhub.actors.chain.UnacceptableTransaction;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChainTransaction.Output;
@@ -129,8 +130,14 @@ final class JointPayment {
 
     private CompletionStage<Wallet.FundedTransaction> pay(
             String requestId, Bytes32 name, Wallet.FundedTransaction payment) {
-        return WalletCalls.certain(requestId, "look for transaction " + payment.txid().reversed(),
-                wallet().pay(name, payment).thenApply(paid -> payment));
+        // The wallet keeps what the chain has not answered, and its coins: also what no mempool will ever take.
+        return Refusals.ofWallet(services.chain().blocks().refusal(payment.signedTx())).thenCompose(refused -> {
+            refused.ifPresent(why -> {
+                throw Refusals.invalid("nothing was paid, " + new UnacceptableTransaction(why).getMessage());
+            });
+            return WalletCalls.certain(requestId, "look for transaction " + payment.txid().reversed(),
+                    wallet().pay(name, payment).thenApply(paid -> payment));
+        });
     }
 
     /** Coins of a payment that the wallet has stay promised to that. */

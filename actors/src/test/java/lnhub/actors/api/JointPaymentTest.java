@@ -12,6 +12,7 @@ import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.TransactionApi.SendMany;
 import lnhub.actors.TransactionApi.SendOutputs;
 import lnhub.actors.chain.PaymentName;
+import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.claims.ChainTransaction;
@@ -102,6 +103,18 @@ class JointPaymentTest {
         assertThatThrownBy(() -> hub.api.transactions().sendOutputs(new SendOutputs(
                 List.of(new Output(5_000, Bytes.EMPTY)), OptionalInt.empty(), 1)))
                 .hasMessageContaining("anybody could take it");
+    }
+
+    /** Were the chain silent when it is handed over, the wallet would keep its coins for it for ever. */
+    @Test
+    void whatNoMempoolTakesIsNotGivenToTheWallet() {
+        hub.chain.verdict = new Published.Rejected(Published.Cause.INVALID, "dust");
+
+        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().sendMany(payments(20_000, 30_000))))
+                .hasMessageContaining("nothing was paid").hasMessageContaining("dust");
+
+        assertThat(hub.wallet.paid).isEmpty();
+        assertThat(hub.wallet.leases).isEmpty();
     }
 
     @Test
