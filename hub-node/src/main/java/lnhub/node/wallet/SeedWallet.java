@@ -2,10 +2,12 @@ package lnhub.node.wallet;
 
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,6 +47,9 @@ import org.slf4j.LoggerFactory;
  * wallet restored without its store does not spend what it has published before.
  */
 public final class SeedWallet implements Wallet {
+    /** Anybody can offer us any number of coins, and each costs a call that claims would wait behind. */
+    static final int MAX_UNCONFIRMED = 500;
+
     private static final Logger LOG = LoggerFactory.getLogger(SeedWallet.class);
 
     private final Chain chain;
@@ -175,11 +180,16 @@ public final class SeedWallet implements Wallet {
 
     /**
      * What there is at one moment. The mempool forgets without telling, and tells late: what is in no block is asked
-     * for before it is shown, and what comes meanwhile is not shown yet.
+     * for before it is shown, and what comes meanwhile is not shown yet. Nor are the smallest of very many.
      */
     private CompletionStage<List<OwnOutput>> present() {
-        List<OwnOutput> unspent = coins.unspent();
-        List<OutPoint> unconfirmed = unspent.stream().filter(o -> o.height() == 0).map(OwnOutput::outPoint).toList();
+        List<OwnOutput> all = coins.unspent();
+        List<OutPoint> unconfirmed = all.stream().filter(coin -> coin.height() == 0)
+                .sorted(Comparator.comparingLong(OwnOutput::amountSat).reversed()).limit(MAX_UNCONFIRMED)
+                .map(OwnOutput::outPoint).toList();
+        Set<OutPoint> asked = Set.copyOf(unconfirmed);
+        List<OwnOutput> unspent = all.stream().filter(coin -> coin.height() > 0 || asked.contains(coin.outPoint()))
+                .toList();
         return gone(unconfirmed, () -> { }).thenCompose(gone -> coins.forgetUnlessConfirmed(gone)
                 ? present() : CompletableFuture.completedFuture(unspent));
     }

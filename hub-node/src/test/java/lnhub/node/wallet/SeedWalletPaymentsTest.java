@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import fr.acinq.bitcoin.Transaction;
+import fr.acinq.bitcoin.TxOut;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -124,6 +127,22 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         get(wallet.releaseFees(Bytes32.ZEROES));
         balance(100_000, 0, 0);
         assertThat(get(wallet.reserveForFees(Bytes32.ZEROES, 50_000, 253))).containsExactly(coin);
+    }
+
+    @Test
+    void crumbsThatAStrangerOffersAreNotAllLookedUp() throws Exception {
+        Bytes address = get(wallet.closingScript());
+        Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
+        List<TxOut> outputs = new ArrayList<>(
+                Collections.nCopies(SeedWallet.MAX_UNCONFIRMED + 10, TestMoney.pay(300, address)));
+        outputs.add(TestMoney.pay(100_000, address));
+        outputs.add(TestMoney.pay(reward.txOut.getFirst().amount.toLong() - 400_000));
+
+        regtest.submit(TestMoney.spend(reward, outputs.toArray(TxOut[]::new)));
+
+        balance(0, 100_000 + 300L * (SeedWallet.MAX_UNCONFIRMED - 1), 0);
+        regtest.generate(1, TestMoney.SCRIPT);
+        balance(100_000 + 300L * (SeedWallet.MAX_UNCONFIRMED + 10), 0, 0);
     }
 
     /** This call it answers only when the test lets it. */
