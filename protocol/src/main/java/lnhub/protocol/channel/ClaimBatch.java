@@ -280,19 +280,6 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return ordered;
     }
 
-    /**
-     * Those that go on with the coins, where the peer can take some by now and not the others. He can pin one where
-     * only the miners see it, and all would wait with it until they have expired too (BOLT 5, pinning). So they part at
-     * once, while the first and its like can still outbid what took all; the others begin anew.
-     */
-    List<Claim> apartFromExpired(PublishedClaim published, Context context) {
-        int nextHeight = context.blockHeight() + 1;
-        boolean expired = claims.getFirst().isContested(nextHeight);
-        ClaimBatch part = of(claims.stream().filter(claim -> claim.isContested(nextHeight) == expired).toList(),
-                nextHeight);
-        return needsCoins() && part.budgetSat >= published.feeSat() + part.relayFeeSat() ? part.claims : claims;
-    }
-
     /** Whether some can be left out, and others are lost by waiting for them. */
     boolean isDivisible() {
         return claims.size() > 1 && claims.getFirst().deadline() != Claim.NO_DEADLINE;

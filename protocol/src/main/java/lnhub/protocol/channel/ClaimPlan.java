@@ -83,7 +83,7 @@ final class ClaimPlan {
      */
     private List<Claim> free(PublishedClaim published, List<Claim> claims) {
         if (!isDisplaced(published)) {
-            return ClaimBatch.of(claims, context.blockHeight() + 1).apartFromExpired(published, context);
+            return new Purse(published.coins(), script, state, context).apartFromExpired(claims, published.feeSat());
         }
         List<List<Claim>> parts = rivals().apart(claims);
         Predicate<ClaimBatch> isWorthACoin = batch -> highest(batch, 1) >= batch.leastWorthACoin(context);

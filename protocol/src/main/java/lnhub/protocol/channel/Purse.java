@@ -3,10 +3,13 @@ package lnhub.protocol.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 
 /** What the coins that the wallet has given for a transaction pay for. */
@@ -44,17 +47,40 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
         Predicate<Claim> isInTime = claim -> batch(List.of(claim)).blocksLeft() >= FeePolicy.SECURITY_DELAY
                 && batch(List.of(claim)).estimatePerKw(context) <= togetherPerKw;
         long savedSat = part.claims().stream().filter(isInTime.negate()).mapToLong(Claim::amountSat).sum();
-        long leftSat = Math.max(spendableSat(), context.feerates().claimSat(ClaimWeight.of(state)))
-                - neededPerKw(part, all, leastPerKw) * part.weight(coins.size()) / 1000;
+        return unpaidSat(all.claims().stream().filter(isInTime).filter(claim -> !part.claims().contains(claim)),
+                neededPerKw(part, all, leastPerKw) * part.weight(coins.size()) / 1000) > savedSat;
+    }
+
+    /** Of those that are left out, what the wallet does not pay for after this fee. */
+    private long unpaidSat(Stream<Claim> leftOut, long feeSat) {
+        long leftSat = Math.max(spendableSat(), context.feerates().claimSat(ClaimWeight.of(state))) - feeSat;
         long laterPerKw = context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY);
         long lostSat = 0;
-        for (Claim claim : all.claims().stream().filter(isInTime).sorted(ClaimBatch.BY_WORTH).toList()) {
-            if (!part.claims().contains(claim)) {
-                leftSat -= laterPerKw * claim.weight() / 1000;
-                lostSat += leftSat < 0 ? claim.amountSat() : 0;
-            }
+        for (Claim claim : leftOut.sorted(ClaimBatch.BY_WORTH).toList()) {
+            leftSat -= laterPerKw * claim.weight() / 1000;
+            lostSat += leftSat < 0 ? claim.amountSat() : 0;
         }
-        return lostSat > savedSat;
+        return lostSat;
+    }
+
+    /**
+     * Those that go on with the coins, where the peer can take some by now and not the others. He can pin one where
+     * only the miners see it, and all would wait with it until they have expired too (BOLT 5, pinning). So they part at
+     * once, while the first and its like can still outbid what took all; the others begin anew. Not where as much is
+     * lost by that as goes on: what is in its last blocks has no time to begin anew, and the fee of all is spent.
+     */
+    List<Claim> apartFromExpired(List<Claim> claims, long replacedFeeSat) {
+        int nextHeight = context.blockHeight() + 1;
+        boolean expired = claims.getFirst().isContested(nextHeight);
+        ClaimBatch part = batch(claims.stream().filter(claim -> claim.isContested(nextHeight) == expired).toList());
+        List<Claim> others = claims.stream().filter(claim -> claim.isContested(nextHeight) != expired).toList();
+        Set<OutPoint> last = LastBlocks.of(others, nextHeight).outputs();
+        Predicate<Claim> isLast = claim -> last.contains(claim.outPoint());
+        long feeSat = replacedFeeSat + part.relayFeeSat();
+        long lostSat = others.stream().filter(isLast).mapToLong(Claim::amountSat).sum()
+                + unpaidSat(others.stream().filter(isLast.negate()), feeSat);
+        return part.needsCoins() && part.budgetSat() >= feeSat
+                && lostSat < part.claims().stream().mapToLong(Claim::amountSat).sum() ? part.claims() : claims;
     }
 
     /**
