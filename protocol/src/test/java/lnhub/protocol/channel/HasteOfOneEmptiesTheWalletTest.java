@@ -51,6 +51,19 @@ class HasteOfOneEmptiesTheWalletTest {
                 .isLessThanOrEqualTo(DISTANT_SAT);
     }
 
+    /** Its steps ask for a rate that the coins do not pay, and for which the others would be left out. */
+    @Test
+    void whatWasKeptTogetherIsNotGivenUpForTheNextStep() {
+        assertThat(lostSat(1_000_000, 7, 18_750)).as("what the peer can take back").isLessThanOrEqualTo(1_000_000);
+    }
+
+    /** The commitment has paid for haste too, and what is left does not suffice for all at any rate. */
+    @Test
+    void thoseThatHaveTimeDoNotShareTheHasteWhereSomeAreLostAnyway() {
+        assertThat(lostSat(1_000_000, 6, 18_750)).as("what the peer can take back")
+                .isLessThanOrEqualTo(8 * DISTANT_SAT);
+    }
+
     /** @param left blocks until the first expires when the preimages come; the commitment takes one */
     private long lostSat(long dueSat, int left, int soonPerKw) {
         chained.pair.hold = true;
