@@ -172,8 +172,11 @@ final class ClaimPlan {
         ClaimBatch worthwhile = hasTime ? all : worthwhile(all, given.size(), replacedFeeSat);
         ToLongFunction<ClaimBatch> rates =
                 batch -> Math.max(batch.rate(given.size(), script, context), raised(published, batch, given.size()));
+        // Nobody is left out for a rate that the coins do not pay: those that stay would spend all of them.
+        ToLongFunction<ClaimBatch> paid = batch -> reserved.isEmpty() ? rates.applyAsLong(batch)
+                : affordable(batch, given, rates.applyAsLong(batch));
         ClaimBatch wanted = raises(published, rates.applyAsLong(worthwhile))
-                ? replaceable(worthwhile, rates, replacedFeeSat) : worthwhile;
+                ? replaceable(worthwhile, paid, replacedFeeSat) : worthwhile;
         long rate = wanted.isQuiet(context.feerateWithin()) ? published.feeratePerKw() : rates.applyAsLong(wanted);
         if (wanted.needsCoins() && Math.max(rate, published.feeratePerKw()) < wanted.leastWorthACoin(context)) {
             giveBack(wanted, rate, replacedFeeSat);
