@@ -33,7 +33,7 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
         }
         ClaimBatch valuable = mostValuable(wanted, replacedFeeSat, leastPerKw);
         // What takes the place of all pays for all, and its next steps would take what was left for the others.
-        ClaimBatch part = dueFirst(wanted, Math.max(rate, neededPerKw(wanted, wanted, leastPerKw)))
+        ClaimBatch part = dueFirst(wanted, Math.max(rate, neededPerKw(wanted, wanted, leastPerKw)), valuable)
                 .filter(due -> replacedFeeSat == 0).orElse(valuable);
         return givesUpMoreThanItSaves(part, wanted, leastPerKw) ? wanted : part;
     }
@@ -85,9 +85,10 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
 
     /**
      * What has time until the change is back need not pay for the haste of others: that would use up coins that suffice
-     * for all. Only where they do: else small ones that are due would leave nothing for large ones.
+     * for all. Only where they do, or where what is due is among the most valuable: else small ones that are due would
+     * leave nothing for large ones.
      */
-    private Optional<ClaimBatch> dueFirst(ClaimBatch wanted, long rate) {
+    private Optional<ClaimBatch> dueFirst(ClaimBatch wanted, long rate, ClaimBatch valuable) {
         List<Claim> later = wanted.claims().stream().skip(1).filter(claim -> hasTimeAfter(claim, wanted)).toList();
         if (later.isEmpty()) {
             return Optional.empty();
@@ -98,8 +99,8 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
         ClaimBatch second = batch(later);
         long firstSat = rate * first.weight(coins.size()) / 1000;
         long secondSat = second.estimatePerKw(context) * second.weight(1) / 1000;
-        return firstSat <= first.budgetSat() && firstSat + secondSat <= spendableSat() ? Optional.of(first)
-                : Optional.empty();
+        boolean goesFirst = firstSat + secondSat <= spendableSat() || valuable.claims().containsAll(due);
+        return firstSat <= first.budgetSat() && goesFirst ? Optional.of(first) : Optional.empty();
     }
 
     private boolean hasTimeAfter(Claim claim, ClaimBatch due) {
