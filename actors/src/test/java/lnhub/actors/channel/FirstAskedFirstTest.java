@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
@@ -40,6 +42,7 @@ class FirstAskedFirstTest {
     private final List<Object> asked = new ArrayList<>();
     private final List<CompletableFuture<List<FeeInput>>> answers = new ArrayList<>();
     private final List<Object> released = new ArrayList<>();
+    private final Semaphore releases = new Semaphore(0);
     private final List<Command> told = new ArrayList<>();
     private final ChainView view = new ChainView(new Tip(800_000, Bytes32.ZEROES),
             new FeeRates(new TreeMap<>(Map.of(1, 253)), 253), InstantSource.system(), Duration.ofHours(1));
@@ -56,6 +59,7 @@ class FirstAskedFirstTest {
                     }
                     if (method.getName().equals("releaseFees")) {
                         released.add(arguments[0]);
+                        releases.release();
                     }
                     asked.add(arguments[0]);
                     answers.add(new CompletableFuture<>());
@@ -107,6 +111,19 @@ class FirstAskedFirstTest {
         answers.getLast().completeExceptionally(new InsufficientFunds(1_000, 0));
         effects.run(expired);
         assertThat(released).isEqualTo(heard ? List.of() : List.of(EXPIRED));
+    }
+
+    /** After a crash the wallet may be away for both: that is why the due one has had no coin. */
+    @Test
+    void whatMustWaitGivesBackAgainWhereTheWalletHasNotHeardIt() throws InterruptedException {
+        Effect.ReserveCoins expired = new Effect.ReserveCoins(EXPIRED, 1_000, 253, CoinTurns.Need.EXPIRED, 5_000);
+        answer();
+        effects.run(new Effect.ReserveCoins(DUE, 1_000, 253, CoinTurns.Need.DUE, 3_000_000));
+        answers.getLast().completeExceptionally(new IllegalStateException("the wallet is away"));
+        effects.run(expired);
+        answers.getLast().completeExceptionally(new IllegalStateException("the wallet is away"));
+        effects.run(expired);
+        assertThat(releases.tryAcquire(2, 10, TimeUnit.SECONDS)).as("given back a second time").isTrue();
     }
 
     /** Hundreds of channels have closed at once, and each asks again every five seconds. */
