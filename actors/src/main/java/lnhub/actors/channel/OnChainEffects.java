@@ -185,6 +185,7 @@ final class OnChainEffects {
 
     private void giveBack(Bytes32 purpose) {
         services.chain().wallet().releaseFees(purpose).exceptionally(failure -> {
+            accounted.remove(purpose);
             LOG.warn("channel {}: coins that are not needed any more stay reserved: {}", ref, failure.getMessage());
             return null;
         });
