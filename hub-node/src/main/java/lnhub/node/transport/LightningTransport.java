@@ -61,6 +61,8 @@ public final class LightningTransport implements Transport {
     private final SecureRandom random;
     private final AdmissionLimit strangers;
     private final StrangersMemory memory;
+    /** Of those who are no strangers: as much again, and all that one of them may leave unread. */
+    private final StrangersMemory othersMemory;
     private final AtomicInteger incoming = new AtomicInteger();
     /** Incoming connections over which nothing was said since the handshake, the oldest first. */
     private final Set<Channel> silent = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -84,6 +86,8 @@ public final class LightningTransport implements Transport {
         this.random = random;
         this.strangers = new AdmissionLimit(settings.maxUnauthenticated(), settings.maxUnauthenticatedPerAddress());
         this.memory = new StrangersMemory(settings.maxStrangersBytes(), settings.maxIncoming(), System::nanoTime);
+        this.othersMemory = new StrangersMemory(settings.maxStrangersBytes() + settings.maxUnflushedBytes(),
+                settings.maxIncoming(), System::nanoTime);
         this.threads = threads;
         this.ownThreads = ownThreads;
     }
@@ -234,7 +238,7 @@ public final class LightningTransport implements Transport {
         NoiseConnection connection = new NoiseConnection(context.channel(), established, incoming, settings);
         // First in the pipeline, then shown around: whoever sees it must be able to close it.
         context.pipeline().addLast(connection);
-        connection.deliverTo(acceptor.opened(connection), () -> silent.remove(context.channel()), memory);
+        connection.deliverTo(acceptor.opened(connection), () -> silent.remove(context.channel()), memory, othersMemory);
         return connection;
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import javax.crypto.AEADBadTagException;
 import lnhub.actors.PeerMessage;
 import lnhub.actors.peer.PeerConnection;
@@ -39,6 +40,8 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     private static final int NO_LENGTH = -1;
     /** What may wait to be looked at, in the mailbox of the connection's actor; and the message that exceeds it. */
     static final int MAX_QUEUED_BYTES = 64 * 1024;
+    /** For so much a peer with a channel is never cut off, and takes no lock that all share. Gossip stays below it. */
+    private static final long FREE_BYTES = 256 * 1024;
 
     /** Frames are decrypted here; messages copy what they keep. For each thread, so idle connections stay small. */
     private record Scratch(byte[] encrypted, byte[] message) {
@@ -63,6 +66,8 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     private Transport.Inbound inbound;
     /** Null before anything is delivered, and once the peer is no stranger. */
     private volatile StrangersMemory.Share share;
+    /** What counts instead, once the peer is no stranger. */
+    private volatile StrangersMemory.Share shareWithChannel;
     private volatile long keptBytes;
     private Runnable spoken;
     private volatile boolean paused;
@@ -85,23 +90,33 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
      * To be called once, on the connection's thread, in the same turn that put it into the pipeline.
      *
      * @param spoken run when the peer has said something
+     * @param others of all who are no strangers
      */
-    void deliverTo(Transport.Inbound inbound, Runnable spoken, StrangersMemory strangers) {
+    void deliverTo(Transport.Inbound inbound, Runnable spoken, StrangersMemory strangers, StrangersMemory others) {
         this.inbound = inbound;
         this.spoken = spoken;
-        StrangersMemory.Share opened = strangers.open(
-                () -> undecodedBytes + queuedBytes.get() + keptBytes + outbox.heldBytes(),
-                () -> receivedBytes + outbox.sentBytes(), this::giveWay);
-        channel.closeFuture().addListener(_ -> opened.release());
+        LongSupplier moved = () -> receivedBytes + outbox.sentBytes();
+        StrangersMemory.Share opened = strangers.open(this::heldBytes, moved, this::giveWay);
+        shareWithChannel = others.open(() -> Math.max(0, heldBytes() - FREE_BYTES), moved,
+                () -> closeAtOnce("others need the memory"));
+        channel.closeFuture().addListener(_ -> {
+            opened.release();
+            shareWithChannel.release();
+        });
         share = opened;
+    }
+
+    private long heldBytes() {
+        return undecodedBytes + queuedBytes.get() + keptBytes + outbox.heldBytes();
     }
 
     private void count() {
         StrangersMemory.Share own = share;
         if (own == null) {
-            return;
-        }
-        if (inbound.isStranger()) {
+            if (shareWithChannel != null) {
+                shareWithChannel.count();
+            }
+        } else if (inbound.isStranger()) {
             own.count();
         } else {
             own.release();

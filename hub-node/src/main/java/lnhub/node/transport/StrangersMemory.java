@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
  * The bytes that all connections of peers without a channel may hold together. Beyond that he gives way who has held
  * most for longest, bytes times seconds: by bytes alone it would be the honest one who is sent our graph, among
  * thousands who each sit on a little less. Whoever has sent or read as much as he holds begins anew.
+ * Peers with a channel share another one: the smallest channel is cheap, and keys are free.
  */
 final class StrangersMemory {
 
@@ -37,7 +38,7 @@ final class StrangersMemory {
         private final LongSupplier holds;
         private final LongSupplier moved;
         private final Runnable giveWay;
-        private long bytes;
+        private volatile long bytes;
         private long countedAt;
         /** Since he began anew, and what he had moved in all by then. */
         private double byteNanos;
@@ -51,6 +52,9 @@ final class StrangersMemory {
 
         /** To be called when what it holds may have changed. This one or others may have to give way for that. */
         void count() {
+            if (bytes == 0 && holds.getAsLong() == 0) {
+                return;
+            }
             List<Share> leaving;
             synchronized (StrangersMemory.this) {
                 if (!shares.contains(this)) {

@@ -37,7 +37,8 @@ class PausedBetweenTurnsTest {
                 Socket peer = port.accept()) {
             Channel channel = new NioSocketChannel(socket);
             NoiseConnection connection = new NoiseConnection(channel, established, true, SETTINGS);
-            connection.deliverTo(hub.opened(connection), () -> { }, new StrangersMemory(1 << 20, 1, () -> 0));
+            connection.deliverTo(hub.opened(connection), () -> { }, new StrangersMemory(1 << 20, 1, () -> 0),
+                    new StrangersMemory(1 << 20, 1, () -> 0));
             thread.register(channel.pipeline().addLast(connection).channel()).sync();
             connection.queued(NoiseConnection.MAX_QUEUED_BYTES);
 
