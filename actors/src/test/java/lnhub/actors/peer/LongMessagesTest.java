@@ -142,6 +142,23 @@ class LongMessagesTest {
         assertThat(waiting >> 20).as("megabytes of a hundred strangers").isLessThan(20);
     }
 
+    /**
+     * What was said to a channel that waits for the database outlasts the connection, and a peer may connect thirty
+     * times at once. One small channel is enough for that.
+     */
+    @Test
+    void whoHasAnOpenChannelDoesNotGetSixteenMegabytesWithEachConnection() throws Exception {
+        ConnectionServices services = new ConnectionServices(InitMessages.OURS, ID, kit.spawn(Behaviors.ignore()),
+                Duration.ofHours(1), new Connections(anybody -> true), (peer, introduce) -> () -> { });
+        long waiting = 0;
+        for (int again = 0; again < 30; again++) {
+            waiting += readOf(ID, services);
+            connection.tell(new ConnectionCommand.Closed("replaced by a new connection"));
+            kit.createTestProbe().expectTerminated(connection, Duration.ofSeconds(60));
+        }
+        assertThat(waiting >> 20).as("megabytes of one peer").isLessThan(150);
+    }
+
     /** A new peer, who speaks from now on. @return what is asked of its socket */
     private BlockingQueue<Object> greet(Bytes32 name, ConnectionServices services) throws InterruptedException {
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
