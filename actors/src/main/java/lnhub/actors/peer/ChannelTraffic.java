@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import lnhub.actors.messages.ChannelCommand;
@@ -22,6 +23,8 @@ final class ChannelTraffic {
      * by open_channel, and strangers have as many names as they like.
      */
     private static final int MAX_OF_STRANGERS = 32;
+    /** What all connections of a process may have beyond that, 128 MB at most. Then each goes on as a stranger's. */
+    private static final int MAX_OF_ALL = 32_768;
     /** What such a peer may leave unread: his channel answers as often as he asks. Gossip alone stays below it. */
     private static final long MAX_UNREAD_OF_STRANGERS = 256 * 1024;
     /** For each of these a message counts once more: a channel may sleep, and 4,096 long ones would fill our memory. */
@@ -52,15 +55,31 @@ final class ChannelTraffic {
 
     private final Map<ChannelRef, Counts> channels = new HashMap<>();
     private final BooleanSupplier hasOpenChannel;
-    private int limit = MAX_OF_STRANGERS;
+    private final AtomicLong ofAll;
+    private boolean stranger = true;
     private long unconsumed;
     private long rounds;
     /** Of the message that was heard last, a part of one too; and where it ended. */
     private int kilobytes;
     private long heardBytes;
 
-    ChannelTraffic(BooleanSupplier hasOpenChannel) {
+    /** @param ofAll the sum of what all connections have {@link #borrowed} */
+    ChannelTraffic(BooleanSupplier hasOpenChannel, AtomicLong ofAll) {
         this.hasOpenChannel = hasOpenChannel;
+        this.ofAll = ofAll;
+    }
+
+    /** How much more is under way than anybody may have. */
+    long borrowed() {
+        return Math.max(0, unconsumed - MAX_OF_STRANGERS);
+    }
+
+    private void underWay(long more) {
+        long before = borrowed();
+        unconsumed += more;
+        if (borrowed() != before) {
+            ofAll.addAndGet(borrowed() - before);
+        }
     }
 
     /** The peer has said something, for a channel or not. @return what that takes in memory */
@@ -93,7 +112,7 @@ final class ChannelTraffic {
         if (counts == null) {
             return Optional.empty();
         }
-        unconsumed -= counts.sent - counts.consumed + counts.length;
+        underWay(counts.consumed - counts.sent - counts.length);
         return counts.channel;
     }
 
@@ -106,7 +125,7 @@ final class ChannelTraffic {
             counts.length += length;
             counts.lastLong = counts.sent;
         }
-        unconsumed += 1 + length;
+        underWay(1 + length);
         return counts.sent;
     }
 
@@ -117,7 +136,7 @@ final class ChannelTraffic {
 
     /** @return why no more is said to a peer for whom so many bytes wait, if so */
     Optional<String> tooMuch(long unreadBytes) {
-        return unreadBytes > MAX_UNREAD_OF_STRANGERS && limit() == MAX_OF_STRANGERS
+        return unreadBytes > MAX_UNREAD_OF_STRANGERS && isStranger()
                 ? Optional.of("the peer does not read what its channels say") : Optional.empty();
     }
 
@@ -133,10 +152,10 @@ final class ChannelTraffic {
     void consumed(ChannelRef ref, long upTo) {
         Counts counts = channels.get(ref);
         if (counts != null && upTo > counts.consumed) {
-            unconsumed -= upTo - counts.consumed;
+            underWay(counts.consumed - upTo);
             counts.consumed = upTo;
             if (upTo >= counts.lastLong) {
-                unconsumed -= counts.length;
+                underWay(-counts.length);
                 counts.length = 0;
             }
         }
@@ -173,9 +192,11 @@ final class ChannelTraffic {
     }
 
     private int limit() {
-        if (limit == MAX_OF_STRANGERS && hasOpenChannel.getAsBoolean()) {
-            limit = MAX_UNCONSUMED;
-        }
-        return limit;
+        return isStranger() || ofAll.get() >= MAX_OF_ALL ? MAX_OF_STRANGERS : MAX_UNCONSUMED;
+    }
+
+    private boolean isStranger() {
+        stranger = stranger && !hasOpenChannel.getAsBoolean();
+        return stranger;
     }
 }

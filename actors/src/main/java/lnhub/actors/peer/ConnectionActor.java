@@ -153,7 +153,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private Behavior<ConnectionCommand> closed() {
         peer.close(why);
         introduced.run();
-        services.connections().closed(peer);
+        services.connections().closed(peer, traffic);
         if (initialised) {
             tellPeer(new PeerCommand.Disconnected(getContext().getSelf(), why));
             services.connections().left(peer.nodeId(), entities);
@@ -337,7 +337,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         if (!paused && (traffic.isFull() || unanswered >= MAX_EARLY)) {
             paused = true;
             peer.pauseReading();
-            takeStock();
+            getContext().getSelf().tell(new ConnectionCommand.TakeStock()); // behind what was read already
         }
     }
 

@@ -5,9 +5,12 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -30,6 +33,8 @@ public final class Connections {
     private static final Duration READ_WITHIN = Duration.ofMinutes(1);
 
     private final Predicate<PublicKey> hasOpenChannel;
+    private final Executor later;
+    private final AtomicLong borrowed = new AtomicLong();
     private final AtomicLong last = new AtomicLong();
     private final Map<PeerConnection, Long> numbers = new ConcurrentHashMap<>();
     private final Map<PublicKey, Integer> ofPeer = new ConcurrentHashMap<>();
@@ -42,7 +47,13 @@ public final class Connections {
 
     /** @param hasOpenChannel whether a channel with this peer is funded, in whichever process it lives */
     public Connections(Predicate<PublicKey> hasOpenChannel) {
+        this(hasOpenChannel, CompletableFuture.delayedExecutor(READ_WITHIN.toSeconds(), TimeUnit.SECONDS));
+    }
+
+    /** @param later when a channel has dealt with what waited for it, or has given up on the database and dropped it */
+    Connections(Predicate<PublicKey> hasOpenChannel, Executor later) {
         this.hasOpenChannel = hasOpenChannel;
+        this.later = later;
     }
 
     /**
@@ -63,7 +74,7 @@ public final class Connections {
 
     /** What counts the messages between a new connection and its channels. */
     ChannelTraffic traffic(PeerConnection connection) {
-        return new ChannelTraffic(() -> hasOpenChannel.test(connection.nodeId()));
+        return new ChannelTraffic(() -> hasOpenChannel.test(connection.nodeId()), borrowed);
     }
 
     /** @param ping from our ping to the peer's pong (BOLT 1) */
@@ -121,6 +132,15 @@ public final class Connections {
         }
         return leftBehind.get() >= MAX_LEFT_BEHIND && isStranger(peer)
                 ? Optional.of("too many nodes without a channel come and go") : Optional.empty();
+    }
+
+    /** What it has said to channels outlasts it, and none of them tells it any more when that is dealt with. */
+    void closed(PeerConnection connection, ChannelTraffic traffic) {
+        long owed = traffic.borrowed();
+        if (owed > 0) {
+            later.execute(() -> borrowed.addAndGet(-owed));
+        }
+        closed(connection);
     }
 
     void closed(PeerConnection connection) {

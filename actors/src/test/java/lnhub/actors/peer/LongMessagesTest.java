@@ -148,8 +148,9 @@ class LongMessagesTest {
      */
     @Test
     void whoHasAnOpenChannelDoesNotGetSixteenMegabytesWithEachConnection() throws Exception {
+        BlockingQueue<Runnable> later = new LinkedBlockingQueue<>();
         ConnectionServices services = new ConnectionServices(InitMessages.OURS, ID, kit.spawn(Behaviors.ignore()),
-                Duration.ofHours(1), new Connections(anybody -> true), (peer, introduce) -> () -> { });
+                Duration.ofHours(1), new Connections(anybody -> true, later::add), (peer, introduce) -> () -> { });
         long waiting = 0;
         for (int again = 0; again < 30; again++) {
             waiting += readOf(ID, services);
@@ -157,6 +158,8 @@ class LongMessagesTest {
             kit.createTestProbe().expectTerminated(connection, Duration.ofSeconds(60));
         }
         assertThat(waiting >> 20).as("megabytes of one peer").isLessThan(150);
+        later.forEach(Runnable::run);
+        assertThat(readOf(ID, services) >> 20).as("when all that is gone").isGreaterThan(10);
     }
 
     /** A new peer, who speaks from now on. @return what is asked of its socket */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.ChannelRef;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class QuietChannelsTest {
     private static final ChannelRef REF = new ChannelRef(Hashes.sha256(new byte[] {1}));
 
-    private final ChannelTraffic traffic = new ChannelTraffic(() -> true);
+    private final ChannelTraffic traffic = new ChannelTraffic(() -> true, new AtomicLong());
 
     @BeforeEach
     void reestablished() {
