@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import lnhub.actors.chain.Chain;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
@@ -22,14 +23,18 @@ final class BitcoindFeeCoins {
     private final ReservedCoins reservedCoins;
     private final BitcoindLocks locks;
     private final StuckCoins stuck;
+    private final BitcoindSpends spends;
+    /** Of what waits, the outputs that are ours: each costs a call. */
+    private final Map<Bytes32, Set<OutPoint>> ownOutputs = new HashMap<>();
 
     BitcoindFeeCoins(Chain chain, BitcoindWalletRpc rpc, ReservedCoins reservedCoins, BitcoindLocks locks,
-            StuckCoins stuck) {
+            StuckCoins stuck, BitcoindSpends spends) {
         this.chain = chain;
         this.rpc = rpc;
         this.reservedCoins = reservedCoins;
         this.locks = locks;
         this.stuck = stuck;
+        this.spends = spends;
     }
 
     /** As {@link lnhub.actors.chain.Wallet#reserveForFees}. */
@@ -41,8 +46,7 @@ final class BitcoindFeeCoins {
         all.removeIf(coin -> !inChain.contains(coin.outPoint()));
         List<FeeInput> free = locks.freeForFees();
         if (!FeeCoins.isEnough(all, free, amountSat, feeratePerKw)) {
-            Bytes32 tip = await(chain.tip()).hash();
-            List<ChainTransaction> waiting = rpc.waiting(tip);
+            List<ChainTransaction> waiting = spends.waiting(await(chain.tip()));
             List<FeeInput> again = payingFor(purpose, waiting);
             // Those of a claim that was displaced are free.
             again.removeAll(free);
@@ -50,7 +54,7 @@ final class BitcoindFeeCoins {
             reservedCoins.keep(purpose, again);
             all.addAll(again);
             stuck.bringBack(purpose, amountSat, feeratePerKw, rpc.idle(waiting, reservedCoins.all(), stuck::isGivenUp));
-            stuck.change().hurry(amountSat, change(waiting, tip), reservedCoins);
+            stuck.change().hurry(amountSat, change(waiting), reservedCoins);
         }
         List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
         locks.keep(purpose, missing);
@@ -59,14 +63,17 @@ final class BitcoindFeeCoins {
     }
 
     /** Also that of payments which no mempool has taken yet: bitcoind knows nothing of them. */
-    private List<StuckChange.Change> change(List<ChainTransaction> waiting, Bytes32 tip) throws InterruptedException {
+    private List<StuckChange.Change> change(List<ChainTransaction> waiting) throws InterruptedException {
         List<ChainTransaction> all = new ArrayList<>(waiting);
-        Set<OutPoint> own = new HashSet<>(rpc.receiving(tip));
-        for (ChainTransaction payment : unseenPayments()) {
-            all.add(payment);
-            own.addAll(change(payment).keySet());
+        all.addAll(unseenPayments());
+        ownOutputs.keySet().retainAll(all.stream().map(ChainTransaction::txid).collect(Collectors.toSet()));
+        for (ChainTransaction tx : all) {
+            if (!ownOutputs.containsKey(tx.txid())) {
+                ownOutputs.put(tx.txid(), change(tx).keySet());
+            }
         }
-        return all.stream().flatMap(tx -> StuckChange.Change.of(tx, own::contains).stream()).toList();
+        return all.stream().flatMap(tx -> StuckChange.Change.of(tx, ownOutputs.get(tx.txid())::contains).stream())
+                .toList();
     }
 
     /** What the wallet publishes with each block, and bitcoind has never had. */
@@ -102,9 +109,9 @@ final class BitcoindFeeCoins {
             return;
         }
         locks.release(purpose);
-        for (ChainTransaction claim : rpc.waiting(await(chain.tip()).hash())) {
+        for (ChainTransaction claim : spends.waiting(await(chain.tip()))) {
             if (claim.inputs().stream().anyMatch(input -> released.contains(input.outPoint()))) {
-                rpc.abandon(claim.txid());
+                spends.abandon(claim.txid());
             }
         }
     }

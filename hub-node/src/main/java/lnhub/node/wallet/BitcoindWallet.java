@@ -47,6 +47,7 @@ public final class BitcoindWallet implements Wallet {
     private final BitcoindLocks locks;
     private final BitcoindPayments payments;
     private final StuckCoins stuck;
+    private final BitcoindSpends spends;
     private final BitcoindFeeCoins fees;
     /** What is chosen for one transaction must be locked before the next one is made. */
     private final OneAtATime turn = new OneAtATime("bitcoind wallet");
@@ -61,7 +62,8 @@ public final class BitcoindWallet implements Wallet {
         this.locks = new BitcoindLocks(reservedCoins, rpc);
         this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong());
         this.stuck = new StuckCoins(chain, this::signFeeInputs);
-        this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, stuck);
+        this.spends = new BitcoindSpends(rpc, reservedCoins);
+        this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, stuck, spends);
     }
 
     /**
@@ -136,24 +138,10 @@ public final class BitcoindWallet implements Wallet {
         }
         Tip tip = await(chain.tip());
         locks.forgetStranded(chain, tip.height());
-        abandonLostClaims(tip);
+        spends.abandonLostClaims(tip);
         locks.forgetFees(fees.inChain(reservedCoins.feeCoins())::contains, tip.height());
         locks.set();
         lost.forEach(this::publishAgain);
-    }
-
-    /**
-     * When both sides close by force, one commitment never confirms, nor what paid for it. bitcoind's wallet would take
-     * that coin for spent for ever. What is to be published again is no such thing.
-     */
-    private void abandonLostClaims(Tip tip) throws InterruptedException {
-        for (Bytes32 txid : rpc.unconfirmed(tip.hash())) {
-            if (reservedCoins.funded(txid).isEmpty()) {
-                // It may be another process's by now, which will publish it again.
-                reservedCoins.requireHeld();
-                rpc.abandon(txid);
-            }
-        }
     }
 
     private void publishAgain(WalletState.Funded entry) {
@@ -346,7 +334,7 @@ public final class BitcoindWallet implements Wallet {
         return turn.run(() -> {
             Transaction tx = WitnessSigning.parse(transaction);
             Bytes signed = rpc.sign(transaction, parent.map(ChainTransaction::parse));
-            return WitnessSigning.complete(tx, WitnessSigning.parse(signed));
+            return spends.signed(WitnessSigning.complete(tx, WitnessSigning.parse(signed)));
         });
     }
 

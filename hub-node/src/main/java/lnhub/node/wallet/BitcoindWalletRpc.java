@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.ChainException;
@@ -48,9 +46,8 @@ final class BitcoindWalletRpc implements AutoCloseable {
     private final String name;
     private final BitcoindRpc node;
     private final BitcoindRpc wallet;
-    private final Map<Bytes32, ChainTransaction> waiting = new HashMap<>();
-    /** Methods of which that was said. */
-    private final Set<String> tooLong = new HashSet<>();
+    /** Said once. */
+    private boolean flooded;
 
     /** A transaction that bitcoind made and signed. */
     record Made(Bytes rawTransaction, long feeSat) {
@@ -76,22 +73,6 @@ final class BitcoindWalletRpc implements AutoCloseable {
             }
             load(false);
             return wallet.call(method, params);
-        }
-    }
-
-    /** Empty when it is too long: anybody who knows an address of the wallet can see to that. */
-    private Optional<JsonNode> list(String method, Object... params) throws InterruptedException {
-        try {
-            return Optional.of(call(method, params));
-        } catch (RpcError error) {
-            if (error.code() != RpcError.TOO_LONG) {
-                throw error;
-            }
-            if (tooLong.add(method)) {
-                LOG.error("bitcoind's wallet {} is flooded, and not all of its coins may be found: {}", name,
-                        error.getMessage());
-            }
-            return Optional.empty();
         }
     }
 
@@ -225,12 +206,27 @@ final class BitcoindWalletRpc implements AutoCloseable {
      */
     List<Listed> unlocked(boolean immature) throws InterruptedException {
         ObjectNode options = JSON.objectNode().put("include_immature_coinbase", immature);
-        Optional<JsonNode> all = list("listunspent", 0, MOST_CONFIRMATIONS, JSON.arrayNode(), true, options);
-        JsonNode coins = all.isPresent() ? all.get() : call("listunspent", 1, MOST_CONFIRMATIONS, JSON.arrayNode(),
-                true, options.put("minimumAmount", bitcoin(LARGE_SAT)));
-        return coins.valueStream().map(coin -> new Listed(outPoint(coin), sat(coin.path("amount")),
+        return unspent(options).valueStream().map(coin -> new Listed(outPoint(coin), sat(coin.path("amount")),
                 Bytes.fromHex(coin.path("scriptPubKey").asText()), coin.path("address").asText(),
                 coin.path("confirmations").asInt())).toList();
+    }
+
+    /** Anybody who knows an address of the wallet can make the list too long. */
+    private JsonNode unspent(ObjectNode options) throws InterruptedException {
+        try {
+            return call("listunspent", 0, MOST_CONFIRMATIONS, JSON.arrayNode(), true, options);
+        } catch (RpcError error) {
+            if (error.code() != RpcError.TOO_LONG) {
+                throw error;
+            }
+            if (!flooded) {
+                flooded = true;
+                LOG.error("bitcoind's wallet {} is flooded, and only coins in blocks from {} sat are used: {}", name,
+                        LARGE_SAT, error.getMessage());
+            }
+            return call("listunspent", 1, MOST_CONFIRMATIONS, JSON.arrayNode(), true,
+                    options.put("minimumAmount", bitcoin(LARGE_SAT)));
+        }
     }
 
     /** How many confirmations a transaction has that the wallet has seen, in the mempool or a block; else empty. */
@@ -257,45 +253,12 @@ final class BitcoindWalletRpc implements AutoCloseable {
                 : Optional.of(Bytes.fromHex(call("gettransaction", txid.reversed().toHex()).path("hex").asText()));
     }
 
-    /** Transactions in no block that spend coins of the wallet, whether or not a mempool has them. */
-    Set<Bytes32> unconfirmed(Bytes32 tip) throws InterruptedException {
-        return unconfirmed(tip, "send").map(OutPoint::txid).collect(Collectors.toSet());
-    }
-
-    /** What transactions in no block pay to the wallet, spent or not. */
-    Set<OutPoint> receiving(Bytes32 tip) throws InterruptedException {
-        return unconfirmed(tip, "receive").collect(Collectors.toSet());
-    }
-
     boolean isOwn(Bytes script) throws InterruptedException {
         Optional<String> address = new Addresses(config.network()).address(script);
         return address.isPresent() && call("getaddressinfo", address.get()).path("ismine").asBoolean();
     }
 
-    /** None where they are too many: claims get the coins that are free all the same. */
-    private Stream<OutPoint> unconfirmed(Bytes32 tip, String category) throws InterruptedException {
-        // The last is include_change: what brings a coin back may pay nothing but change, and would have no entry.
-        return list("listsinceblock", tip.reversed().toHex(), 1, true, true, true).stream()
-                .flatMap(listed -> listed.path("transactions").valueStream())
-                .filter(entry -> entry.path("category").asText().equals(category)
-                        && entry.path("confirmations").asInt() == 0 && !entry.path("abandoned").asBoolean())
-                .map(BitcoindWalletRpc::outPoint);
-    }
-
-    /** The same, whole. Each is fetched once: hundreds of channels that lack coins ask every few seconds. */
-    List<ChainTransaction> waiting(Bytes32 tip) throws InterruptedException {
-        Set<Bytes32> txids = unconfirmed(tip);
-        waiting.keySet().retainAll(txids);
-        for (Bytes32 txid : txids) {
-            if (!waiting.containsKey(txid)) {
-                waiting.put(txid, ChainTransaction.parse(Bytes.fromHex(
-                        call("gettransaction", txid.reversed().toHex()).path("hex").asText())));
-            }
-        }
-        return List.copyOf(waiting.values());
-    }
-
-    /** Those of them that spend none of these coins, and are given up or pay the wallet alone. */
+    /** Those transactions that spend none of these coins, and are given up or pay the wallet alone. */
     List<ChainTransaction> idle(List<ChainTransaction> all, Set<OutPoint> without, Predicate<ChainTransaction> givenUp)
             throws InterruptedException {
         Set<OutPoint> own = new HashSet<>();
@@ -305,14 +268,16 @@ final class BitcoindWalletRpc implements AutoCloseable {
                 || IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint).allMatch(own::contains))).toList();
     }
 
-    /** The coins of a transaction are whole again, unless the mempool or a block has it. */
-    void abandon(Bytes32 txid) throws InterruptedException {
+    /** @return false where the mempool or a block has the transaction, or the wallet has never seen it */
+    boolean abandon(Bytes32 txid) throws InterruptedException {
         try {
             call("abandontransaction", txid.reversed().toHex());
+            return true;
         } catch (RpcError error) {
             if (error.code() != RpcError.INVALID_ADDRESS_OR_KEY) {
                 throw error;
             }
+            return false;
         }
     }
 

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,10 +10,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,6 +55,8 @@ final class ReservedCoins {
     private static final int MAX_PURPOSES = 10_000;
     /** Payments of which it is known what they were asked for as; the oldest give way. */
     private static final int MAX_PAID = 500;
+    /** The oldest give way. */
+    private static final int MAX_SIGNED = 5_000;
 
     private final WalletState state;
     private final Supplier<WalletState.Own> own;
@@ -60,6 +65,7 @@ final class ReservedCoins {
     /** By {@link PaymentName#id}. */
     private final Map<Bytes, Paid> paid = new LinkedHashMap<>();
     private final LeasedCoins leased;
+    private final SequencedSet<Bytes32> signed = new LinkedHashSet<>();
     /** The height at which a coin kept for fees was first missed in the chain; a restart counts again. */
     private final Map<OutPoint, Integer> missedSince = new HashMap<>();
     /** The same for a transaction, of any of its coins. */
@@ -84,6 +90,7 @@ final class ReservedCoins {
         content.funded().forEach(entry -> funded.put(entry.tx().txid(), entry));
         content.fees().forEach((purpose, coins) -> fees.put(purpose, List.copyOf(coins)));
         content.paid().forEach(entry -> paid.put(PaymentName.id(entry.request()), entry));
+        signed.addAll(content.signed());
         this.leased = new LeasedCoins(clock, content.leases(), this::save);
     }
 
@@ -107,7 +114,7 @@ final class ReservedCoins {
 
     void save() {
         state.write(new WalletState.Content(own.get(), List.copyOf(funded.values()),
-                Collections.unmodifiableMap(fees), List.copyOf(paid.values()), leased.all()));
+                Collections.unmodifiableMap(fees), List.copyOf(paid.values()), leased.all(), List.copyOf(signed)));
     }
 
     /** @throws lnhub.actors.chain.WalletTakenOver when another process has taken the wallet over */
@@ -255,6 +262,33 @@ final class ReservedCoins {
             LOG.warn("transaction {} is given up and its coins are free: one of them is gone for good."
                     + " Its request id still finds it: see whether a block has it", txid.reversed());
         }
+    }
+
+    // --- what was signed for others to publish ---
+
+    List<Bytes32> signed() {
+        return List.copyOf(signed);
+    }
+
+    /** A claim does not wait for the store: then this goes there with the next change. */
+    void signed(Bytes32 txid) {
+        boolean known = signed.contains(txid);
+        signed.addLast(txid);
+        if (signed.size() > MAX_SIGNED) {
+            signed.removeFirst();
+        }
+        try {
+            if (!known) {
+                save();
+            }
+        } catch (UncheckedIOException away) {
+            LOG.warn("it is not stored yet that {} was signed: {}", txid.reversed(), away.getMessage());
+        }
+    }
+
+    /** Stored with the next change. */
+    void forgetSigned(Bytes32 txid) {
+        signed.remove(txid);
     }
 
     // --- the fees of claims ---

@@ -77,13 +77,14 @@ final class WalletState {
     /**
      * @param fees   the coins kept for the fees of claims, by purpose
      * @param leases a process of a release before does not know them, and forgets them
+     * @param signed txids that may be in no block, the oldest first; only of bitcoind's wallet
      */
     record Content(Own own, List<Funded> funded, Map<Bytes32, List<FeeInput>> fees, List<Paid> paid,
-            List<Lease> leases) {
+            List<Lease> leases, List<Bytes32> signed) {
         static final Content NEW = new Content(Own.NEW, List.of(), Map.of(), List.of());
 
         Content(Own own, List<Funded> funded, Map<Bytes32, List<FeeInput>> fees, List<Paid> paid) {
-            this(own, funded, fees, paid, List.of());
+            this(own, funded, fees, paid, List.of(), List.of());
         }
     }
 
@@ -160,7 +161,8 @@ final class WalletState {
                     raw, tx.txid(), index(entry, "outputIndex"), entry.path("feeSat").asLong()),
                     tx, payment(entry)));
         }
-        return new Content(own(json, version), funded, fees(json), paid(json), leases(json));
+        return new Content(own(json, version), funded, fees(json), paid(json), leases(json),
+                json.path("signed").valueStream().map(txid -> Bytes32.fromHex(txid.asText()).reversed()).toList());
     }
 
     private static Optional<Bytes32> payment(JsonNode entry) {
@@ -264,6 +266,7 @@ final class WalletState {
         ArrayNode leases = json.putArray("leases");
         content.leases.forEach(lease -> outPoint(leases, lease.coin()).put("name", lease.name().toHex())
                 .put("untilS", lease.untilS()));
+        content.signed.forEach(txid -> json.withArray("signed").add(txid.reversed().toHex()));
         try {
             return Bytes.wrap(MAPPER.writeValueAsBytes(json));
         } catch (JsonProcessingException impossible) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
@@ -89,8 +90,19 @@ class StrangersPaymentsTest extends WalletFixture {
     }
 
     @Test
-    void norAClaimFromPayingWhatThereIs() throws Exception {
+    void norAClaimFromGettingTheCoinOfOneThatWasLost() throws Exception {
+        FeeInput coin = get(wallet.reserveForFees(OTHER_PURPOSE, 100_000, 253)).getFirst();
+        Transaction own = reward(2);
+        long ownSat = own.txOut.getFirst().amount.toLong();
+        Transaction claim = TestMoney.sign(new Transaction(2, List.of(TestMoney.input(coin.outPoint()),
+                TestMoney.input(own)), List.of(TestMoney.pay(ownSat + COIN_SAT - 1_000)), 0), 1, own);
+        assertThat(get(chain.publish(get(wallet.signFeeInputs(TestMoney.raw(claim), Optional.empty())))))
+                .isInstanceOf(Published.Accepted.class);
+        // Its rival spends nothing of the wallet's, which does not hear of it.
+        offer(own, 0, 50_000);
         offerAndTakeBack();
+        restart();
+        get(wallet.releaseFees(OTHER_PURPOSE));
         assertThat(get(wallet.reserveForFees(PURPOSE, 2 * COIN_SAT, 253))).extracting(FeeInput::amountSat)
                 .containsExactly(COIN_SAT);
     }
