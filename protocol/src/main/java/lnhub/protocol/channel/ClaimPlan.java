@@ -172,18 +172,15 @@ final class ClaimPlan {
         ClaimBatch worthwhile = hasTime ? all : worthwhile(all, given.size(), replacedFeeSat);
         ToLongFunction<ClaimBatch> rates =
                 batch -> Math.max(batch.rate(given.size(), script, context), raised(published, batch, given.size()));
-        // Nobody is left out for a rate that the coins do not pay: those that stay would spend all of them.
-        ToLongFunction<ClaimBatch> paid = batch -> reserved.isEmpty() ? rates.applyAsLong(batch)
-                : affordable(batch, given, rates.applyAsLong(batch));
+        Purse purse = new Purse(given, script, state, context);
         ClaimBatch wanted = raises(published, rates.applyAsLong(worthwhile))
-                ? replaceable(worthwhile, paid, replacedFeeSat) : worthwhile;
+                ? toRaise(worthwhile, rates, replacedFeeSat, purse) : worthwhile;
         long rate = wanted.isQuiet(context.feerateWithin()) ? published.feeratePerKw() : rates.applyAsLong(wanted);
         if (wanted.needsCoins() && Math.max(rate, published.feeratePerKw()) < wanted.leastWorthACoin(context)) {
             giveBack(wanted, rate, replacedFeeSat);
             return;
         }
         if (reserved.isPresent() || !wanted.needsCoins()) {
-            Purse purse = new Purse(given, script, state, context);
             ClaimBatch payable = hasTime ? wanted : purse.payable(wanted, rate, replacedFeeSat,
                     wanted.lastTryPerKw(published, draft.link().chain().waited(published, context), context));
             replace(published, payable, given, purse.affordable(payable, Math.min(rate, rates.applyAsLong(payable))),
@@ -198,6 +195,13 @@ final class ClaimPlan {
             draft.effect(new Effect.PublishClaimAgain(new Publication(published.transaction(), wanted.parent(),
                     !published.coins().isEmpty())));
         }
+    }
+
+    /** Nobody is left out for a rate that the coins do not pay: those that stay would spend all of them. */
+    private ClaimBatch toRaise(ClaimBatch all, ToLongFunction<ClaimBatch> rates, long replacedFeeSat, Purse purse) {
+        ClaimBatch part = replaceable(all, rates, replacedFeeSat);
+        return reserved.isEmpty() || purse.gainsBy(part, all, rates.applyAsLong(part)) ? part
+                : replaceable(all, batch -> purse.affordable(batch, rates.applyAsLong(batch)), replacedFeeSat);
     }
 
     /** Coins may have been given back, and pay for something else by now: it would be replaced, and never come back. */

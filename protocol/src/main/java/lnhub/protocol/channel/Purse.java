@@ -38,6 +38,11 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
         return givesUpMoreThanItSaves(part, wanted, leastPerKw) ? wanted : part;
     }
 
+    /** Whether the coins pay about this rate for a part, and no more is given up for that than it saves. */
+    boolean gainsBy(ClaimBatch part, ClaimBatch all, long rate) {
+        return affordable(part, rate) >= rate - rate / 10 && !givesUpMoreThanItSaves(part, all, rate);
+    }
+
     /**
      * Together the coins may pay enough for those that have time. Haste for the others then costs those of them that
      * are left out, and that the rest of the wallet does not pay for.
