@@ -36,6 +36,19 @@ class PinThatOnlyMinersHaveTest {
         "2000000, 10000, 2300000, 400000, true", "2000000, 10000, 2300000, 400000, false",
         "2000000, 10000, 2300000, 60000, true", "2000000, 10000, 2300000, 60000, false"})
     void whatHasTimeIsNotKeptWithWhatHasExpired(long coinSat, int perKw, long pinSat, long firstSat, boolean shown) {
+        pin(coinSat, perKw, pinSat, firstSat, shown);
+        assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(HTLC_SAT / 2);
+    }
+
+    /** The coins are kept in the name of the one that has expired, and half of it does not outbid what took all. */
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void norWithOneThatIsWorthLessThanTwiceTheFeeOfAll(boolean shown) {
+        pin(2_000_000, 30_000, 7_000_000, HTLC_SAT, shown);
+        assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(2 * HTLC_SAT);
+    }
+
+    private void pin(long coinSat, int perKw, long pinSat, long firstSat, boolean shown) {
         chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(3, coinSat, true),
                 ChannelPolicy.DEFAULT, 0);
         hub = chained.bob;
@@ -53,7 +66,6 @@ class PinThatOnlyMinersHaveTest {
         assertThat(open().stream().filter(claim -> claim.kind() == Claim.Kind.HTLC_SUCCESS
                 && !claim.outPoint().equals(first)).mapToLong(Claim::amountSat).sum())
                 .as("what the peer can take back beside the one that it has pinned").isZero();
-        assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(HTLC_SAT / 2);
     }
 
     /** @return the output that the peer can take in the next block */
