@@ -280,6 +280,20 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return ordered;
     }
 
+    /**
+     * Those that nobody else can take yet, where the first has expired: a pin on that one would hold them all. Only if
+     * they are worth more than what is left to race by itself, and worth outbidding this fee.
+     */
+    static Optional<ClaimBatch> heldByExpired(List<Claim> claims, long replacedFeeSat, int nextHeight) {
+        List<Claim> others = claims.stream().filter(claim -> !claim.isContested(nextHeight)).sorted(BY_WORTH).toList();
+        if (others.isEmpty() || !claims.getFirst().isContested(nextHeight)) {
+            return Optional.empty();
+        }
+        return Optional.of(of(others, nextHeight)).filter(held -> held.needsCoins()
+                && 2 * held.sumSat() > of(claims, nextHeight).sumSat()
+                && held.budgetSat >= replacedFeeSat + held.relayFeeSat());
+    }
+
     /** Whether some can be left out, and others are lost by waiting for them. */
     boolean isDivisible() {
         return claims.size() > 1 && claims.getFirst().deadline() != Claim.NO_DEADLINE;

@@ -58,7 +58,10 @@ final class ClaimPlan {
             if (!claims.contains(null)) {
                 published.outputs().forEach(byOutPoint::remove);
                 if (!isBlocked(claims, published, nextHeight) || !separate(published, claims, nextHeight)) {
-                    improve(published, ClaimBatch.of(free(published, claims), nextHeight));
+                    List<Claim> free = free(published, claims);
+                    improve(published, ClaimBatch.of(free, nextHeight));
+                    ClaimBatch.heldByExpired(free, published.feeSat(), nextHeight)
+                            .filter(others -> !isThrownOut(published)).ifPresent(others -> leave(published, others));
                 }
             }
         }
@@ -93,6 +96,16 @@ final class ClaimPlan {
             draft.effect(new Effect.ReleaseCoins(ClaimBatch.purpose(claims.getFirst().outPoint())));
         }
         return free;
+    }
+
+    /** Where the coins stay with one that has expired, the others outbid what took all, with coins of their own. */
+    private void leave(PublishedClaim published, ClaimBatch others) {
+        long rate = Math.max(others.rate(1, script, context), published.feeratePerKw());
+        if (reserved.isEmpty()) {
+            askForCoins(others, rate, published.feeSat());
+        } else if (isMeant(others) && isUpToDate() && affordable(others, reserved.get().coins(), rate) >= rate) {
+            build(others, reserved.get().coins(), rate, published.feeSat(), List.of(published.txid()));
+        }
     }
 
     private boolean isDisplaced(PublishedClaim published) {
