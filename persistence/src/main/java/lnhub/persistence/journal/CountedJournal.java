@@ -1,5 +1,6 @@
 package lnhub.persistence.journal;
 
+import akka.Done;
 import akka.NotUsed;
 import akka.persistence.PersistentRepr;
 import akka.persistence.jdbc.config.JournalConfig;
@@ -11,13 +12,19 @@ import akka.stream.scaladsl.Source;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.Option;
 import scala.Tuple2;
+import scala.collection.immutable.List$;
 import scala.collection.immutable.Seq;
 import scala.collection.immutable.Set;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
+import scala.jdk.javaapi.FutureConverters;
 import scala.runtime.BoxedUnit;
 import scala.util.Failure;
 import scala.util.Try;
@@ -31,6 +38,7 @@ import slick.jdbc.SimpleJdbcAction;
  * {@code journal.conf} names it.
  */
 public final class CountedJournal extends DefaultJournalDao {
+    private static final Logger LOG = LoggerFactory.getLogger(CountedJournal.class);
     private static final LongAdder TRANSACTIONS = new LongAdder();
     private static final LongAdder EVENTS = new LongAdder();
     private static final LongAdder BYTES = new LongAdder();
@@ -55,6 +63,21 @@ public final class CountedJournal extends DefaultJournalDao {
         super(database, profile, config, serialization, threads, streams);
         this.threads = threads;
         this.latest = serialization.system().settings().setup().get(LatestDatabase.class);
+        compileQueries(streams);
+    }
+
+    /**
+     * Writes no events and reads none. Slick compiles a query when it is first run, for half a second in a young JVM:
+     * the first channel that moves here would wait for that twice, and its payments with it.
+     */
+    private void compileQueries(Materializer streams) {
+        CompletableFuture.supplyAsync(() -> super.writeJournalRows(List$.MODULE$.empty()), Thread::startVirtualThread)
+                .thenCompose(FutureConverters::asJava)
+                .thenCompose(_ -> messagesWithBatch("", 1, 1, 1, Option.empty()).asJava().run(streams))
+                .exceptionally(failed -> {
+                    LOG.debug("the journal's queries are compiled when they are needed", failed);
+                    return Done.getInstance();
+                });
     }
 
     public static Written written() {
