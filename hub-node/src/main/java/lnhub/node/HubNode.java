@@ -45,6 +45,7 @@ import lnhub.node.config.NodeConfig;
 import lnhub.node.membership.ClusterTransport;
 import lnhub.node.membership.DatabaseEpoch;
 import lnhub.node.membership.Membership;
+import lnhub.node.transport.Knock;
 import lnhub.node.transport.LightningTransport;
 import lnhub.node.transport.TransportSettings;
 import lnhub.ops.access.DataFiles;
@@ -154,7 +155,7 @@ public final class HubNode implements RunningNode {
         membership.follow(() -> Duration.between(view.heard(), Instant.now()), () -> stop(DEAF));
         membership.join(system);
         listen(config, seed, tables);
-        settle(config.cluster().enabled());
+        settle(config.cluster().enabled(), random);
     }
 
     private static ActorSystem actorSystem(Config journal, DataFolder.ProcessId process, DatabaseEpoch epoch) {
@@ -164,9 +165,13 @@ public final class HubNode implements RunningNode {
     }
 
     /** @param beside whether there may be other processes, from which channels will move here */
-    private void settle(boolean beside) {
+    private void settle(boolean beside, SecureRandom random) {
         if (beside) {
             Rehearsal.begin(Adapter.toTyped(system));
+            Knock.at(nodeId, lightning, random).exceptionally(failed -> {
+                LOG.info("its first connection will be slow: {}", failed.toString());
+                return null;
+            });
         }
         Settled.in(Adapter.toTyped(system)).after(SETTLING);
     }

@@ -65,6 +65,16 @@ class LightningTransportTest {
     }
 
     @Test
+    void aKnockHearsTheFirstMessageAndLeavesWithoutAWord() throws Exception {
+        var heard = Knock.at(bob.nodeId(), address, new SecureRandom()).toCompletableFuture();
+        next(bob.opened).send(new Pong(3));
+
+        assertThat(heard.get(60, TimeUnit.SECONDS)).isEqualTo(new Pong(3));
+        next(bob.closed);
+        assertThat(bob.messages).isEmpty();
+    }
+
+    @Test
     void messagesArriveInOrderAcrossKeyRotations() throws Exception {
         for (int i = 0; i < 3000; i++) {
             fromAlice.send(message(i));
