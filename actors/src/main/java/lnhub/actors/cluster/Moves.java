@@ -17,8 +17,11 @@ public final class Moves {
     static final int AT_ONCE = 4;
     /** To a process that has none yet: it does for the first time what will be faster for the others. */
     static final int FIRST = 1;
-    /** After its last shard has left: until then peers connect again, and their channels are read. */
-    static final Duration ROUND = Duration.ofSeconds(2);
+    /**
+     * After its last shard has left: until then peers connect again, their channels are read, and the payments that
+     * have waited go through. In a process that has just started the first two alone take two seconds.
+     */
+    static final Duration ROUND = Duration.ofSeconds(3);
 
     private final LongSupplier nanos;
     private Set<Integer> round = Set.of();
