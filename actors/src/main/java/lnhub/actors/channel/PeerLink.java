@@ -90,11 +90,12 @@ final class PeerLink {
         if (from.number() == ChannelCommand.FromPeer.UNCOUNTED) {
             return true;
         }
-        if (from.number() != ++received) {
+        // Only what is heard counts: else the numbers would fit again behind two that have changed places.
+        if (from.number() != received + 1) {
             close(LOST);
             return false;
         }
-        if (received % CREDIT == 0) {
+        if (++received % CREDIT == 0) {
             tell(new ConnectionCommand.Consumed(ref, received));
         }
         return true;
