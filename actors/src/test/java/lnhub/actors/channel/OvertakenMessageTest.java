@@ -33,6 +33,7 @@ import lnhub.protocol.wire.RevokeAndAck;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.Warning;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -49,11 +50,15 @@ class OvertakenMessageTest extends ChannelEntityFixture {
     /** Too little for an output, which would need a signature of its own. */
     private static final long DUST_MSAT = 100_000;
 
+    private final UpdateAddHtlc add = new UpdateAddHtlc(ID, 0, DUST_MSAT, HASH, 700, ONION, TlvStream.EMPTY);
+    private final CommitmentSigned signed = signedByThePeer();
+    private final RevokeAndAck revoked =
+            new RevokeAndAck(ID, TestStates.bytes32(30), TestStates.key(32), TlvStream.EMPTY);
     private ActorRef<ChannelCommand> channel;
     private TestProbe<ConnectionCommand> connection;
 
-    @Test
-    void nothingIsHeardBehindWhatWasPassedOver() {
+    @BeforeEach
+    void bothSignAtTheSameTime() {
         channel = recovered(TestStates.normalEvents(1));
         channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(600)));
         connect(1);
@@ -61,13 +66,33 @@ class OvertakenMessageTest extends ChannelEntityFixture {
                 new Offer(new Origin.Local(HASH, 1), 0, 5_000_000, HASH, 700, ONION))));
         channel.tell(new ChannelCommand.PeerIsThere(connection.ref()));
         next(CommitmentSigned.class);
-        // Both have signed at the same time.
-        UpdateAddHtlc add = new UpdateAddHtlc(ID, 0, DUST_MSAT, HASH, 700, ONION, TlvStream.EMPTY);
-        CommitmentSigned signed = signedByThePeer();
+    }
+
+    @Test
+    void nothingIsHeardBehindWhatWasPassedOver() {
         fromPeer(3, signed);
         fromPeer(2, add);
-        fromPeer(4, new RevokeAndAck(ID, TestStates.bytes32(30), TestStates.key(32), TlvStream.EMPTY));
+        fromPeer(4, revoked);
+        goesOnOverTheNextConnection();
+    }
 
+    /** A connection that has missed which channel has this id tells the peer's entity all, and counts nothing. */
+    @Test
+    void norWhereNobodyCounts() {
+        fromPeer(ChannelCommand.FromPeer.UNCOUNTED, add);
+        fromPeer(ChannelCommand.FromPeer.UNCOUNTED, revoked);
+        goesOnOverTheNextConnection();
+    }
+
+    @Test
+    void norWhatOvertakesThatOnceTheConnectionKnowsTheChannel() {
+        fromPeer(ChannelCommand.FromPeer.UNCOUNTED, add);
+        fromPeer(2, revoked);
+        fromPeer(ChannelCommand.FromPeer.UNCOUNTED, signed);
+        goesOnOverTheNextConnection();
+    }
+
+    private void goesOnOverTheNextConnection() {
         connect(2);
         fromPeer(2, add);
         fromPeer(3, signed);
