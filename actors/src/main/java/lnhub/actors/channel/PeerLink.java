@@ -6,7 +6,10 @@ import java.util.Optional;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.RevokeAndAck;
+import lnhub.protocol.wire.UpdateMessage;
 
 /**
  * A channel's end of the way to its peer and back, while there is a connection. Both ends count: when something was
@@ -26,6 +29,8 @@ final class PeerLink {
     private final InstantSource clock;
     private Optional<ActorRef<ConnectionCommand>> connection = Optional.empty();
     private long received;
+    /** Something of the peer's may be missing: nothing behind it is heard, though the numbers may fit again. */
+    private boolean gap;
     private long sent;
     private long heardAtMs;
     private int ended;
@@ -40,6 +45,7 @@ final class PeerLink {
     void connected(ActorRef<ConnectionCommand> to) {
         connection = Optional.of(to);
         received = 0;
+        gap = false;
         sent = 0;
         heard();
         to.tell(new ConnectionCommand.Speaks(ref, self));
@@ -87,18 +93,22 @@ final class PeerLink {
      */
     boolean received(ChannelCommand.FromPeer from) {
         heard();
-        if (from.number() == ChannelCommand.FromPeer.UNCOUNTED) {
-            return true;
-        }
-        // Only what is heard counts: else the numbers would fit again behind two that have changed places.
-        if (from.number() != received + 1) {
+        boolean counted = from.number() != ChannelCommand.FromPeer.UNCOUNTED;
+        gap |= counted ? from.number() != received + 1 : changesCommitments(from.message());
+        if (gap) {
             close(LOST);
             return false;
         }
-        if (++received % CREDIT == 0) {
+        if (counted && ++received % CREDIT == 0) {
             tell(new ConnectionCommand.Consumed(ref, received));
         }
         return true;
+    }
+
+    /** Of these none may be missing: a revocation that is recorded before a signature makes that wrong for good. */
+    private static boolean changesCommitments(Message message) {
+        return message instanceof UpdateMessage || message instanceof CommitmentSigned
+                || message instanceof RevokeAndAck;
     }
 
     /** It was replaced, or this channel was never told of it, which may be lost: over a new one all is said again. */
