@@ -194,8 +194,8 @@ final class ClaimPlan {
             return;
         }
         if (reserved.isPresent() || !wanted.needsCoins()) {
-            ClaimBatch payable = hasTime ? wanted : purse.payable(wanted, rate, replacedFeeSat,
-                    wanted.lastTryPerKw(published, draft.link().chain().waited(published, context), context));
+            long lastTry = wanted.lastTryPerKw(published, draft.link().chain().waited(published, context), context);
+            ClaimBatch payable = hasTime ? wanted : purse.payable(wanted, rate, replacedFeeSat, lastTry);
             replace(published, payable, given, purse.affordable(payable, Math.min(rate, rates.applyAsLong(payable))),
                     all.claims().size() < published.outputs().size());
         } else {

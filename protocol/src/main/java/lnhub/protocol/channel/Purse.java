@@ -26,8 +26,10 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
      * that stays.
      *
      * @param replacedFeeSat of what waits in the mempool for the same outputs, and must be outbid
+     * @param lastTryPerKw counts only where the coins fall short of {@code rate}: the wallet was asked for no more
      */
-    ClaimBatch payable(ClaimBatch wanted, long rate, long replacedFeeSat, long leastPerKw) {
+    ClaimBatch payable(ClaimBatch wanted, long rate, long replacedFeeSat, long lastTryPerKw) {
+        long leastPerKw = pays(wanted, rate) ? 0 : lastTryPerKw;
         if (!wanted.isDivisible() || paysInTime(wanted, wanted, leastPerKw)) {
             return wanted;
         }
@@ -40,7 +42,11 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
 
     /** Whether the coins pay about this rate for a part, and no more is given up for that than it saves. */
     boolean gainsBy(ClaimBatch part, ClaimBatch all, long rate) {
-        return affordable(part, rate) >= rate - rate / 10 && !givesUpMoreThanItSaves(part, all, rate);
+        return pays(part, rate) && !givesUpMoreThanItSaves(part, all, rate);
+    }
+
+    private boolean pays(ClaimBatch batch, long aboutPerKw) {
+        return affordable(batch, aboutPerKw) >= aboutPerKw - aboutPerKw / 10;
     }
 
     /**

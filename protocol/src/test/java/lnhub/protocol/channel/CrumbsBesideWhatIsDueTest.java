@@ -21,7 +21,7 @@ class CrumbsBesideWhatIsDueTest {
     private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
 
     @ParameterizedTest
-    @CsvSource({"1, 200000, 20000, 6250", "2, 100000, 20000, 2500"})
+    @CsvSource({"1, 200000, 20000, 6250", "2, 100000, 20000, 2500", "3, 133000, 40000, 6250"})
     void theyDoNotKeepItAtTheRateThatItsCoinsPayForAll(int coins, long coinSat, long smallSat, int estimatePerKw) {
         ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(coins, coinSat, true),
                 ChannelPolicy.DEFAULT, 0);
