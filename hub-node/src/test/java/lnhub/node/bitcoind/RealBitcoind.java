@@ -83,6 +83,13 @@ public final class RealBitcoind implements AutoCloseable {
         }
     }
 
+    /** How often it was asked that since its logging of the category rpc began. */
+    public long calls(String method) throws IOException {
+        try (Stream<String> log = Files.lines(folder.resolve("printed.log"))) {
+            return log.filter(line -> line.contains("method=" + method + " ")).count();
+        }
+    }
+
     public BitcoindConfig config() {
         return new BitcoindConfig(process.rpcUrl(), BitcoindConfig.Credentials.cookie(process.cookieFile()),
                 BitcoinNetwork.REGTEST, Duration.ofMillis(100), Duration.ofSeconds(20), Duration.ofMillis(200),
