@@ -98,6 +98,7 @@ final class BitcoindSpends {
      * that coin for spent for ever. What is to be published again is no such thing.
      */
     void abandonLostClaims(Tip tip) throws InterruptedException {
+        reservedCoins.storeSigned();
         waiting(tip);
         // Also those that were abandoned: anybody may have brought one into the mempool again meanwhile.
         for (Bytes32 txid : unconfirmed.keySet()) {

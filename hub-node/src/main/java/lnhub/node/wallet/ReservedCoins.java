@@ -73,6 +73,7 @@ final class ReservedCoins {
     /** Since when nobody has asked for what is kept for a purpose; a restart counts again. */
     private final Map<Bytes32, Idle> idleSince = new HashMap<>();
     private final InstantSource clock;
+    private boolean signedIsStored = true;
 
     private record Idle(int height, Instant at) {
     }
@@ -115,6 +116,7 @@ final class ReservedCoins {
     void save() {
         state.write(new WalletState.Content(own.get(), List.copyOf(funded.values()),
                 Collections.unmodifiableMap(fees), List.copyOf(paid.values()), leased.all(), List.copyOf(signed)));
+        signedIsStored = true;
     }
 
     /** @throws lnhub.actors.chain.WalletTakenOver when another process has taken the wallet over */
@@ -270,19 +272,27 @@ final class ReservedCoins {
         return List.copyOf(signed);
     }
 
-    /** A claim does not wait for the store: then this goes there with the next change. */
+    /** A claim does not wait for the store: then this goes there with the next change or block. */
     void signed(Bytes32 txid) {
         boolean known = signed.contains(txid);
         signed.addLast(txid);
         if (signed.size() > MAX_SIGNED) {
             signed.removeFirst();
         }
+        if (!known) {
+            signedIsStored = false;
+            storeSigned();
+        }
+    }
+
+    /** To be called with each block. */
+    void storeSigned() {
         try {
-            if (!known) {
+            if (!signedIsStored) {
                 save();
             }
         } catch (UncheckedIOException away) {
-            LOG.warn("it is not stored yet that {} was signed: {}", txid.reversed(), away.getMessage());
+            LOG.warn("it is not stored yet what was signed: {}", away.getMessage());
         }
     }
 
