@@ -77,10 +77,10 @@ final class BitcoindSpends {
             unconfirmed.remove(txid);
         } else if (!unconfirmed.containsKey(txid)) {
             rpc.raw(txid).ifPresent(raw -> unconfirmed.put(txid, ChainTransaction.parse(raw)));
-            // A payment too: once it is given up it must be abandoned.
-            reservedCoins.signed(txid);
         }
         if (unconfirmed.containsKey(txid) && !abandoned.contains(txid)) {
+            // The newest again: refused ones give way first. A payment too: once it is given up it must be abandoned.
+            reservedCoins.signed(txid);
             absentSince.remove(txid);
         }
         int absentBlocks = height - absentSince.computeIfAbsent(txid, first -> height);
