@@ -109,11 +109,7 @@ final class BitcoindFeeCoins {
             return;
         }
         locks.release(purpose);
-        for (ChainTransaction claim : spends.waiting(await(chain.tip()))) {
-            if (claim.inputs().stream().anyMatch(input -> released.contains(input.outPoint()))) {
-                spends.abandon(claim.txid());
-            }
-        }
+        spends.givenBack(released, await(chain.tip()));
     }
 
     /** Coins in blocks that nobody has reserved, and that the claim with this purpose spends while it is in none. */

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import lnhub.actors.chain.Tip;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -29,8 +31,8 @@ final class BitcoindSpends {
     private final Map<Bytes32, ChainTransaction> unconfirmed = new LinkedHashMap<>();
     /** bitcoind does not show that of a transaction which pays nothing but change. */
     private final Set<Bytes32> abandoned = new HashSet<>();
-    /** Signed since the last block, and not seen by bitcoind yet. */
-    private final Set<Bytes32> expected = new HashSet<>();
+    /** Signed since the last block, and neither seen by bitcoind yet nor given up: each costs a call each time. */
+    private final Map<Bytes32, ChainTransaction> expected = new HashMap<>();
     /** The height since which it has not waited; a restart counts again. */
     private final Map<Bytes32, Integer> absentSince = new HashMap<>();
     private Optional<Tip> lookedAt = Optional.empty();
@@ -42,11 +44,12 @@ final class BitcoindSpends {
 
     /** A claim is signed anew each time that it is published. */
     Bytes signed(Bytes transaction) {
-        Bytes32 txid = ChainTransaction.parse(transaction).txid();
+        ChainTransaction tx = ChainTransaction.parse(transaction);
+        Bytes32 txid = tx.txid();
         reservedCoins.signed(txid);
         abandoned.remove(txid);
         absentSince.remove(txid);
-        expected.add(txid);
+        expected.put(txid, tx);
         return transaction;
     }
 
@@ -55,13 +58,13 @@ final class BitcoindSpends {
         Set<Bytes32> unsure = new LinkedHashSet<>();
         reservedCoins.funded().forEach(entry -> unsure.add(entry.tx().txid()));
         if (lookedAt.equals(Optional.of(tip))) {
-            unsure.addAll(expected);
+            unsure.addAll(expected.keySet());
             unsure.removeAll(unconfirmed.keySet());
         } else {
             unsure.addAll(reservedCoins.signed());
             unconfirmed.keySet().retainAll(unsure);
             abandoned.retainAll(unsure);
-            expected.retainAll(unsure);
+            expected.keySet().retainAll(unsure);
             absentSince.keySet().retainAll(unsure);
         }
         for (Bytes32 txid : unsure) {
@@ -110,8 +113,18 @@ final class BitcoindSpends {
         }
     }
 
+    /** What was signed with them and has not come by now was refused; else the next block finds it. */
+    void givenBack(Set<OutPoint> coins, Tip tip) throws InterruptedException {
+        Predicate<ChainTransaction> spendsAny =
+                tx -> tx.inputs().stream().anyMatch(input -> coins.contains(input.outPoint()));
+        for (ChainTransaction claim : waiting(tip).stream().filter(spendsAny).toList()) {
+            abandon(claim.txid());
+        }
+        expected.values().removeIf(spendsAny);
+    }
+
     /** Its coins are whole again, unless the mempool or a block has it. */
-    void abandon(Bytes32 txid) throws InterruptedException {
+    private void abandon(Bytes32 txid) throws InterruptedException {
         if (rpc.abandon(txid)) {
             abandoned.add(txid);
         } else {
