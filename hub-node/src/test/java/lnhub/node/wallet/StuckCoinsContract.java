@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
@@ -24,11 +25,13 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.Await;
 import lnhub.node.bitcoind.TestMoney;
+import lnhub.protocol.channel.Publication;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
 
@@ -288,6 +291,50 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         get(wallet.releaseFees(purpose(commitment)));
         askUntilReplaced(child);
         balance(0, 100_000 - 1_098, 0);
+    }
+
+    /**
+     * A full mempool has thrown out the child of a heavy commitment, whose coin was given back and pays for two HTLCs
+     * by now. The peer takes the small one, and brings that child back right behind. No block takes it, and the other
+     * HTLC is not worth outbidding what it pays for the whole commitment.
+     */
+    @Test
+    void aClaimGetsAnotherCoinWhenAnOldOneComesBackWithItsOwn() throws Exception {
+        deposit(100_000, 150_000);
+        Transaction htlc = parent(100_000);
+        mine(1, TestMoney.ADDRESS);
+        Transaction small = parent(10_000);
+        mine(1, TestMoney.ADDRESS);
+        Transaction commitment = parent(330);
+        Bytes child = get(wallet.signFeeInputs(
+                claim(List.of(commitment), reserve(purpose(commitment), 60_000), 60_000), Optional.empty()));
+        get(wallet.releaseFees(purpose(commitment)));
+        assertThat(look(htlc, small)).as("whether the mempool has the claim at first").isTrue();
+
+        assertThat(publish(claim(List.of(small), List.of(), 6_000))).isInstanceOf(Published.Accepted.class);
+        assertThat(publish(child)).isInstanceOf(Published.Accepted.class);
+        balance(150_000, 10_000 - 6_000 + 100_330 - 60_000, 0);
+        assertThat(look(htlc) || look(htlc)).as("whether it is back, with the coin that is free").isTrue();
+    }
+
+    /** As a channel does. @return whether the mempool has its claim then */
+    private boolean look(Transaction... htlcs) throws Exception {
+        Bytes claim = claim(List.of(htlcs), reserve(purpose(htlcs[0]), 5_000), 5_000);
+        if (get(new Publisher(chain, wallet).publish(new Publication(claim, Optional.empty(), true)))) {
+            get(wallet.releaseFees(purpose(htlcs[0])));
+        }
+        return get(chain.unmined(ChainTransaction.parse(claim).txid())).isPresent();
+    }
+
+    /** The wallet has not signed it yet. */
+    private Bytes claim(List<Transaction> parents, List<FeeInput> coins, long feeSat) throws Exception {
+        long restSat = parents.stream().mapToLong(parent -> parent.txOut.getFirst().amount.toLong()).sum()
+                + coins.stream().mapToLong(FeeInput::amountSat).sum() - feeSat;
+        ScriptWitness opens = new ScriptWitness(List.of(new ByteVector(new byte[] {0x51})));
+        return TestMoney.raw(new Transaction(2, Stream.concat(
+                parents.stream().map(parent -> TestMoney.input(parent).updateWitness(opens)),
+                coins.stream().map(coin -> TestMoney.input(coin.outPoint()))).toList(),
+                List.of(TestMoney.pay(restSat, get(wallet.closingScript()))), 0));
     }
 
     private static Bytes32 purpose(Transaction parent) {
