@@ -71,7 +71,7 @@ public final class Publisher {
     /**
      * A claim: the wallet signs its own inputs first, and a commitment that it pays for goes with it.
      *
-     * @return whether it was refused, and its coins are known to pay for nothing else in the mempool; never fails
+     * @return whether it was refused, and its coins are known to be kept in vain; never fails
      */
     public CompletionStage<Boolean> publish(Publication publication) {
         CompletionStage<Bytes> signed = publication.coins()
@@ -82,11 +82,22 @@ public final class Publisher {
                 .orElseGet(() -> chain.publish(transaction)));
         return told(publication.transaction(), answer).thenCompose(logged -> answer)
                 .thenCompose(published -> published instanceof Published.Rejected && publication.coins()
-                        ? areUnspent(publication.walletInputs()) : CompletableFuture.completedStage(false))
+                        ? keepsCoinsInVain(publication) : CompletableFuture.completedStage(false))
                 .exceptionally(unknown -> false);
     }
 
-    /** What was refused may have been meant to replace another claim, which still waits with these coins. */
+    /**
+     * What was refused may have been meant to replace another claim, which still waits with these coins. But whoever
+     * has seen a claim for something else, whose coins were given back, can publish that again: the wallet would go on
+     * offering such a coin, however many others it has.
+     */
+    private CompletionStage<Boolean> keepsCoinsInVain(Publication refused) {
+        OutPoint first = ChainTransaction.parse(refused.transaction()).inputs().getFirst().outPoint();
+        return chain.unconfirmedSpends(Set.copyOf(refused.walletInputs())).thenCompose(spends -> spends.isEmpty()
+                ? areUnspent(refused.walletInputs()) : CompletableFuture.completedStage(
+                        spends.stream().anyMatch(spend -> spend.inputSpending(first).isEmpty())));
+    }
+
     private CompletionStage<Boolean> areUnspent(List<OutPoint> coins) {
         CompletionStage<Boolean> all = CompletableFuture.completedStage(true);
         for (OutPoint coin : coins) {
