@@ -25,10 +25,12 @@ class PinThatOnlyMinersHaveTest {
     private static final int LATER = 100;
     private static final int DISTANT = 10;
     private static final long HTLC_SAT = 400_000;
+    private static final long CRUMB_MSAT = 400_000;
 
     private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
     private ChainedPair chained;
     private ChainEnd hub;
+    private boolean overpaid;
 
     /** At its weight the pin pays less than blocks ask for, and in all more than the hub ever offers. */
     @ParameterizedTest
@@ -46,6 +48,15 @@ class PinThatOnlyMinersHaveTest {
     void norWithOneThatIsWorthLessThanTwiceTheFeeOfAll(boolean shown) {
         pin(2_000_000, 30_000, 7_000_000, HTLC_SAT, shown);
         assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(2 * HTLC_SAT);
+    }
+
+    /** Next to nothing was paid on for it, so it has no deadline once it has expired. It is pinned all the same. */
+    @ParameterizedTest
+    @CsvSource({"60000, true", "60000, false", "400000, true", "400000, false"})
+    void norWithOneThatTheHubDoesNotRaceFor(long firstSat, boolean shown) {
+        overpaid = true;
+        pin(2_000_000, 10_000, 2_300_000, firstSat, shown);
+        assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(HTLC_SAT / 2);
     }
 
     private void pin(long coinSat, int perKw, long pinSat, long firstSat, boolean shown) {
@@ -71,7 +82,11 @@ class PinThatOnlyMinersHaveTest {
     /** @return the output that the peer can take in the next block */
     private OutPoint passedOver(long firstSat, int perKw) {
         chained.pair.hold = true;
-        chained.pair.pay(chained.alice.end, 1, firstSat * 1000, EXPIRY);
+        if (overpaid) {
+            forwardCrumb(firstSat);
+        } else {
+            chained.pair.pay(chained.alice.end, 1, firstSat * 1000, EXPIRY);
+        }
         for (int i = 0; i < DISTANT; i++) {
             chained.pair.pay(chained.alice.end, i + 2, HTLC_SAT * 1000, EXPIRY + LATER);
         }
@@ -89,6 +104,14 @@ class PinThatOnlyMinersHaveTest {
         chained.mine(1);
         ledger.fullBelowPerKw = perKw * 3L / 4;
         return open().stream().filter(claim -> claim.isContested(EXPIRY + 1)).findFirst().orElseThrow().outPoint();
+    }
+
+    private void forwardCrumb(long inSat) {
+        TestNode node = hub.end.node;
+        node.relay = TestNode.always(node.ref(1));
+        Bytes onion = Onions.build(1, List.of(Onions.between(node, chained.pair.scid, CRUMB_MSAT, TestNode.HEIGHT + 1),
+                Onions.last(chained.alice.end.node, CRUMB_MSAT, TestNode.HEIGHT + 1, 1))).onion();
+        chained.pair.offer(chained.alice.end, 1, inSat * 1000, EXPIRY, onion);
     }
 
     private List<Claim> open() {
