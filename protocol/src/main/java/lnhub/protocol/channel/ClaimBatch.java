@@ -65,6 +65,12 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return claim.isContested(nextHeight) && !claim.isRacedFor(nextHeight);
     }
 
+    /** An HTLC transaction is without a deadline only where the peer can take the output, and we do not race him. */
+    static boolean mayBePinned(Claim claim, int nextHeight) {
+        return claim.isContested(nextHeight)
+                || claim.secondStage().isPresent() && claim.deadline() == Claim.NO_DEADLINE;
+    }
+
     static ClaimBatch of(List<Claim> claims, int nextHeight) {
         return new ClaimBatch(claims, FeePolicy.blocksLeft(claims, nextHeight), Deadlines.of(claims, nextHeight),
                 FeePolicy.budgetSat(claims), ClaimRequest.Unconfirmed.NONE, Optional.empty(), 0, 0);
@@ -297,8 +303,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      * they are worth more than what is left to race by itself, and worth outbidding this fee.
      */
     static Optional<ClaimBatch> heldByExpired(List<Claim> claims, long replacedFeeSat, int nextHeight) {
-        List<Claim> others = claims.stream().filter(claim -> !claim.isContested(nextHeight)).sorted(BY_WORTH).toList();
-        if (others.isEmpty() || !claims.getFirst().isContested(nextHeight)) {
+        List<Claim> others = claims.stream().filter(claim -> !mayBePinned(claim, nextHeight)).sorted(BY_WORTH).toList();
+        if (others.isEmpty() || !mayBePinned(claims.getFirst(), nextHeight)) {
             return Optional.empty();
         }
         return Optional.of(of(others, nextHeight)).filter(held -> held.needsCoins()

@@ -82,9 +82,10 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
      */
     List<Claim> apartFromExpired(List<Claim> claims, long replacedFeeSat) {
         int nextHeight = context.blockHeight() + 1;
-        boolean expired = claims.getFirst().isContested(nextHeight);
-        ClaimBatch part = batch(claims.stream().filter(claim -> claim.isContested(nextHeight) == expired).toList());
-        List<Claim> others = claims.stream().filter(claim -> claim.isContested(nextHeight) != expired).toList();
+        boolean expired = ClaimBatch.mayBePinned(claims.getFirst(), nextHeight);
+        Predicate<Claim> isLikeFirst = claim -> ClaimBatch.mayBePinned(claim, nextHeight) == expired;
+        ClaimBatch part = batch(claims.stream().filter(isLikeFirst).toList());
+        List<Claim> others = claims.stream().filter(isLikeFirst.negate()).toList();
         Set<OutPoint> last = LastBlocks.of(others, nextHeight).outputs();
         Predicate<Claim> isLast = claim -> last.contains(claim.outPoint());
         long feeSat = replacedFeeSat + part.relayFeeSat();
