@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.function.ToLongFunction;
 import lnhub.protocol.claims.Batching;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimRequest;
@@ -296,6 +297,35 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
                 : FeePolicy.blocksLeft(List.of(claim), nextHeight) < FeePolicy.SECURITY_DELAY
                         && Batching.isEconomic(claim, 2 * feeratePerKw) ? 1 : 2).thenComparing(BY_WORTH));
         return ordered;
+    }
+
+    /**
+     * One coin pays for many HTLCs, in one transaction. The most valuable ones must be able to take its place alone
+     * when fees rise, for more than it pays (BIP 125, rule 3); and they shall not pay for others more than those are
+     * worth. So the least valuable ones are left out, and taken later. Whatever they leave must be outbid: so many go
+     * at once that those that stay can pay for that.
+     *
+     * @param replacedFeeSat of what waits in the mempool for the same outputs
+     */
+    ClaimBatch replaceable(ToLongFunction<ClaimBatch> rates, long replacedFeeSat, int nextHeight) {
+        if (!isDivisible() || !needsCoins()) {
+            return this;
+        }
+        List<Claim> stay = byStay(rates.applyAsLong(this), nextHeight);
+        ClaimBatch best = of(best(), nextHeight);
+        ClaimBatch replaceable = this;
+        while (stay.size() > best.claims().size()) {
+            long rate = rates.applyAsLong(replaceable);
+            long feeSat = rate * replaceable.weight(1) / 1000;
+            long leastSat = replacedFeeSat + replaceable.relayFeeSat();
+            boolean fits = Math.max(feeSat, leastSat) + best.relayFeeSat() <= best.budgetSat();
+            if (fits && (feeSat <= leastSat || Batching.isEconomic(stay.getLast(), rate))) {
+                break;
+            }
+            stay.removeLast();
+            replaceable = of(List.copyOf(stay), nextHeight);
+        }
+        return replaceable.budgetSat() < replacedFeeSat + replaceable.relayFeeSat() ? this : replaceable;
     }
 
     /**

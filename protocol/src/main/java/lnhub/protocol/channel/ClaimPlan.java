@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Batching;
 import lnhub.protocol.claims.Claim;
@@ -57,7 +58,8 @@ final class ClaimPlan {
             List<Claim> claims = published.outputs().stream().map(byOutPoint::get).toList();
             if (!claims.contains(null)) {
                 published.outputs().forEach(byOutPoint::remove);
-                if (!isBlocked(claims, published, nextHeight) || !separate(published, claims, nextHeight)) {
+                boolean separated = isBlocked(claims, published, nextHeight) && separate(published, claims, nextHeight);
+                if (!separated && !leaveExpired(published, claims, nextHeight)) {
                     List<Claim> free = free(published, claims);
                     improve(published, ClaimBatch.of(free, nextHeight));
                     ClaimBatch.heldByExpired(free, published.feeSat(), nextHeight)
@@ -145,6 +147,28 @@ final class ClaimPlan {
         return true;
     }
 
+    /**
+     * On the peer's commitment HTLCs go on without those that have expired: a pin on one of these that only the miners
+     * see would hold them all, and {@link #separate} fails once the fee of all is more than half of one. Not where most
+     * has expired, or that fee would leave little of the others.
+     */
+    private boolean leaveExpired(PublishedClaim published, List<Claim> claims, int nextHeight) {
+        Map<Boolean, List<Claim>> expired = claims.stream().collect(Collectors.partitioningBy(claim ->
+                claim.kind() == Claim.Kind.HTLC_PREIMAGE && claim.isContested(nextHeight)));
+        long expiredSat = expired.get(true).stream().mapToLong(Claim::amountSat).sum();
+        long othersSat = expired.get(false).stream().mapToLong(Claim::amountSat).sum();
+        // A block later: a pin that shows has taken the place of all by then, and their fee need not be paid.
+        boolean passedOver = expired.get(true).stream().anyMatch(claim -> claim.isContested(nextHeight - 1));
+        if (!passedOver || othersSat <= expiredSat || published.feeSat() > othersSat * 3 / 4 || !isUpToDate()
+                || reserved.isPresent() || isThrownOut(published) || rivals().hasAny(published.outputs())
+                || !build(ClaimBatch.of(expired.get(false), nextHeight), List.of(), published.feeratePerKw(),
+                        published.feeSat(), List.of(published.txid()))) {
+            return false;
+        }
+        begin(expired.get(true), nextHeight);
+        return true;
+    }
+
     /** The first transaction for these claims. */
     void begin(ClaimBatch all) {
         if (!isMeant(all)) {
@@ -154,7 +178,8 @@ final class ClaimPlan {
         List<FeeInput> given = reserved.map(got -> all.useful(got, 0, script, context)).orElse(List.of());
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
         long offered = last.offeredPerKw(worthwhile, state.claims());
-        ClaimBatch wanted = replaceable(worthwhile, batch -> batch.rate(given.size(), offered, script, context), 0);
+        ClaimBatch wanted = worthwhile.replaceable(batch -> batch.rate(given.size(), offered, script, context), 0,
+                context.blockHeight() + 1);
         long rate = wanted.rate(given.size(), offered, script, context);
         if (!wanted.needsCoins() || reserved.isPresent() && rate >= wanted.leastWorthACoin(context)) {
             // Many small coins may use up the budget: no block would take that, and no large coin could outbid it.
@@ -212,9 +237,11 @@ final class ClaimPlan {
 
     /** Nobody is left out for a rate that the coins do not pay: those that stay would spend all of them. */
     private ClaimBatch toRaise(ClaimBatch all, ToLongFunction<ClaimBatch> rates, long replacedFeeSat, Purse purse) {
-        ClaimBatch part = replaceable(all, rates, replacedFeeSat);
+        int nextHeight = context.blockHeight() + 1;
+        ClaimBatch part = all.replaceable(rates, replacedFeeSat, nextHeight);
         return reserved.isEmpty() || purse.gainsBy(part, all, rates.applyAsLong(part)) ? part
-                : replaceable(all, batch -> purse.affordable(batch, rates.applyAsLong(batch)), replacedFeeSat);
+                : all.replaceable(batch -> purse.affordable(batch, rates.applyAsLong(batch)), replacedFeeSat,
+                        nextHeight);
     }
 
     /** Coins may have been given back, and pay for something else by now: it would be replaced, and never come back. */
@@ -331,36 +358,6 @@ final class ClaimPlan {
             worthwhile = ClaimBatch.of(List.copyOf(claims), nextHeight);
         }
         return worthwhile.budgetSat() < replacedFeeSat + worthwhile.relayFeeSat() ? wanted : worthwhile;
-    }
-
-    /**
-     * One coin pays for many HTLCs, in one transaction. The most valuable ones must be able to take its place alone
-     * when fees rise, for more than it pays (BIP 125, rule 3); and they shall not pay for others more than those are
-     * worth. So the least valuable ones are left out, and taken later. Whatever they leave must be outbid: so many go
-     * at once that those that stay can pay for that.
-     *
-     * @param replacedFeeSat of what waits in the mempool for the same outputs
-     */
-    private ClaimBatch replaceable(ClaimBatch wanted, ToLongFunction<ClaimBatch> rates, long replacedFeeSat) {
-        if (!wanted.isDivisible() || !wanted.needsCoins()) {
-            return wanted;
-        }
-        int nextHeight = context.blockHeight() + 1;
-        List<Claim> claims = wanted.byStay(rates.applyAsLong(wanted), nextHeight);
-        ClaimBatch best = ClaimBatch.of(wanted.best(), nextHeight);
-        ClaimBatch replaceable = wanted;
-        while (claims.size() > best.claims().size()) {
-            long rate = rates.applyAsLong(replaceable);
-            long feeSat = rate * replaceable.weight(1) / 1000;
-            long leastSat = replacedFeeSat + replaceable.relayFeeSat();
-            boolean fits = Math.max(feeSat, leastSat) + best.relayFeeSat() <= best.budgetSat();
-            if (fits && (feeSat <= leastSat || Batching.isEconomic(claims.getLast(), rate))) {
-                break;
-            }
-            claims.removeLast();
-            replaceable = ClaimBatch.of(List.copyOf(claims), nextHeight);
-        }
-        return replaceable.budgetSat() < replacedFeeSat + replaceable.relayFeeSat() ? wanted : replaceable;
     }
 
     /** At most what these coins can pay, where claims do not pay for themselves. */
