@@ -11,6 +11,7 @@ import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +32,15 @@ class DueOnThePeersCommitmentTest {
     private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, TestWallet.AMPLE,
             ChannelPolicy.DEFAULT, 0);
     private final ChainEnd hub = chained.bob;
+
+    @Test
+    void thoseThatHaveTimeDoNotPayForItsHaste() {
+        spikeUntilTheFirstHasExpired(CALM_PER_KW);
+        calm(2);
+
+        assertThat(open()).isEmpty();
+        assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(4 * HTLC_SAT);
+    }
 
     /** @param estimatePerKw for more than a few blocks */
     @ParameterizedTest
