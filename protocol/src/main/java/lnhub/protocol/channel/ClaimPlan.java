@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Batching;
 import lnhub.protocol.claims.Claim;
@@ -59,7 +58,7 @@ final class ClaimPlan {
             if (!claims.contains(null)) {
                 published.outputs().forEach(byOutPoint::remove);
                 boolean separated = isBlocked(claims, published, nextHeight) && separate(published, claims, nextHeight);
-                if (!separated && !leaveExpired(published, claims, nextHeight)) {
+                if (!separated && !part(published, claims, nextHeight)) {
                     List<Claim> free = free(published, claims);
                     improve(published, ClaimBatch.of(free, nextHeight));
                     ClaimBatch.heldByExpired(free, published.feeSat(), nextHeight)
@@ -147,25 +146,20 @@ final class ClaimPlan {
         return true;
     }
 
-    /**
-     * On the peer's commitment HTLCs go on without those that have expired: a pin on one of these that only the miners
-     * see would hold them all, and {@link #separate} fails once the fee of all is more than half of one. Not where most
-     * has expired, or that fee would leave little of the others.
-     */
-    private boolean leaveExpired(PublishedClaim published, List<Claim> claims, int nextHeight) {
-        Map<Boolean, List<Claim>> expired = claims.stream().collect(Collectors.partitioningBy(claim ->
-                claim.kind() == Claim.Kind.HTLC_PREIMAGE && claim.isContested(nextHeight)));
-        long expiredSat = expired.get(true).stream().mapToLong(Claim::amountSat).sum();
-        long othersSat = expired.get(false).stream().mapToLong(Claim::amountSat).sum();
-        // A block later: a pin that shows has taken the place of all by then, and their fee need not be paid.
-        boolean passedOver = expired.get(true).stream().anyMatch(claim -> claim.isContested(nextHeight - 1));
-        if (!passedOver || othersSat <= expiredSat || published.feeSat() > othersSat * 3 / 4 || !isUpToDate()
-                || reserved.isPresent() || isThrownOut(published) || rivals().hasAny(published.outputs())
-                || !build(ClaimBatch.of(expired.get(false), nextHeight), List.of(), published.feeratePerKw(),
-                        published.feeSat(), List.of(published.txid()))) {
+    /** Where {@link #separate} does not: each step ends the waiting, and one HTLC cannot outbid the fee of many. */
+    private boolean part(PublishedClaim published, List<Claim> claims, int nextHeight) {
+        if (!published.coins().isEmpty() || reserved.isPresent() || !isUpToDate() || isThrownOut(published)
+                || rivals().hasAny(published.outputs())) {
             return false;
         }
-        begin(expired.get(true), nextHeight);
+        ClaimBatch all = ClaimBatch.of(claims, nextHeight);
+        Optional<Parting> parting = Parting.of(published, claims,
+                Math.max(all.rate(0, script, context), raised(published, all, 0)), context);
+        if (parting.isEmpty() || !build(parting.get().goOn(), List.of(), published.feeratePerKw(), published.feeSat(),
+                List.of(published.txid()))) {
+            return false;
+        }
+        begin(parting.get().left(), nextHeight);
         return true;
     }
 
