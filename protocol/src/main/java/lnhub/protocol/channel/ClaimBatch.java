@@ -384,6 +384,10 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return parent.isPresent() && parent.equals(state.transaction()) && ClaimWeight.of(state) > 0;
     }
 
+    boolean canOutbid(PublishedClaim published) {
+        return published.feeSat() + relayFeeSat() <= budgetSat;
+    }
+
     /** What a transaction must pay more than the one that it replaces (BIP 125, rule 4). */
     long relayFeeSat() {
         return ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight(1) / 1000;

@@ -1,7 +1,6 @@
 package lnhub.protocol.channel;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -128,21 +127,24 @@ final class ClaimPlan {
     }
 
     /**
-     * The most valuable one replaces what took them together, if that is in the mempool. It is not where somebody
+     * The first part replaces what took them together, if that is in the mempool. It is not where somebody
      * else's transaction is that takes one of them.
      */
     private boolean separate(PublishedClaim published, List<Claim> claims, int nextHeight) {
-        List<Claim> ordered = claims.stream().sorted(Comparator.comparingLong(Claim::amountSat).reversed()).toList();
-        ClaimBatch first = ClaimBatch.of(List.of(ordered.getFirst()), nextHeight);
+        List<List<Claim>> parts = rivals().separated(claims, published, nextHeight);
+        if (parts.size() == 1) {
+            return false;
+        }
+        ClaimBatch first = ClaimBatch.of(parts.getFirst(), nextHeight);
         long rate = Math.max(first.rate(0, script, context), raised(published, first, 0));
         List<Bytes32> replaces = List.of(published.txid());
         boolean mayBeGone = rivals().hasAny(published.outputs()) || isThrownOut(published);
-        boolean fits = published.feeSat() + first.relayFeeSat() <= first.budgetSat();
+        boolean fits = first.canOutbid(published);
         if (!(fits && build(first, List.of(), rate, published.feeSat(), replaces))
                 && !(mayBeGone && build(first, List.of(), rate, 0, replaces))) {
             return false;
         }
-        ordered.stream().skip(1).forEach(claim -> begin(ClaimBatch.of(List.of(claim), nextHeight)));
+        parts.stream().skip(1).forEach(part -> begin(ClaimBatch.of(part, nextHeight)));
         return true;
     }
 

@@ -52,4 +52,15 @@ record Rivals(Map<OutPoint, Bytes32> txids) {
                         group -> group.stream().mapToLong(Claim::amountSat).sum()).reversed()));
         return groups;
     }
+
+    /**
+     * What one transaction took, output by output, the most valuable first. Not expired HTLCs of ours of which none
+     * could outbid it: a rival can go, and the peer publish ours again, which would pin them at no cost to him.
+     */
+    List<List<Claim>> separated(List<Claim> claims, PublishedClaim published, int nextHeight) {
+        List<List<Claim>> each = claims.stream().sorted(Comparator.comparingLong(Claim::amountSat).reversed())
+                .map(List::of).toList();
+        return claims.getFirst().kind() == Claim.Kind.HTLC_EXPIRED && hasAny(published.outputs())
+                && !ClaimBatch.of(each.getFirst(), nextHeight).canOutbid(published) ? apart(claims) : each;
+    }
 }
