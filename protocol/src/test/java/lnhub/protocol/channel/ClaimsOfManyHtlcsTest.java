@@ -90,8 +90,9 @@ class ClaimsOfManyHtlcsTest {
                 .orElseThrow().outputs().getLast();
         Bytes pin = chained.book.spending(new FeeInput(pinned, 20_000, 0), chained.bob.end.node);
         chained.alice.tell(new Command.OutputSpentUnconfirmed(pinned, pin));
-        assertThat(((OnChain) chained.alice.end.state()).claims()).hasSizeGreaterThanOrEqualTo(HTLCS)
-                .allMatch(claim -> claim.outputs().size() == 1);
+        assertThat(((OnChain) chained.alice.end.state()).claims()).as("with that of her balance").hasSize(3)
+                .anyMatch(claim -> claim.outputs().equals(List.of(pinned)))
+                .anyMatch(claim -> claim.outputs().size() == HTLCS - 1 && !claim.spends(pinned));
     }
 
     @Test
