@@ -54,13 +54,14 @@ record Rivals(Map<OutPoint, Bytes32> txids) {
     }
 
     /**
-     * What one transaction took, output by output, the most valuable first. Not expired HTLCs of ours of which none
+     * What one transaction took, output by output, the most valuable first. Not HTLCs of which none
      * could outbid it: a rival can go, and the peer publish ours again, which would pin them at no cost to him.
      */
     List<List<Claim>> separated(List<Claim> claims, PublishedClaim published, int nextHeight) {
         List<List<Claim>> each = claims.stream().sorted(Comparator.comparingLong(Claim::amountSat).reversed())
                 .map(List::of).toList();
-        return claims.getFirst().kind() == Claim.Kind.HTLC_EXPIRED && hasAny(published.outputs())
+        Claim.Kind kind = claims.getFirst().kind();
+        return (kind == Claim.Kind.HTLC_EXPIRED || kind == Claim.Kind.HTLC_PREIMAGE) && hasAny(published.outputs())
                 && !ClaimBatch.of(each.getFirst(), nextHeight).canOutbid(published) ? apart(claims) : each;
     }
 }
