@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.onion.HopPayload;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,17 @@ class KeysendAfterAnOutageTest extends InvoiceHarness {
         entity.tell(new InvoiceCommand.Receive(CHANNEL, delivery, HEIGHT, HEIGHT));
         assertThat(channels.next().command().toString()).contains("Rejected");
         assertThat(channels.next().command().toString()).as("the second answer").contains("Rejected");
+        assertThat(news).as("payments that the operator is told of").isEmpty();
+    }
+
+    /** The first delivery was overtaken by the second, or the channel has moved to a process that is a block behind. */
+    @Test
+    void norWhatWasRefusedForABlockThatTheNextDeliveryDoesNotKnow() {
+        Effect.Deliver delivery = keysend(7);
+        Settlement first = receive(CHANNEL, delivery, HEIGHT + 1);
+        assertThat(first).isInstanceOf(Settlement.Rejected.class);
+        crash();
+        assertThat(receive(CHANNEL, delivery, HEIGHT)).as("the second answer").isEqualTo(first);
         assertThat(news).as("payments that the operator is told of").isEmpty();
     }
 
