@@ -9,11 +9,7 @@ import lnhub.protocol.onion.HopPayload;
 
 /** What a final node must refuse (BOLT 4, "Failure Messages" and "Basic Multi-Part Payments"). */
 final class FinalNode {
-    /**
-     * Blocks that must be left when an HTLC arrives. A channel is closed on chain so long before an HTLC expires whose
-     * preimage we have given out (BOLT 2, "cltv_expiry_delta Selection"); a whole block more is left to take it off.
-     */
-    static final int LEAST_BLOCKS = ChannelPolicy.DEFAULT.fulfillSafetyBlocks() + 2;
+    static final int LEAST_BLOCKS = ChannelPolicy.LEAST_FINAL_BLOCKS;
     /** Payers do not know of the last blocks now and then. */
     private static final int BLOCKS_BEHIND = 4;
     /** What an invoice asks for at least. */
@@ -45,16 +41,12 @@ final class FinalNode {
         return new FailureMessage.IncorrectOrUnknownPaymentDetails(delivery.amountMsat(), blockHeight);
     }
 
-    /**
-     * Whether it brings the preimage itself, and enough to be worth a record. What comes too late is refused like any
-     * payment that nobody has asked for.
-     */
-    static boolean isKeysend(Effect.Deliver delivery, int blockHeight) {
+    /** Whether it brings the preimage itself, and enough to be worth a record. */
+    static boolean isKeysend(Effect.Deliver delivery) {
         HopPayload.Final payload = delivery.payload();
         return payload.keysendPreimage().filter(preimage ->
                 Hashes.sha256(preimage.unsafeArray()).equals(delivery.paymentHash())).isPresent()
-                && payload.totalMsat() <= delivery.amountMsat() && delivery.amountMsat() >= LEAST_KEYSEND_MSAT
-                && !isTooShort(delivery, blockHeight);
+                && payload.totalMsat() <= delivery.amountMsat() && delivery.amountMsat() >= LEAST_KEYSEND_MSAT;
     }
 
     /** Whether the HTLC never could pay this invoice, whenever it is looked at. */

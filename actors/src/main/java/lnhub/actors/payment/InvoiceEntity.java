@@ -167,8 +167,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         }
         int height = receive.blockHeight();
         boolean unasked = state.invoice().isEmpty() && !state.isClosed();
-        if (unasked && FinalNode.isKeysend(receive.delivery(), receive.tip())) {
-            // Blocks that may have come count, too. Where they have not it would be taken when it is delivered again.
+        if (unasked && FinalNode.isKeysend(receive.delivery())) {
+            // Recorded: another delivery may know of fewer blocks, or reckon with fewer, and would be taken.
             return FinalNode.isTooShort(receive.delivery(), height)
                     ? refuse(List.of(receive), late -> unknown(late, height)) : accept(receive);
         }

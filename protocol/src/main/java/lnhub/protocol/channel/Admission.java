@@ -81,12 +81,19 @@ sealed interface Admission {
                 case HopPayload.Forward forward ->
                         new Wait(Holding.question(htlc, onion, forward, funded, context));
                 // BOLT 4 has no code for a payee without room, and for others lnd avoids the node for all payments.
-                case HopPayload.Final here when busy -> reject(onion.sharedSecret(), new FailureMessage
-                        .IncorrectOrUnknownPaymentDetails(htlc.amountMsat(), context.blockHeight()));
+                case HopPayload.Final here when busy || isLateKeysend(htlc, here, context) ->
+                        reject(onion.sharedSecret(), new FailureMessage
+                                .IncorrectOrUnknownPaymentDetails(htlc.amountMsat(), context.blockHeight()));
                 case HopPayload.Final here -> new Here(new Assignment.ToPayee(onion.sharedSecret()),
                         deliver(htlc, here));
             };
         };
+    }
+
+    /** The payee has to record whom it refuses for want of blocks: strangers could fill the disk with that for free. */
+    private static boolean isLateKeysend(Htlc.Received htlc, HopPayload.Final payload, Context context) {
+        return payload.keysendPreimage().isPresent()
+                && htlc.cltvExpiry() < (long) context.blockHeight() + ChannelPolicy.LEAST_FINAL_BLOCKS;
     }
 
     private static Admission forward(Htlc.Received htlc, PeeledOnion onion, HopPayload.Forward payload,

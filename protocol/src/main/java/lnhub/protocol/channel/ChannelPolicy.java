@@ -28,6 +28,12 @@ public record ChannelPolicy(long dustLimitSat, int reservePerMillion, int maxHtl
     public static final ChannelPolicy DEFAULT = new ChannelPolicy(354, 10_000, 1_000_000, 1, 144, 2016, 483, 3,
             20_000, 1_000_000_000L, 50_000_000L, 18, 2, 5, 6, 253, 100_000, 6, 0, true);
 
+    /**
+     * Blocks that must be left when an HTLC arrives. A channel is closed on chain so long before an HTLC expires whose
+     * preimage we have given out (BOLT 2, "cltv_expiry_delta Selection"); a whole block more is left to take it off.
+     */
+    public static final int LEAST_FINAL_BLOCKS = DEFAULT.fulfillSafetyBlocks() + 2;
+
     /** The most blocks of depth that a peer may ask us to wait for. */
     static final int MAX_MINIMUM_DEPTH = 144;
     /** The highest dust limit that we accept of a peer: above it HTLCs of some size could not be enforced. */

@@ -31,4 +31,20 @@ class KeysendMessageTest {
         assertThat(pair.failure(1, pair.alice, amountMsat))
                 .isInstanceOf(FailureMessage.IncorrectOrUnknownPaymentDetails.class);
     }
+
+    /** The payee would have to record its refusal, and whoever sends it pays nothing. */
+    @Test
+    void oneWithTooFewBlocksDoesNotReachThePayee() {
+        long amountMsat = 1_000_000;
+        long cltvExpiry = pair.bob.node.height + ChannelPolicy.LEAST_FINAL_BLOCKS - 1;
+        Bytes known = Onions.last(pair.bob.node, amountMsat, cltvExpiry, 1).payload().encode();
+        Bytes payload = Bytes.fromHex(known.toHex() + "ff0000000146c6616c" + "20" + Onions.preimage(1).toHex());
+        Bytes onion = OnionBuilder.build(PrivateKey.wrap(Hashes.sha256("session 1".getBytes()).toArray()),
+                List.of(pair.bob.node.id), List.of(payload), Onions.hash(1)).onion();
+        pair.hold = true;
+        pair.offer(pair.alice, 1, amountMsat, cltvExpiry, onion);
+        pair.exchange();
+        assertThat(pair.failure(1, pair.alice, amountMsat))
+                .isInstanceOf(FailureMessage.IncorrectOrUnknownPaymentDetails.class);
+    }
 }
