@@ -1,0 +1,136 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The peer has closed, and the hub, Bob, takes many HTLCs together with their preimages. No block has that when the
+ * first expire, and the peer is seen to take those back. The others have time.
+ */
+class RivalForAnEarlyHtlcTest {
+
+    private static final int EXPIRY = TestNode.HEIGHT + 60;
+    private static final int LATER = 100;
+    private static final int HTLCS = 30;
+    private static final long HTLC_SAT = 30_000;
+    private static final int CALM_PER_KW = 2_500;
+    private static final int SPIKE_PER_KW = 50_000;
+    private static final long PIN_SAT = 1_000_000;
+
+    private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
+    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, TestWallet.AMPLE,
+            ChannelPolicy.DEFAULT, 0);
+    private final ChainEnd hub = chained.bob;
+    private final List<Bytes32> pins = new ArrayList<>();
+
+    @Test
+    void theOthersOutbidTheHubsOwnClaimTogether() {
+        close(id -> id == 0 ? 0 : LATER);
+        pinWithTheHubsOwnClaim();
+        hub.end.node.feeratePerKw = 2 * CALM_PER_KW;
+        ledger.fullBelowPerKw = 2 * CALM_PER_KW;
+        chained.mine(LATER);
+
+        assertThat(expired()).as("what the peer can take back").isEmpty();
+    }
+
+    @Test
+    void theyStillLeaveTheNextThatExpires() {
+        close(id -> id < 2 ? 25 * id : LATER);
+        pinWithTheHubsOwnClaim();
+        hub.end.node.soonPerKw = SPIKE_PER_KW;
+        chained.mine(25);
+        List<OutPoint> pinned = expired();
+        pinned.forEach(output -> assertThat(ledger.publish(List.of(pin(List.of(output))))).isEmpty());
+        ledger.pin(Set.copyOf(pins));
+        calm(LATER - 25);
+
+        assertThat(expired()).as("what the peer can take back").isSubsetOf(pinned);
+    }
+
+    /** @param untouched how many of those that have expired he leaves alone */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void theyDoNotInheritTheHasteOfThoseThatAreLost(int untouched) {
+        close(id -> id < HTLCS / 2 ? 0 : LATER);
+        hub.end.node.soonPerKw = SPIKE_PER_KW;
+        chained.mine(EXPIRY - ledger.height());
+        List<OutPoint> early = expired().stream().skip(untouched).toList();
+        Bytes rival = pin(early);
+        assertThat(ledger.publish(List.of(rival))).isEmpty();
+        early.forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, rival)));
+        calm(2);
+
+        assertThat(open()).isEmpty();
+        assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(2 * HTLC_SAT);
+    }
+
+    /** He outbids it for the one that has expired, replaces his own claim, and publishes the hub's again. */
+    private void pinWithTheHubsOwnClaim() {
+        hub.asleepUntil = EXPIRY - 1;
+        chained.mine(EXPIRY - ledger.height());
+        PublishedClaim all = ((OnChain) hub.end.state()).claims().getFirst();
+        assertThat(all.outputs()).hasSize(HTLCS);
+        Bytes rival = pin(expired());
+        assertThat(ledger.publish(List.of(rival))).isEmpty();
+        ledger.forget(ChainTransaction.parse(rival).txid());
+        assertThat(ledger.publish(List.of(all.transaction()))).isEmpty();
+        hub.tell(new Command.OutputSpentUnconfirmed(expired().getFirst(), rival));
+        all.outputs().forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, all.transaction())));
+    }
+
+    /** @param later by how many blocks each expires after the first */
+    private void close(IntUnaryOperator later) {
+        chained.pair.hold = true;
+        for (int id = 0; id < HTLCS; id++) {
+            chained.pair.pay(chained.alice.end, id + 1, HTLC_SAT * 1000, EXPIRY + later.applyAsInt(id));
+        }
+        chained.pair.exchange();
+        chained.pair.disconnect();
+        for (int id = 0; id < HTLCS; id++) {
+            hub.tell(new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty()));
+        }
+        chained.mine(EXPIRY - 30 - ledger.height());
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.alice.mute = true;
+        hub.end.node.feeratePerKw = CALM_PER_KW;
+        chained.mine(1);
+        ledger.fullBelowPerKw = SPIKE_PER_KW;
+    }
+
+    private Bytes pin(List<OutPoint> outputs) {
+        Bytes pin = chained.rival(chained.alice, outputs, 2 * PIN_SAT, PIN_SAT);
+        pins.add(ChainTransaction.parse(pin).txid());
+        return pin;
+    }
+
+    private void calm(int blocks) {
+        hub.end.node.soonPerKw = 0;
+        ledger.fullBelowPerKw = CALM_PER_KW * 3L / 4;
+        chained.mine(blocks);
+    }
+
+    private List<OutPoint> expired() {
+        return open().stream().filter(claim -> claim.isContested(ledger.height() + 1)).map(Claim::outPoint).toList();
+    }
+
+    private List<Claim> open() {
+        return hub.end.state() instanceof OnChain state
+                ? ChainClaims.of(state, hub.end.node.signer(hub.end.ref)).orElseThrow().open() : List.of();
+    }
+}
