@@ -140,7 +140,11 @@ final class ClaimPlan {
         List<Bytes32> replaces = List.of(published.txid());
         boolean mayBeGone = rivals().hasAny(published.outputs()) || isThrownOut(published);
         boolean fits = first.canOutbid(published);
-        if (!(fits && build(first, List.of(), rate, published.feeSat(), replaces))
+        Optional<Parting> calm = Parting.afterRival(published, first.claims(), context);
+        if (calm.isPresent()
+                && build(calm.get().goOn(), List.of(), calm.get().goOn().rate(0, script, context), 0, replaces)) {
+            begin(calm.get().left(), nextHeight);
+        } else if (!(fits && build(first, List.of(), rate, published.feeSat(), replaces))
                 && !(mayBeGone && build(first, List.of(), rate, 0, replaces))) {
             return false;
         }
@@ -151,7 +155,7 @@ final class ClaimPlan {
     /** Where {@link #separate} does not: each step ends the waiting, and one HTLC cannot outbid the fee of many. */
     private boolean part(PublishedClaim published, List<Claim> claims, int nextHeight) {
         if (!published.coins().isEmpty() || reserved.isPresent() || !isUpToDate() || isThrownOut(published)
-                || rivals().hasAny(published.outputs())) {
+                || rivals().divide(published.outputs())) {
             return false;
         }
         ClaimBatch all = ClaimBatch.of(claims, nextHeight);

@@ -24,10 +24,33 @@ record Parting(ClaimBatch goOn, List<Claim> left) {
             return without(claim -> claim.isContested(nextHeight), published, claims, nextHeight);
         }
         // They pay for the haste of what is due only until that has cost as much as it is worth.
-        return without(claim -> FeePolicy.blocksLeft(List.of(claim), nextHeight) < FeePolicy.SECURITY_DELAY,
-                published, claims, nextHeight).filter(parting -> published.isWellBelow(nextPerKw)
-                && (nextPerKw - parting.goOn.estimatePerKw(context)) * parting.goOn.weight(0) / 1000
-                        > sumSat(parting.left));
+        return without(claim -> isDue(claim, nextHeight), published, claims, nextHeight)
+                .filter(parting -> published.isWellBelow(nextPerKw) && parting.saves(nextPerKw, context));
+    }
+
+    /**
+     * A rival has taken the place of what was hastened: those that have time need not outbid that, and begin at the
+     * estimate. Should the peer publish it again, it is a poor pin at such a rate.
+     *
+     * @param claims that would go on together
+     */
+    static Optional<Parting> afterRival(PublishedClaim published, List<Claim> claims, Context context) {
+        int nextHeight = context.blockHeight() + 1;
+        Map<Boolean, List<Claim>> due = claims.stream()
+                .collect(Collectors.partitioningBy(claim -> !isHtlc(claim) || isDue(claim, nextHeight)));
+        return Optional.of(due.get(false)).filter(goOn -> claims.size() > 1 && !goOn.isEmpty())
+                .map(goOn -> new Parting(ClaimBatch.of(goOn, nextHeight), due.get(true)))
+                .filter(parting -> published.feeratePerKw() > 2 * parting.goOn.estimatePerKw(context)
+                        && parting.saves(published.feeratePerKw(), context));
+    }
+
+    /** Whether this rate costs those that go on more than the others are worth. */
+    private boolean saves(long hastePerKw, Context context) {
+        return (hastePerKw - goOn.estimatePerKw(context)) * goOn.weight(0) / 1000 > sumSat(left);
+    }
+
+    private static boolean isDue(Claim claim, int nextHeight) {
+        return FeePolicy.blocksLeft(List.of(claim), nextHeight) < FeePolicy.SECURITY_DELAY;
     }
 
     private static Optional<Parting> without(Predicate<Claim> isLeft, PublishedClaim published, List<Claim> claims,
