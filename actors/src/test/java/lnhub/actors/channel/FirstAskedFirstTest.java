@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
@@ -156,6 +157,23 @@ class FirstAskedFirstTest {
         assertThat(told).containsExactly(new Command.CoinsReserved(EXPIRED, List.of()));
         assertThat(asked).as("its release, which came too early, the request, and its release again")
                 .containsExactly(DUE, DUE, DUE, EXPIRED);
+    }
+
+    /**
+     * After an outage a channel asks for a coin while nobody keeps the wallet, and then hears that the HTLC is gone.
+     * The wallet reads the chain for longer than anybody waits, and does afterwards what it was asked, in that order:
+     * its only coin would be kept for nobody for six blocks, while another HTLC is due.
+     */
+    @Test
+    void coinsThatWereGivenBackTooEarlyAreGivenBackAgainThoughNoAnswerComes() {
+        ask(EXPIRED);
+        effects.run(new Effect.ReleaseCoins(EXPIRED));
+        ask(DUE);
+        script.complete(Bytes.fromHex("0014" + "00".repeat(20)));
+        answers.getLast().completeExceptionally(new ChainException(ChainException.Kind.UNREACHABLE, "no answer"));
+        assertThat(asked).as("its release, which came too early, the request, and its release again")
+                .containsExactly(EXPIRED, EXPIRED, EXPIRED, DUE);
+        assertThat(released).containsExactly(EXPIRED, EXPIRED);
     }
 
     /** Each HTLC that expires by itself wants a coin of its own, and may wait for hours. */
