@@ -135,7 +135,8 @@ final class OnChainEffects {
         return findWallet().thenCompose(known -> services.chain().wallet().reserveForFees(
                 reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw())).whenComplete((coins, failure) -> {
             turns.answered(reserve, failure == null, services.chain().view().height());
-            if (failure == null && asked.isEmpty()) {
+            if (asked.isEmpty()) {
+                // The release may have come first, and what has got no answer may still be done.
                 giveBack(reserve.purpose());
             } else if (failure == null) {
                 self.accept(new Command.CoinsReserved(reserve.purpose(), coins));
