@@ -63,6 +63,36 @@ class RivalForAnEarlyHtlcTest {
         assertThat(expired()).as("what the peer can take back").isSubsetOf(pinned);
     }
 
+    /**
+     * Each could outbid the cheap claim that they have begun anew with, but not the one that he puts back.
+     *
+     * @param blocks for which his own claim stays in the mempool: after 10 the others are due
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void thoseThatHaveShedItsHasteStillOutbidItTogether(int blocks) {
+        close(10 * HTLC_SAT, id -> id == 0 ? 0 : 25);
+        hub.end.node.soonPerKw = SPIKE_PER_KW / 3;
+        hub.asleepUntil = EXPIRY - 1;
+        chained.mine(EXPIRY - ledger.height());
+        PublishedClaim all = ((OnChain) hub.end.state()).claims().getFirst();
+        List<OutPoint> early = expired();
+        Bytes rival = pin(early);
+        assertThat(ledger.publish(List.of(rival))).isEmpty();
+        ledger.pin(Set.copyOf(pins));
+        hub.tell(new Command.OutputSpentUnconfirmed(early.getFirst(), rival));
+        ledger.fullBelowPerKw = SPIKE_PER_KW / 2;
+        chained.mine(blocks);
+        ledger.forget(pins.getFirst());
+        if (ledger.publish(List.of(all.transaction())).isEmpty()) {
+            all.outputs().forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, all.transaction())));
+        }
+        chained.mine(25 - blocks);
+
+        assertThat(expired().stream().filter(output -> !early.contains(output)).count())
+                .as("what else the peer can take back").isZero();
+    }
+
     /** @param untouched how many of those that have expired he leaves alone */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
@@ -94,11 +124,15 @@ class RivalForAnEarlyHtlcTest {
         all.outputs().forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, all.transaction())));
     }
 
-    /** @param later by how many blocks each expires after the first */
     private void close(IntUnaryOperator later) {
+        close(HTLC_SAT, later);
+    }
+
+    /** @param later by how many blocks each expires after the first */
+    private void close(long eachSat, IntUnaryOperator later) {
         chained.pair.hold = true;
         for (int id = 0; id < HTLCS; id++) {
-            chained.pair.pay(chained.alice.end, id + 1, HTLC_SAT * 1000, EXPIRY + later.applyAsInt(id));
+            chained.pair.pay(chained.alice.end, id + 1, eachSat * 1000, EXPIRY + later.applyAsInt(id));
         }
         chained.pair.exchange();
         chained.pair.disconnect();
