@@ -56,7 +56,8 @@ final class ClaimPlan {
             List<Claim> claims = published.outputs().stream().map(byOutPoint::get).toList();
             if (!claims.contains(null)) {
                 published.outputs().forEach(byOutPoint::remove);
-                boolean separated = isBlocked(claims, published, nextHeight) && separate(published, claims, nextHeight);
+                boolean separated = isBlocked(claims, published, nextHeight)
+                        && separate(published, claims, open, nextHeight);
                 if (!separated && !part(published, claims, nextHeight)) {
                     List<Claim> free = free(published, claims);
                     improve(published, ClaimBatch.of(free, nextHeight));
@@ -130,8 +131,8 @@ final class ClaimPlan {
      * The first part replaces what took them together, if that is in the mempool. It is not where somebody
      * else's transaction is that takes one of them.
      */
-    private boolean separate(PublishedClaim published, List<Claim> claims, int nextHeight) {
-        List<List<Claim>> parts = rivals().separated(claims, published, nextHeight);
+    private boolean separate(PublishedClaim published, List<Claim> claims, List<Claim> open, int nextHeight) {
+        List<List<Claim>> parts = rivals().separated(claims, published, open, nextHeight);
         if (parts.size() == 1) {
             return false;
         }
