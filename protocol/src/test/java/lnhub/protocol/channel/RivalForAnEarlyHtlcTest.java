@@ -71,23 +71,28 @@ class RivalForAnEarlyHtlcTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 10})
     void thoseThatHaveShedItsHasteStillOutbidItTogether(int blocks) {
-        close(10 * HTLC_SAT, id -> id == 0 ? 0 : 25);
-        hub.end.node.soonPerKw = SPIKE_PER_KW / 3;
-        hub.asleepUntil = EXPIRY - 1;
-        chained.mine(EXPIRY - ledger.height());
-        PublishedClaim all = ((OnChain) hub.end.state()).claims().getFirst();
+        PublishedClaim all = shedTheHaste(25);
         List<OutPoint> early = expired();
-        Bytes rival = pin(early);
-        assertThat(ledger.publish(List.of(rival))).isEmpty();
-        ledger.pin(Set.copyOf(pins));
-        hub.tell(new Command.OutputSpentUnconfirmed(early.getFirst(), rival));
-        ledger.fullBelowPerKw = SPIKE_PER_KW / 2;
         chained.mine(blocks);
         ledger.forget(pins.getFirst());
         if (ledger.publish(List.of(all.transaction())).isEmpty()) {
             all.outputs().forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, all.transaction())));
         }
         chained.mine(25 - blocks);
+
+        assertThat(expired().stream().filter(output -> !early.contains(output)).count())
+                .as("what else the peer can take back").isZero();
+    }
+
+    /** The hub has forgotten the rival then, and only the miners have the claim that he puts back. */
+    @Test
+    void theyStillDoAfterARestart() {
+        PublishedClaim all = shedTheHaste(24);
+        List<OutPoint> early = expired();
+        ledger.forget(pins.getFirst());
+        assertThat(ledger.publish(List.of(all.transaction()))).isEmpty();
+        hub.restart();
+        chained.mine(24);
 
         assertThat(expired().stream().filter(output -> !early.contains(output)).count())
                 .as("what else the peer can take back").isZero();
@@ -108,6 +113,25 @@ class RivalForAnEarlyHtlcTest {
 
         assertThat(open()).isEmpty();
         assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(2 * HTLC_SAT);
+    }
+
+    /**
+     * @param later by how many blocks the others expire after the one that he is seen to take
+     * @return the claim that had all of them
+     */
+    private PublishedClaim shedTheHaste(int later) {
+        close(10 * HTLC_SAT, id -> id == 0 ? 0 : later);
+        hub.end.node.soonPerKw = SPIKE_PER_KW / 3;
+        hub.asleepUntil = EXPIRY - 1;
+        chained.mine(EXPIRY - ledger.height());
+        PublishedClaim all = ((OnChain) hub.end.state()).claims().getFirst();
+        List<OutPoint> early = expired();
+        Bytes rival = pin(early);
+        assertThat(ledger.publish(List.of(rival))).isEmpty();
+        ledger.pin(Set.copyOf(pins));
+        hub.tell(new Command.OutputSpentUnconfirmed(early.getFirst(), rival));
+        ledger.fullBelowPerKw = SPIKE_PER_KW / 2;
+        return all;
     }
 
     /** He outbids it for the one that has expired, replaces his own claim, and publishes the hub's again. */
