@@ -14,6 +14,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.PublishedClaim;
 import lnhub.protocol.channel.RevokedQueue;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
@@ -22,7 +23,9 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -142,6 +145,14 @@ final class FormerChannels {
         }
     }
 
+    /** Before it knew what those before it had paid. */
+    record PublishedClaimV1(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins, long feeSat,
+            long feeratePerKw, int height) {
+        PublishedClaim now() {
+            return new PublishedClaim(txid, transaction, outputs, coins, feeSat, feeratePerKw, height);
+        }
+    }
+
     static void register(KryoRegistry.Builder table) {
         table.former(Htlc.Offered.class, 1, OfferedV1.class, OfferedV1::now);
         table.former(Htlc.Received.class, 1, ReceivedV1.class, ReceivedV1::now);
@@ -152,6 +163,7 @@ final class FormerChannels {
         table.former(Funded.class, 2, FundedV2.class, FundedV2::now);
         table.former(Event.ShutdownDecided.class, 1, ShutdownDecidedV1.class, ShutdownDecidedV1::now);
         table.former(Event.ShutdownDecided.class, 2, ShutdownDecidedV2.class, ShutdownDecidedV2::now);
+        table.former(PublishedClaim.class, 1, PublishedClaimV1.class, PublishedClaimV1::now);
         table.former(Closing.class, 1, ClosingV1.class, ClosingV1::now);
         table.former(DataLost.class, 1, DataLostV1.class, DataLostV1::now);
         table.former(OnChain.class, 1, OnChainV1.class, OnChainV1::now);

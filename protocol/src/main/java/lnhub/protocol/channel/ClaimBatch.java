@@ -384,8 +384,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return parent.isPresent() && parent.equals(state.transaction()) && ClaimWeight.of(state) > 0;
     }
 
-    boolean canOutbid(PublishedClaim published) {
-        return published.feeSat() + relayFeeSat() <= budgetSat;
+    boolean canOutbid(long feeSat) {
+        return feeSat + relayFeeSat() <= budgetSat;
     }
 
     /** What a transaction must pay more than the one that it replaces (BIP 125, rule 4). */

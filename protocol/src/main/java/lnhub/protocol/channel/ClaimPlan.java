@@ -56,8 +56,7 @@ final class ClaimPlan {
             List<Claim> claims = published.outputs().stream().map(byOutPoint::get).toList();
             if (!claims.contains(null)) {
                 published.outputs().forEach(byOutPoint::remove);
-                boolean separated = isBlocked(claims, published, nextHeight)
-                        && separate(published, claims, open, nextHeight);
+                boolean separated = isBlocked(claims, published, nextHeight) && separate(published, claims, nextHeight);
                 if (!separated && !part(published, claims, nextHeight)) {
                     List<Claim> free = free(published, claims);
                     improve(published, ClaimBatch.of(free, nextHeight));
@@ -131,8 +130,8 @@ final class ClaimPlan {
      * The first part replaces what took them together, if that is in the mempool. It is not where somebody
      * else's transaction is that takes one of them.
      */
-    private boolean separate(PublishedClaim published, List<Claim> claims, List<Claim> open, int nextHeight) {
-        List<List<Claim>> parts = rivals().separated(claims, published, open, nextHeight);
+    private boolean separate(PublishedClaim published, List<Claim> claims, int nextHeight) {
+        List<List<Claim>> parts = rivals().separated(claims, published, nextHeight);
         if (parts.size() == 1) {
             return false;
         }
@@ -140,7 +139,7 @@ final class ClaimPlan {
         long rate = Math.max(first.rate(0, script, context), raised(published, first, 0));
         List<Bytes32> replaces = List.of(published.txid());
         boolean mayBeGone = rivals().hasAny(published.outputs()) || isThrownOut(published);
-        boolean fits = first.canOutbid(published);
+        boolean fits = first.canOutbid(published.feeSat());
         Optional<Parting> calm = Parting.afterRival(published, first.claims(), context);
         if (calm.isPresent()
                 && build(calm.get().goOn(), List.of(), calm.get().goOn().rate(0, script, context), 0, replaces)) {
@@ -387,7 +386,8 @@ final class ClaimPlan {
         PublishedClaim claim = new PublishedClaim(built.txid(), transaction,
                 new ArrayList<>(wanted.claims().stream().map(Claim::outPoint).toList()), given, built.feeSat(),
                 minimumFeeSat == 0 ? rate : Math.max(rate, wanted.ratePaidWith(built.feeSat(), given.size())),
-                context.blockHeight());
+                context.blockHeight(), state.claims().stream().filter(former -> replaces.contains(former.txid()))
+                        .mapToLong(PublishedClaim::highestFeeSat).reduce(built.feeSat(), Math::max));
         draft.bind(new Event.ClaimPublished(claim, replaces), new Effect.PublishClaim(
                 new Publication(transaction, wanted.parent(), !given.isEmpty())));
         replaced.addAll(replaces);

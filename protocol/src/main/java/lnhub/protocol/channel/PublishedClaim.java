@@ -15,11 +15,18 @@ import lnhub.protocol.units.Bytes32;
  * @param coins of the wallet that pay its fee
  * @param feeratePerKw what was asked for when it was built, or more where it had to outbid another
  * @param height of the tip when it was published
+ * @param highestFeeSat of this one and those that it has taken the place of: anybody can publish them again
  */
 public record PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins,
-        long feeSat, long feeratePerKw, int height) {
+        long feeSat, long feeratePerKw, int height, long highestFeeSat) {
     /** A replacement is worth its own relay only if it pays noticeably more. */
     private static final int LEAST_RAISE_PERCENT = 10;
+
+    /** One that takes the place of none. */
+    public PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins, long feeSat,
+            long feeratePerKw, int height) {
+        this(txid, transaction, outputs, coins, feeSat, feeratePerKw, height, feeSat);
+    }
 
     /** Whether it spends any of these. */
     boolean spends(OutPoint output) {

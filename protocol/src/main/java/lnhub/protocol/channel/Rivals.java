@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import lnhub.protocol.claims.Batching;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -55,21 +54,16 @@ record Rivals(Map<OutPoint, Bytes32> txids) {
     }
 
     /**
-     * What one transaction took, output by output, the most valuable first. Not HTLCs of which none
-     * could outbid it: a rival can go, and the peer publish ours again, which would pin them at no cost to him. Nor
-     * those that have left a rival behind: they may have begun anew for far less than what he can publish again.
-     *
-     * @param open all claims: once a block has taken one, nothing that had it comes back
+     * What one transaction took, output by output, the most valuable first. Not HTLCs of which none could outbid it, or
+     * a dearer one before it: a rival can go, and the peer publish ours again, which would pin them at no cost to him.
      */
-    List<List<Claim>> separated(List<Claim> claims, PublishedClaim published, List<Claim> open, int nextHeight) {
+    List<List<Claim>> separated(List<Claim> claims, PublishedClaim published, int nextHeight) {
         List<List<Claim>> each = claims.stream().sorted(Comparator.comparingLong(Claim::amountSat).reversed())
                 .map(List::of).toList();
         Claim.Kind kind = claims.getFirst().kind();
-        if (kind == Claim.Kind.HTLC_PREIMAGE && open.stream().anyMatch(other -> !published.spends(other.outPoint())
-                && txids.containsKey(other.outPoint()) && Batching.areAlike(other, claims.getFirst()))) {
-            return apart(claims);
-        }
-        return (kind == Claim.Kind.HTLC_EXPIRED || kind == Claim.Kind.HTLC_PREIMAGE) && hasAny(published.outputs())
-                && !ClaimBatch.of(each.getFirst(), nextHeight).canOutbid(published) ? apart(claims) : each;
+        boolean mayComeBack = hasAny(published.outputs()) || published.highestFeeSat() > published.feeSat();
+        return (kind == Claim.Kind.HTLC_EXPIRED || kind == Claim.Kind.HTLC_PREIMAGE) && mayComeBack
+                && !ClaimBatch.of(each.getFirst(), nextHeight).canOutbid(published.highestFeeSat()) ? apart(claims)
+                : each;
     }
 }

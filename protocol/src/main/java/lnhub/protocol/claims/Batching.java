@@ -94,11 +94,6 @@ public final class Batching {
         return fixed || claim.amountSat() * 1000 > claim.weight() * feeratePerKw;
     }
 
-    /** Whether they may have been in one transaction, while neither was due. */
-    public static boolean areAlike(Claim one, Claim other) {
-        return one.kind() == other.kind() && worth(one) == worth(other);
-    }
-
     private void addAll(List<Claim> ready) {
         Map<Group, List<Claim>> groups = new LinkedHashMap<>();
         for (Claim claim : ready) {
