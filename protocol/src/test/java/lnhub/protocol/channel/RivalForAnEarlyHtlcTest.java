@@ -98,6 +98,32 @@ class RivalForAnEarlyHtlcTest {
                 .as("what else the peer can take back").isZero();
     }
 
+    /**
+     * An older claim of the hub was seen, so all have a rival, and those that he takes are worth more: the others begin
+     * anew. Then he takes his one by one, and none of these can outbid the claim that he puts back.
+     */
+    @Test
+    void theyStillDoWhereTheyWereTheLesserPart() {
+        close(10 * HTLC_SAT, id -> id <= HTLCS / 2 ? 0 : 24);
+        hub.end.node.soonPerKw = SPIKE_PER_KW / 3;
+        hub.asleepUntil = EXPIRY - 2;
+        chained.mine(EXPIRY - 1 - ledger.height());
+        PublishedClaim older = ((OnChain) hub.end.state()).claims().getFirst();
+        chained.mine(1);
+        List<OutPoint> early = expired();
+        putBack(older, early);
+        older.outputs().forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, older.transaction())));
+        take(early);
+        ledger.forget(pins.getLast());
+        early.forEach(output -> take(List.of(output)));
+        putBack(older, early);
+
+        chained.mine(24);
+
+        assertThat(expired().stream().filter(output -> !early.contains(output)).count())
+                .as("what else the peer can take back").isZero();
+    }
+
     /** @param untouched how many of those that have expired he leaves alone */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
@@ -169,6 +195,20 @@ class RivalForAnEarlyHtlcTest {
         hub.end.node.feeratePerKw = CALM_PER_KW;
         chained.mine(1);
         ledger.fullBelowPerKw = SPIKE_PER_KW;
+    }
+
+    private void take(List<OutPoint> outputs) {
+        Bytes rival = pin(outputs);
+        ledger.publish(List.of(rival));
+        outputs.forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, rival)));
+    }
+
+    /** He outbids what takes these, and replaces his own claim before the hub has seen it. */
+    private void putBack(PublishedClaim claim, List<OutPoint> expired) {
+        pins.forEach(ledger::forget);
+        assertThat(ledger.publish(List.of(pin(expired)))).isEmpty();
+        ledger.forget(pins.getLast());
+        assertThat(ledger.publish(List.of(claim.transaction()))).isEmpty();
     }
 
     private Bytes pin(List<OutPoint> outputs) {
