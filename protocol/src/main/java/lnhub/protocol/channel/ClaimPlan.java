@@ -383,10 +383,10 @@ final class ClaimPlan {
             return false;
         }
         Bytes transaction = built.signed(context.signer()::signClaim);
-        PublishedClaim claim = new PublishedClaim(built.txid(), transaction,
-                new ArrayList<>(wanted.claims().stream().map(Claim::outPoint).toList()), given, built.feeSat(),
+        List<OutPoint> outputs = new ArrayList<>(wanted.claims().stream().map(Claim::outPoint).toList());
+        PublishedClaim claim = new PublishedClaim(built.txid(), transaction, outputs, given, built.feeSat(),
                 minimumFeeSat == 0 ? rate : Math.max(rate, wanted.ratePaidWith(built.feeSat(), given.size())),
-                context.blockHeight(), state.claims().stream().filter(former -> replaces.contains(former.txid()))
+                context.blockHeight(), state.claims().stream().filter(old -> outputs.stream().anyMatch(old::spends))
                         .mapToLong(PublishedClaim::highestFeeSat).reduce(built.feeSat(), Math::max));
         draft.bind(new Event.ClaimPublished(claim, replaces), new Effect.PublishClaim(
                 new Publication(transaction, wanted.parent(), !given.isEmpty())));

@@ -15,7 +15,7 @@ import lnhub.protocol.units.Bytes32;
  * @param coins of the wallet that pay its fee
  * @param feeratePerKw what was asked for when it was built, or more where it had to outbid another
  * @param height of the tip when it was published
- * @param highestFeeSat of this one and those that it has taken the place of: anybody can publish them again
+ * @param highestFeeSat of this one and those that had its outputs before: anybody can publish them again
  */
 public record PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins,
         long feeSat, long feeratePerKw, int height, long highestFeeSat) {
