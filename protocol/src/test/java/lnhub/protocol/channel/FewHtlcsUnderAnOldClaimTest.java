@@ -1,0 +1,113 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.TestChain;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The hub, Bob, takes many HTLCs together with their preimages, and no block has that when most of them expire. The
+ * peer is seen to take those one by one, so the hub's claims part. Then he publishes the old one again: all its HTLCs
+ * together could outbid it, but none of the parts.
+ */
+@Tag("found")
+class FewHtlcsUnderAnOldClaimTest {
+    private static final int EXPIRY = TestNode.HEIGHT + 60;
+    private static final int LATER = 24;
+    private static final int HTLCS = 30;
+    private static final long HTLC_SAT = 300_000;
+    private static final int CALM_PER_KW = 2_500;
+    private static final int SPIKE_PER_KW = 50_000;
+    private static final long PIN_SAT = 1_000_000;
+
+    private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
+    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, TestWallet.AMPLE,
+            ChannelPolicy.DEFAULT, 0);
+    private final ChainEnd hub = chained.bob;
+    private final List<PublishedClaim> published = new ArrayList<>();
+
+    @ParameterizedTest
+    @CsvSource({"true, 16, false", "true, 16, true", "false, 28, false", "false, 28, true"})
+    void thoseThatHaveTimeAreSaved(boolean hubCloses, int earlyHtlcs, boolean putBack) {
+        close(hubCloses ? hub : chained.alice, earlyHtlcs);
+        List<OutPoint> early = expired();
+        PublishedClaim old = published.stream()
+                .filter(claim -> !early.containsAll(claim.outputs()) && early.stream().anyMatch(claim::spends))
+                .max(Comparator.comparingLong(PublishedClaim::feeSat)).orElseThrow();
+        List<Bytes32> pins = early.stream().map(this::take).toList();
+        ledger.pin(Set.copyOf(pins));
+        if (putBack) {
+            pins.forEach(ledger::forget);
+            putBack(old);
+        }
+
+        ledger.fullBelowPerKw = old.feeratePerKw() * 3 / 2;
+        hub.end.node.soonPerKw = (int) ledger.fullBelowPerKw;
+        chained.mine(LATER);
+
+        assertThat(expired().stream().filter(output -> !early.contains(output)).count() * HTLC_SAT)
+                .as("what else the peer can take back").isZero();
+    }
+
+    private void close(ChainEnd closer, int earlyHtlcs) {
+        hub.earn(100);
+        hub.listener = effect -> published.addAll(claims());
+        chained.pair.hold = true;
+        for (int id = 0; id < HTLCS; id++) {
+            chained.pair.pay(chained.alice.end, id + 1, HTLC_SAT * 1000, EXPIRY + (id < earlyHtlcs ? 0 : LATER));
+        }
+        chained.pair.exchange();
+        chained.pair.disconnect();
+        for (int id = 0; id < HTLCS; id++) {
+            hub.tell(new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty()));
+        }
+        chained.mine(EXPIRY - 30 - ledger.height());
+        closer.tell(new Command.ForceClose("test"));
+        chained.alice.mute = true;
+        hub.end.node.feeratePerKw = CALM_PER_KW;
+        chained.mine(1);
+        ledger.fullBelowPerKw = SPIKE_PER_KW;
+        hub.end.node.soonPerKw = SPIKE_PER_KW / 3;
+        hub.asleepUntil = EXPIRY - 1;
+        chained.mine(EXPIRY - ledger.height());
+    }
+
+    private Bytes32 take(OutPoint output) {
+        Bytes rival = chained.rival(chained.alice, List.of(output), 2 * PIN_SAT, PIN_SAT);
+        ledger.publish(List.of(rival));
+        hub.tell(new Command.OutputSpentUnconfirmed(output, rival));
+        return ChainTransaction.parse(rival).txid();
+    }
+
+    /** It outbids the cheap claim of those that have time. */
+    private void putBack(PublishedClaim old) {
+        Bytes signed = old.coins().isEmpty() ? old.transaction()
+                : TestChain.signCoins(old.transaction(), hub.end.node.key, chained.book::paidSat);
+        assertThat(ledger.publish(List.of(signed))).isEmpty();
+        old.outputs().forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, signed)));
+    }
+
+    private List<PublishedClaim> claims() {
+        return hub.end.state() instanceof OnChain state ? state.claims() : List.of();
+    }
+
+    private List<OutPoint> expired() {
+        List<Claim> open = hub.end.state() instanceof OnChain state
+                ? ChainClaims.of(state, hub.end.node.signer(hub.end.ref)).orElseThrow().open() : List.of();
+        return open.stream().filter(claim -> claim.isContested(ledger.height() + 1)).map(Claim::outPoint).toList();
+    }
+}
