@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,15 +55,19 @@ import org.junit.jupiter.api.Timeout;
 class ConnectionActorTest {
     private static final Bytes32 CHAIN = Hashes.sha256(new byte[] {1});
     private static final Bytes32 CHANNEL_ID = Hashes.sha256(new byte[] {2});
-    private static final PublicKey PEER = PrivateKey.wrap(CHANNEL_ID.toArray()).publicKey();
-    private static final ChannelRef REF = new ChannelRef(Hashes.sha256(new byte[] {3}));
     private static final Shutdown SOMETHING = new Shutdown(CHANNEL_ID, Bytes.EMPTY, TlvStream.EMPTY);
+    /** Each test has a channel and a peer of its own: the connection of an earlier one may still be speaking. */
+    private static final AtomicInteger TESTS = new AtomicInteger();
+    private static final Map<String, TestProbe<ChannelCommand>> CHANNELS = new ConcurrentHashMap<>();
+    private static final Map<String, TestProbe<PeerCommand>> PEERS = new ConcurrentHashMap<>();
 
     private static ActorSystem<Void> system;
     private static ActorTestKit kit;
-    private static TestProbe<ChannelCommand> channel;
-    private static TestProbe<PeerCommand> peer;
 
+    private final ChannelRef ref = new ChannelRef(Hashes.sha256(new byte[] {3, (byte) TESTS.incrementAndGet()}));
+    private final PublicKey nodeId = PrivateKey.wrap(ref.value().toArray()).publicKey();
+    private final TestProbe<ChannelCommand> channel = kit.createTestProbe();
+    private final TestProbe<PeerCommand> peer = kit.createTestProbe();
     private final BlockingQueue<Object> socket = new LinkedBlockingQueue<>();
     private final Connections connections = new Connections(anybody -> true);
     private final AtomicInteger turnsOver = new AtomicInteger();
@@ -73,11 +78,9 @@ class ConnectionActorTest {
     static void startSystem() throws Exception {
         system = TestClusters.ofOne();
         kit = ActorTestKit.create(system);
-        channel = kit.createTestProbe();
-        peer = kit.createTestProbe();
         ClusterSharding sharding = ClusterSharding.get(system);
-        sharding.init(Entity.of(Entities.CHANNEL, entity -> toldTo(channel)));
-        sharding.init(Entity.of(Entities.PEER, entity -> toldTo(peer)));
+        sharding.init(Entity.of(Entities.CHANNEL, entity -> toldTo(CHANNELS.get(entity.getEntityId()))));
+        sharding.init(Entity.of(Entities.PEER, entity -> toldTo(PEERS.get(entity.getEntityId()))));
     }
 
     private static <T> Behavior<T> toldTo(TestProbe<T> probe) {
@@ -94,12 +97,14 @@ class ConnectionActorTest {
 
     @BeforeEach
     void start() throws Exception {
+        CHANNELS.put(ref.toHex(), channel);
+        PEERS.put(nodeId.toHex(), peer);
         ConnectionServices services = new ConnectionServices(InitMessages.OURS, CHAIN,
                 kit.<GossipCommand>createTestProbe().ref(), Duration.ofHours(1), connections, (peer, next) -> {
                     next.run();
                     return turnsOver::incrementAndGet;
                 });
-        connection = kit.spawn(ConnectionActor.create(new FakeSocket(PEER, socket, () -> bytesSent), services,
+        connection = kit.spawn(ConnectionActor.create(new FakeSocket(nodeId, socket, () -> bytesSent), services,
                 new Entities(ClusterSharding.get(system))));
         Init init = new Init(InitMessages.OURS, List.of(CHAIN), TlvStream.EMPTY);
         connection.tell(new ConnectionCommand.Received(init, 0));
@@ -115,7 +120,7 @@ class ConnectionActorTest {
 
     private ActorRef<PeerCommand> attach() {
         ActorRef<PeerCommand> entity = kit.spawn(Behaviors.ignore());
-        connection.tell(new ConnectionCommand.Attach(Map.of(CHANNEL_ID, REF), entity));
+        connection.tell(new ConnectionCommand.Attach(Map.of(CHANNEL_ID, ref), entity));
         return entity;
     }
 
@@ -137,11 +142,11 @@ class ConnectionActorTest {
     @Test
     void whatAChannelSaysGoesOutAsLongAsNothingIsMissing() throws Exception {
         attach();
-        connection.tell(new ConnectionCommand.FromChannel(REF, 1, SOMETHING));
-        connection.tell(new ConnectionCommand.FromChannel(REF, 2, SOMETHING));
+        connection.tell(new ConnectionCommand.FromChannel(ref, 1, SOMETHING));
+        connection.tell(new ConnectionCommand.FromChannel(ref, 2, SOMETHING));
         assertThat(List.of(next(), next())).containsOnly(SOMETHING);
         assertThat(turnsOver).as("whether the next peer has its turn").hasValue(1);
-        connection.tell(new ConnectionCommand.FromChannel(REF, 4, SOMETHING));
+        connection.tell(new ConnectionCommand.FromChannel(ref, 4, SOMETHING));
         assertThat(next()).asString().startsWith("closed: messages of a channel were lost");
     }
 
@@ -154,7 +159,7 @@ class ConnectionActorTest {
         connection.tell(new ConnectionCommand.Received(warning, 0));
         hear(1);
         assertThat(heard().number()).isEqualTo(1);
-        connection.tell(new ConnectionCommand.FromChannel(REF, 1, SOMETHING));
+        connection.tell(new ConnectionCommand.FromChannel(ref, 1, SOMETHING));
         assertThat(next()).isEqualTo(SOMETHING);
         connection.tell(new ConnectionCommand.Received(warning, 0));
         connection.tell(new ConnectionCommand.Received(warning, 0));
@@ -173,11 +178,11 @@ class ConnectionActorTest {
         assertThat(count).isEqualTo(new ChannelCommand.Count(connection, 2));
         heartbeat();
         channel.expectMessage(count);
-        connection.tell(new ConnectionCommand.Counted(REF, 0, 2));
+        connection.tell(new ConnectionCommand.Counted(ref, 0, 2));
         heartbeat();
         hear(1);
         assertThat(heard().number()).as("no more counting in between").isEqualTo(3);
-        connection.tell(new ConnectionCommand.Counted(REF, 1, 3));
+        connection.tell(new ConnectionCommand.Counted(ref, 1, 3));
         Object last = next();
         while (last instanceof Message) {
             last = next();
@@ -201,7 +206,7 @@ class ConnectionActorTest {
         attach();
         hear(1);
         heard();
-        connection.tell(new ConnectionCommand.Route(CHANNEL_ID, REF));
+        connection.tell(new ConnectionCommand.Route(CHANNEL_ID, ref));
         channel.expectMessage(Duration.ofSeconds(60), new ChannelCommand.Count(connection, 1));
     }
 
@@ -209,12 +214,12 @@ class ConnectionActorTest {
     void theConnectionEndsWithTheProcessOfAChannelOrOfThePeer() throws Exception {
         ActorRef<PeerCommand> entity = attach();
         ActorRef<ChannelCommand> ended = kit.spawn(Behaviors.<ChannelCommand>ignore());
-        connection.tell(new ConnectionCommand.Speaks(REF, ended));
-        connection.tell(new ConnectionCommand.Leaves(REF));
+        connection.tell(new ConnectionCommand.Speaks(ref, ended));
+        connection.tell(new ConnectionCommand.Leaves(ref));
         ActorRef<ChannelCommand> speaking = kit.spawn(Behaviors.<ChannelCommand>ignore());
-        connection.tell(new ConnectionCommand.Speaks(REF, speaking));
+        connection.tell(new ConnectionCommand.Speaks(ref, speaking));
         kit.stop(ended);
-        connection.tell(new ConnectionCommand.FromChannel(REF, 1, SOMETHING));
+        connection.tell(new ConnectionCommand.FromChannel(ref, 1, SOMETHING));
         assertThat(next()).as("one that has left may end").isEqualTo(SOMETHING);
         kit.stop(speaking);
         assertThat(next()).asString().startsWith("closed: a process");
@@ -292,7 +297,7 @@ class ConnectionActorTest {
         connection.tell(new ConnectionCommand.Attach(Map.of(), entity));
         assertThat(List.of(next(), next())).last().asString().startsWith("closed: no room");
         assertThat(turnsOver).as("whether the next peer has its turn, though this one may not hang up").hasValue(1);
-        connection.tell(new ConnectionCommand.Attach(Map.of(CHANNEL_ID, REF), entity));
+        connection.tell(new ConnectionCommand.Attach(Map.of(CHANNEL_ID, ref), entity));
         hear(1);
         assertThat(heard().number()).isEqualTo(1);
     }
@@ -350,7 +355,7 @@ class ConnectionActorTest {
         connection.tell(new ConnectionCommand.Heartbeat());
         connection.tell(new ConnectionCommand.Heartbeat());
         assertThat(next()).isInstanceOf(Ping.class);
-        connection.tell(new ConnectionCommand.Consumed(REF, 4_096));
+        connection.tell(new ConnectionCommand.Consumed(ref, 4_096));
         assertThat(next()).isEqualTo("resume");
         connection.tell(new ConnectionCommand.Heartbeat());
         connection.tell(new ConnectionCommand.Received(new Ping(1, 0), 0));
@@ -368,9 +373,9 @@ class ConnectionActorTest {
         attach();
         hear(4_096);
         assertThat(next()).isEqualTo("pause");
-        connection.tell(new ConnectionCommand.Consumed(REF, 2_048));
-        connection.tell(new ConnectionCommand.Consumed(REF, 2_000));
-        connection.tell(new ConnectionCommand.Consumed(REF, 2_049));
+        connection.tell(new ConnectionCommand.Consumed(ref, 2_048));
+        connection.tell(new ConnectionCommand.Consumed(ref, 2_000));
+        connection.tell(new ConnectionCommand.Consumed(ref, 2_049));
         assertThat(next()).isEqualTo("resume");
         for (int i = 0; i < 4_096; i++) {
             heard();
