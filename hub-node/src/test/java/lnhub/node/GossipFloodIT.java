@@ -23,10 +23,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** One stranger keeps gossip busy with the answer that he is asked for, and says much more meanwhile. */
 @Timeout(600)
 @Tag("proof")
+@Isolated("it measures the heap, which all tests share")
 class GossipFloodIT {
     private static final int REPLIES = 1_999;
     private static final int IDS = 8_000;

@@ -10,11 +10,13 @@ import lnhub.protocol.wire.MessageCodec;
 import lnhub.protocol.wire.QueryChannelRange;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * An answer waits for as long as its peer leaves a little unread, and only that little counts as what a stranger holds.
  * His query, which in memory can be many times what it was on the wire, must not wait with it.
  */
+@Isolated("it measures the heap, which all tests share")
 class WaitingQueryTest extends GossipFixture {
     private static final int STRANGERS = 300;
     /** As many as a message may have, and as long as fit into it. */

@@ -41,10 +41,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** A peer that says much while nobody listens: its entity has its turn later, or its channel sleeps. */
 @Timeout(300)
+@Isolated("it measures the heap and counts lines of the log, which all tests share")
 class LongMessagesTest {
     private static final int LONGEST = 65_000;
     private static final Bytes32 ID = Hashes.sha256(new byte[] {1});
