@@ -29,11 +29,13 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** A wallet that takes its time has one coin: it is for the claim that a channel asks for first. */
+@Isolated("it counts lines of the log, which all tests share")
 class FirstAskedFirstTest {
     private static final Bytes32 DUE = Bytes32.fromHex("a1".repeat(32));
     private static final Bytes32 EXPIRED = Bytes32.fromHex("a2".repeat(32));
