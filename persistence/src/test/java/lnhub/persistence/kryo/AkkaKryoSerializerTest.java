@@ -15,6 +15,7 @@ import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
 import com.typesafe.config.ConfigFactory;
 import java.io.NotSerializableException;
+import java.time.Duration;
 import lnhub.protocol.wire.Ping;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class AkkaKryoSerializerTest {
         Ask read = (Ask) akka.deserialize(bytes, serializer.identifier(), manifest).get();
         assertThat(read).isEqualTo(ask);
         read.replyTo().tell(read.ping());
-        probe.expectMessage(new Ping(1, 2));
+        probe.expectMessage(Duration.ofSeconds(60), new Ping(1, 2));
         assertThatThrownBy(() -> serializer.fromBinary(bytes, "601.1"))
                 .isInstanceOf(NotSerializableException.class).hasMessageContaining("(600)");
         assertThatThrownBy(() -> serializer.fromBinary(new byte[] {1, 2, 3}, "600.1"))
