@@ -47,6 +47,7 @@ class ManyConnectionsOfOnePeerTest {
 
     private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("""
             akka.actor.provider = cluster
+            akka.coordinated-shutdown.run-by-actor-system-terminate = off
             akka.actor.testkit.typed { default-timeout = 60 s, system-shutdown-default = 60 s }
             akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
             """));
