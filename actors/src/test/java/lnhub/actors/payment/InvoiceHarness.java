@@ -35,8 +35,9 @@ abstract class InvoiceHarness {
     static final ChannelRef CHANNEL = channel(1);
     static final long AMOUNT = 100_000;
 
-    final AtomicInteger passivations = new AtomicInteger();
-    final List<InvoiceView> news = new CopyOnWriteArrayList<>();
+    /** Each test has its own counter and list: the entity of an earlier one may still be at work. */
+    AtomicInteger passivations;
+    List<InvoiceView> news;
     Fixtures.Clock clock;
     Fixtures.Channels channels;
     TestProbe<InvoiceAnswer> answers;
@@ -54,8 +55,8 @@ abstract class InvoiceHarness {
         clock = new Fixtures.Clock();
         channels = new Fixtures.Channels();
         answers = kit.createTestProbe();
-        passivations.set(0);
-        news.clear();
+        passivations = new AtomicInteger();
+        news = new CopyOnWriteArrayList<>();
         invoice = issue(AMOUNT);
         preimage = invoice.preimage().orElseThrow();
         entity = spawn();

@@ -42,13 +42,14 @@ abstract class PaymentHarness {
 
     Fixtures.Clock clock;
     Fixtures.Channels channels;
-    final Queue<RouteFinder.Answer> routes = new ConcurrentLinkedQueue<>();
-    final Queue<Avoided> avoided = new ConcurrentLinkedQueue<>();
-    final Queue<RouteFinder.Wanted> wanted = new ConcurrentLinkedQueue<>();
+    /** Each test has its own queues, list and counters: the entity of an earlier one may still be at work. */
+    Queue<RouteFinder.Answer> routes;
+    Queue<Avoided> avoided;
+    Queue<RouteFinder.Wanted> wanted;
     private final SecretSource secrets = Fixtures.secrets();
-    final List<PaymentView> news = new CopyOnWriteArrayList<>();
-    final AtomicInteger wakes = new AtomicInteger();
-    final AtomicInteger passivations = new AtomicInteger();
+    List<PaymentView> news;
+    AtomicInteger wakes;
+    AtomicInteger passivations;
     TestProbe<PaymentAnswer> answers;
     final TestRoute route = TestRoute.of(3, 1, AMOUNT);
     final TestRoute other = TestRoute.of(3, 2, AMOUNT);
@@ -68,12 +69,12 @@ abstract class PaymentHarness {
         clock = new Fixtures.Clock();
         channels = new Fixtures.Channels();
         answers = kit.createTestProbe();
-        news.clear();
-        routes.clear();
-        avoided.clear();
-        wanted.clear();
-        wakes.set(0);
-        passivations.set(0);
+        news = new CopyOnWriteArrayList<>();
+        routes = new ConcurrentLinkedQueue<>();
+        avoided = new ConcurrentLinkedQueue<>();
+        wanted = new ConcurrentLinkedQueue<>();
+        wakes = new AtomicInteger();
+        passivations = new AtomicInteger();
         searchesHang = false;
         searching = new CompletableFuture<>();
         preimage = Hashes.sha256(Fixtures.bytes(PREIMAGES.incrementAndGet()).unsafeArray());
@@ -84,13 +85,16 @@ abstract class PaymentHarness {
     ActorRef<PaymentCommand> spawn(int maxAttempts) {
         PaymentPorts.Settings settings = new PaymentPorts.Settings(maxAttempts, Duration.ofSeconds(30),
                 Duration.ofSeconds(5));
-        RouteFinder finder = wanted -> {
-            avoided.add(wanted.avoided());
-            this.wanted.add(wanted);
+        Queue<Avoided> ownAvoided = avoided;
+        Queue<RouteFinder.Wanted> ownWanted = wanted;
+        Queue<RouteFinder.Answer> ownRoutes = routes;
+        RouteFinder finder = search -> {
+            ownAvoided.add(search.avoided());
+            ownWanted.add(search);
             if (searchesHang) {
                 return searching;
             }
-            RouteFinder.Answer answer = routes.poll();
+            RouteFinder.Answer answer = ownRoutes.poll();
             return CompletableFuture.completedFuture(
                     answer == null ? new RouteFinder.Answer.None(PaymentFailure.NO_ROUTE) : answer);
         };
