@@ -386,8 +386,7 @@ final class ClaimPlan {
         List<OutPoint> outputs = new ArrayList<>(wanted.claims().stream().map(Claim::outPoint).toList());
         PublishedClaim claim = new PublishedClaim(built.txid(), transaction, outputs, given, built.feeSat(),
                 minimumFeeSat == 0 ? rate : Math.max(rate, wanted.ratePaidWith(built.feeSat(), given.size())),
-                context.blockHeight(), state.claims().stream().filter(old -> outputs.stream().anyMatch(old::spends))
-                        .mapToLong(PublishedClaim::highestFeeSat).reduce(built.feeSat(), Math::max));
+                context.blockHeight()).after(state.claims());
         draft.bind(new Event.ClaimPublished(claim, replaces), new Effect.PublishClaim(
                 new Publication(transaction, wanted.parent(), !given.isEmpty())));
         replaced.addAll(replaces);

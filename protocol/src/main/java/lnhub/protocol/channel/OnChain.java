@@ -187,8 +187,13 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 && claims.stream().noneMatch(claim -> claim.txid().equals(transaction.txid()));
         Link rivalled = news ? link.rivalled(ChainClaims.takenBy(transaction, spent.output(), this, context.signer()),
                 transaction.txid()) : link;
-        Enforcement enforcement =
-                new Enforcement(this, new DecisionDraft(rivalled), context).seen(spent.transaction());
+        DecisionDraft draft = new DecisionDraft(rivalled);
+        if (news) {
+            OldClaim.takenUp(transaction, this, context).ifPresent(draft::event);
+        }
+        Enforcement enforcement = new Enforcement((OnChain) draft.applyTo(this), draft, context);
+        enforcement.releaseFormer(claims);
+        enforcement.seen(spent.transaction());
         return news ? enforcement.advance() : enforcement.decision();
     }
 

@@ -3,6 +3,7 @@ package lnhub.protocol.claims;
 import java.util.List;
 import java.util.OptionalInt;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -58,6 +59,16 @@ public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, Li
             }
         }
         return OptionalInt.empty();
+    }
+
+    /** One of our claims as it was before the wallet signed these coins. */
+    public Bytes beforeSigning(List<OutPoint> coins) {
+        TransactionForm form = new TransactionForm(
+                inputs.stream().map(input -> new TransactionForm.Input(input.outPoint, input.sequence)).toList(),
+                outputs.stream().map(paid -> new TransactionOutput(paid.amountSat, paid.scriptPubkey)).toList(),
+                lockTime);
+        return form.signed(inputs.stream()
+                .map(input -> coins.contains(input.outPoint) ? List.<Bytes>of() : input.witness).toList());
     }
 
     /** Whether it spends nothing but creates a block's reward, which matures only after 100 blocks. */

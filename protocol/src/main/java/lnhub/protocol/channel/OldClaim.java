@@ -1,0 +1,60 @@
+package lnhub.protocol.channel;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+
+/**
+ * A claim of ours that is in the mempool again, in the place of those that followed it: whoever has seen it can
+ * publish it once what had replaced it is gone. Its outputs may have parted since, and no part may be able to outbid
+ * the fee of all (BIP 125, rule 3). So it is our claim again, and is raised as before.
+ */
+final class OldClaim {
+    private OldClaim() {
+    }
+
+    /** Empty for what is not ours, and where one of ours pays more: that takes its place, or has taken it already. */
+    static Optional<Event.ClaimPublished> takenUp(ChainTransaction seen, OnChain state, Context context) {
+        List<OutPoint> inputs = seen.inputs().stream().map(ChainTransaction.Input::outPoint).toList();
+        List<PublishedClaim> parts = state.claims().stream().filter(claim -> claim.spendsAny(inputs)).toList();
+        if (parts.isEmpty() || !paysAsOurs(seen, parts.getFirst())) {
+            return Optional.empty();
+        }
+        Map<OutPoint, Claim> open = ChainClaims.of(state, context.signer()).map(ChainClaims::open).orElse(List.of())
+                .stream().collect(Collectors.toMap(Claim::outPoint, claim -> claim));
+        Map<OutPoint, FeeInput> known = parts.stream().flatMap(PublishedClaim::allCoins)
+                .collect(Collectors.toMap(FeeInput::outPoint, coin -> coin, (coin, same) -> coin));
+        List<Claim> claims = inputs.stream().map(open::get).filter(Objects::nonNull).toList();
+        List<FeeInput> coins = inputs.stream().map(known::get).filter(Objects::nonNull).toList();
+        if (claims.size() < 2 || claims.size() + coins.size() < inputs.size()) {
+            return Optional.empty();
+        }
+        ClaimBatch batch = ClaimBatch.of(claims, context.blockHeight() + 1);
+        long feeSat = claims.stream().mapToLong(Claim::amountSat).sum()
+                + coins.stream().mapToLong(FeeInput::amountSat).sum()
+                - seen.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+        if (batch.needsCoins() == coins.isEmpty() || parts.stream().anyMatch(part -> part.feeSat() >= feeSat)) {
+            return Optional.empty();
+        }
+        PublishedClaim old = new PublishedClaim(seen.txid(),
+                seen.beforeSigning(coins.stream().map(FeeInput::outPoint).toList()),
+                claims.stream().map(Claim::outPoint).toList(), coins, feeSat,
+                batch.ratePaidWith(feeSat, coins.size()), context.blockHeight());
+        return Optional.of(new Event.ClaimPublished(old.after(parts),
+                parts.stream().map(PublishedClaim::txid).toList()));
+    }
+
+    /** What spends a coin of ours is ours; what pays for itself, if all goes where our claims go. */
+    private static boolean paysAsOurs(ChainTransaction seen, PublishedClaim ours) {
+        Bytes script = ChainTransaction.parse(ours.transaction()).outputs().getLast().scriptPubkey();
+        return !ours.coins().isEmpty()
+                || seen.outputs().size() == 1 && seen.outputs().getFirst().scriptPubkey().equals(script);
+    }
+}
