@@ -71,7 +71,8 @@ final class StreamWatch {
     Look looked(Looked answer) {
         waiting = false;
         if (answer.failure().isPresent() && ++failures >= FAILURES) {
-            throw Refusals.unavailable("what has begun goes on, but cannot be followed: "
+            // Clients repeat by themselves what is unavailable, and would open a second channel.
+            throw new Refused(Refused.Code.DEADLINE_EXCEEDED, "what has begun goes on, but cannot be followed: "
                     + StageFailure.cause(answer.failure().get()).getMessage());
         }
         Look look = answer.look().orElse(Look.NOTHING);
