@@ -161,10 +161,20 @@ final class WalletLedger {
     /** What was listed before the start, after the last block that is not read again, is absent until it is seen. */
     void recall(int height) {
         listener.recall(height, (tx, payment) -> {
-            Entry entry = new Entry(tx);
-            entry.payment = payment;
-            index(entry);
+            if (!hasMinedCoin(tx)) {
+                Entry entry = new Entry(tx);
+                entry.payment = payment;
+                index(entry);
+            }
         });
+    }
+
+    /**
+     * Of an old transaction only its coins are known, and its block is not read again: they would never come back. The
+     * list may have missed that block, and bitcoind tells of old transactions when it gets their blocks once more.
+     */
+    private boolean hasMinedCoin(ChainTransaction tx) {
+        return outPoints(tx).anyMatch(this::isMined);
     }
 
     /** All blocks are read: of what was recalled and is in none of them only payments stay listed. */
@@ -213,7 +223,8 @@ final class WalletLedger {
 
     /** A later conflicting one replaces an earlier one, as in the mempool; never one that is in a block. */
     void unconfirmed(ChainTransaction tx) {
-        if (!has(tx.txid()) && concernsUs(tx) && rivals(tx).stream().noneMatch(rival -> rival.state == State.MINED)) {
+        if (!has(tx.txid()) && concernsUs(tx) && !hasMinedCoin(tx)
+                && rivals(tx).stream().noneMatch(rival -> rival.state == State.MINED)) {
             rivals(tx).forEach(this::leave);
             move(entry(tx.txid()).orElseGet(() -> new Entry(tx)), State.WAITING, 0);
         }
