@@ -15,6 +15,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,6 +43,19 @@ class FewHtlcsUnderAnOldClaimTest {
     @CsvSource({"true, 16, false", "true, 16, true", "false, 28, false", "false, 28, true"})
     void thoseThatHaveTimeAreSaved(boolean hubCloses, int earlyHtlcs, boolean putBack) {
         close(hubCloses ? hub : chained.alice, earlyHtlcs);
+        assertSaved(putBack);
+    }
+
+    /** A wallet gives another address whenever the channel is read from the database. */
+    @Test
+    void theyAreSavedWhereTheOldClaimPaysToAnotherAddress() {
+        close(chained.alice, 28);
+        hub.end.node.walletScript = Optional.of(hub.end.node.coinScript());
+        hub.restart();
+        assertSaved(true);
+    }
+
+    private void assertSaved(boolean putBack) {
         List<OutPoint> early = expired();
         PublishedClaim old = published.stream()
                 .filter(claim -> !early.containsAll(claim.outputs()) && early.stream().anyMatch(claim::spends))
