@@ -9,7 +9,6 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes;
 
 /**
  * A claim of ours that is in the mempool again, in the place of those that followed it: whoever has seen it can
@@ -24,7 +23,7 @@ final class OldClaim {
     static Optional<Event.ClaimPublished> takenUp(ChainTransaction seen, OnChain state, Context context) {
         List<OutPoint> inputs = seen.inputs().stream().map(ChainTransaction.Input::outPoint).toList();
         List<PublishedClaim> parts = state.claims().stream().filter(claim -> claim.spendsAny(inputs)).toList();
-        if (parts.isEmpty() || !paysAsOurs(seen, parts.getFirst())) {
+        if (parts.isEmpty()) {
             return Optional.empty();
         }
         Map<OutPoint, Claim> open = ChainClaims.of(state, context.signer()).map(ChainClaims::open).orElse(List.of())
@@ -33,7 +32,7 @@ final class OldClaim {
                 .collect(Collectors.toMap(FeeInput::outPoint, coin -> coin, (coin, same) -> coin));
         List<Claim> claims = inputs.stream().map(open::get).filter(Objects::nonNull).toList();
         List<FeeInput> coins = inputs.stream().map(known::get).filter(Objects::nonNull).toList();
-        if (claims.size() < 2 || claims.size() + coins.size() < inputs.size()) {
+        if (claims.size() < 2 || claims.size() + coins.size() < inputs.size() || !isSignedByUs(seen, claims)) {
             return Optional.empty();
         }
         ClaimBatch batch = ClaimBatch.of(claims, context.blockHeight() + 1);
@@ -51,10 +50,9 @@ final class OldClaim {
                 parts.stream().map(PublishedClaim::txid).toList()));
     }
 
-    /** What spends a coin of ours is ours; what pays for itself, if all goes where our claims go. */
-    private static boolean paysAsOurs(ChainTransaction seen, PublishedClaim ours) {
-        Bytes script = ChainTransaction.parse(ours.transaction()).outputs().getLast().scriptPubkey();
-        return !ours.coins().isEmpty()
-                || seen.outputs().size() == 1 && seen.outputs().getFirst().scriptPubkey().equals(script);
+    /** Where it pays says nothing: the wallet gives another address whenever the channel is read from the database. */
+    private static boolean isSignedByUs(ChainTransaction seen, List<Claim> claims) {
+        return claims.stream().allMatch(claim -> claim.witness()
+                .isShapeOf(seen.inputs().get(seen.inputSpending(claim.outPoint()).orElseThrow()).witness()));
     }
 }
