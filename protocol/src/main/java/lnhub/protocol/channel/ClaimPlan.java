@@ -268,7 +268,9 @@ final class ClaimPlan {
         boolean thrownOut = isThrownOut(published);
         boolean raises = !wanted.isPresigned() && (raises(published, rate) || parts);
         boolean coinsGone = !hasItsCoins(published);
-        boolean outbids = !coinsGone && !(thrownOut && wanted.claims().size() < published.outputs().size());
+        // An old claim that was seen again waits with coins that the wallet may not give any more.
+        boolean outbids = (!coinsGone || rivals().isKnown(published.outputs().getFirst(), published.txid()))
+                && !(thrownOut && wanted.claims().size() < published.outputs().size());
         // Two claims could each keep a coin that is too small for either, and none would be made.
         spendsReserved |= !coinsGone && Math.max(rate, published.feeratePerKw()) >= context.feerates().mempoolMinimum();
         if (isUpToDate() && (raises || coinsGone)) {
@@ -276,7 +278,7 @@ final class ClaimPlan {
             NextChild next = !outbids || thrownOut ? new NextChild(given, rate) : NextChild.of(published, wanted, given,
                     rate, affordable(wanted, given, highest(wanted, given.size())), script);
             if (!build(wanted, next.coins(), next.feeratePerKw(), outbids ? published.feeSat() : 0, replaces)
-                    && outbids && thrownOut) {
+                    && outbids && (thrownOut || coinsGone)) {
                 build(wanted, given, rate, 0, replaces);
             }
         }

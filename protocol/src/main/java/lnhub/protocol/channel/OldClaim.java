@@ -39,7 +39,8 @@ final class OldClaim {
         long feeSat = claims.stream().mapToLong(Claim::amountSat).sum()
                 + coins.stream().mapToLong(FeeInput::amountSat).sum()
                 - seen.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
-        if (batch.needsCoins() == coins.isEmpty() || parts.stream().anyMatch(part -> part.feeSat() >= feeSat)) {
+        if (batch.needsCoins() == coins.isEmpty()
+                || parts.stream().anyMatch(part -> outbids(part, claims, feeSat))) {
             return Optional.empty();
         }
         PublishedClaim old = new PublishedClaim(seen.txid(),
@@ -48,6 +49,12 @@ final class OldClaim {
                 batch.ratePaidWith(feeSat, coins.size()), context.blockHeight());
         return Optional.of(new Event.ClaimPublished(old.after(parts),
                 parts.stream().map(PublishedClaim::txid).toList()));
+    }
+
+    /** A part may have given its coins back: with others it is made anew, for what its own outputs are worth. */
+    private static boolean outbids(PublishedClaim part, List<Claim> claims, long feeSat) {
+        return part.feeSat() >= feeSat
+                && (part.coins().isEmpty() || claims.stream().map(Claim::outPoint).allMatch(part::spends));
     }
 
     /** Where it pays says nothing: the wallet gives another address whenever the channel is read from the database. */
