@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import lnhub.actors.chain.Published;
 import lnhub.protocol.channel.TestLedger;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -134,6 +135,11 @@ abstract class NodeLedger implements TestLedger, AutoCloseable {
     @Override
     public boolean isUnspent(OutPoint output) {
         return call("gettxout", output.txid().reversed().toHex(), output.index(), true).isObject();
+    }
+
+    @Override
+    public List<ChainTransaction> waitingSpends(List<OutPoint> outputs) {
+        return ask(() -> node.unconfirmedSpends(Set.copyOf(outputs)));
     }
 
     @Override

@@ -189,6 +189,8 @@ class OnChainTest {
         chained.alice.end.node.feeratePerKw = 3_000;
         chained.mine(1);
         assertThat(((OnChain) chained.alice.end.state()).claims()).as("what pays for the peer's").hasSize(1);
+        // No wallet gives a coin that the mempool spends.
+        ledger.forget(((OnChain) chained.alice.end.state()).claims().getFirst().txid());
         chained.alice.tell(new Command.ForceClose("test"));
         assertThat(((OnChain) chained.alice.end.state()).claims()).as("what pays for ours").hasSize(1);
     }

@@ -125,6 +125,13 @@ final class SimLedger implements TestLedger {
                 .flatMap(List::stream).noneMatch(entry -> entry.parsed().inputSpending(output).isPresent());
     }
 
+    @Override
+    public List<ChainTransaction> waitingSpends(List<OutPoint> outputs) {
+        return mempool.entries().stream().map(SimMempool.Entry::parsed)
+                .filter(waiting -> outputs.stream().anyMatch(output -> waiting.inputSpending(output).isPresent()))
+                .toList();
+    }
+
     /** The chain with what is in the mempool and would stay there beside these. */
     private TestChain view(Bytes... transactions) {
         Set<Bytes32> without = new HashSet<>();

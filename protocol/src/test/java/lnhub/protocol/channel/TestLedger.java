@@ -23,11 +23,22 @@ public interface TestLedger {
     /** Whether neither a block nor the mempool spends this coin. */
     boolean isUnspent(OutPoint output);
 
-    /** A claim that was handed over, and whose coins are still there, was refused: its channel is told so. */
+    /** What the mempool has that spends any of these. */
+    List<ChainTransaction> waitingSpends(List<OutPoint> outputs);
+
+    /**
+     * A claim that was handed over was refused, and its channel is told so: its coins are still there, or wait in a
+     * claim for something else.
+     */
     default Optional<Command> refusal(Publication claim) {
-        return claim.coins() && claim.walletInputs().stream().allMatch(this::isUnspent)
-                ? Optional.of(new Command.ClaimRefused(ChainTransaction.parse(claim.transaction()).txid()))
-                : Optional.empty();
+        if (!claim.coins()) {
+            return Optional.empty();
+        }
+        ChainTransaction refused = ChainTransaction.parse(claim.transaction());
+        List<ChainTransaction> spends = waitingSpends(claim.walletInputs());
+        boolean inVain = spends.isEmpty() ? claim.walletInputs().stream().allMatch(this::isUnspent) : spends.stream()
+                .anyMatch(spend -> spend.inputSpending(refused.inputs().getFirst().outPoint()).isEmpty());
+        return inVain ? Optional.of(new Command.ClaimRefused(refused.txid())) : Optional.empty();
     }
 
     /** Mines a block with what is in the mempool. @return its transactions without the coinbase, in order */
