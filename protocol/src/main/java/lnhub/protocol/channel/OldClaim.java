@@ -23,12 +23,9 @@ final class OldClaim {
     static Optional<Event.ClaimPublished> takenUp(ChainTransaction seen, OnChain state, Context context) {
         List<OutPoint> inputs = seen.inputs().stream().map(ChainTransaction.Input::outPoint).toList();
         List<PublishedClaim> parts = state.claims().stream().filter(claim -> claim.spendsAny(inputs)).toList();
-        if (parts.isEmpty()) {
-            return Optional.empty();
-        }
         Map<OutPoint, Claim> open = ChainClaims.of(state, context.signer()).map(ChainClaims::open).orElse(List.of())
                 .stream().collect(Collectors.toMap(Claim::outPoint, claim -> claim));
-        Map<OutPoint, FeeInput> known = parts.stream().flatMap(PublishedClaim::allCoins)
+        Map<OutPoint, FeeInput> known = state.claims().stream().flatMap(PublishedClaim::allCoins)
                 .collect(Collectors.toMap(FeeInput::outPoint, coin -> coin, (coin, same) -> coin));
         List<Claim> claims = inputs.stream().map(open::get).filter(Objects::nonNull).toList();
         List<FeeInput> coins = inputs.stream().map(known::get).filter(Objects::nonNull).toList();
