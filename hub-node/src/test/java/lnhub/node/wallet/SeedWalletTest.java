@@ -172,6 +172,26 @@ class SeedWalletTest extends SeedWalletFixture {
         assertThat(get(wallet.balance()).confirmedSat()).isEqualTo(9_000_000 - funded.feeSat());
     }
 
+    /** An operator tries again after a restart; in a cluster the wallet moves with each process that ends. */
+    @Test
+    void findsItsChangeAlsoWhereEachOfThoseWasFollowedByARestart() throws Exception {
+        deposit(10_000_000);
+        for (int i = 0; i < 10; i++) {
+            wallet.feeReserve(() -> 5_000_000);
+            get(wallet.release(get(wallet.fund(FUNDING, 1_000_000, 253)).txid()));
+            restart();
+        }
+        FundedTransaction funded = get(wallet.fund(FUNDING, 1_000_000, 253));
+        regtest.submit(funded.signedTx());
+        regtest.generate(1, TestMoney.SCRIPT);
+
+        wallet.close();
+        kept.delete();
+        wallet = open();
+
+        assertThat(get(wallet.balance()).confirmedSat()).isEqualTo(9_000_000 - funded.feeSat());
+    }
+
     /** Each of them would split a hundred coins off its change, and blocks take them in any order. */
     @Test
     void findsItsChangeAfterManyOpeningsAtOnce() throws Exception {
