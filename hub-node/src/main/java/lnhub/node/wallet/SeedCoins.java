@@ -91,7 +91,7 @@ final class SeedCoins {
     }
 
     private WalletState.Own own() {
-        return new WalletState.Own(keys.next(Branch.EXTERNAL), keys.next(Branch.INTERNAL), keys.next(Branch.CLOSING),
+        return new WalletState.Own(keys.next(Branch.EXTERNAL), keys.nextChange(), keys.next(Branch.CLOSING),
                 readBehind, Optional.ofNullable(recent.peekFirst()).map(old -> new WalletState.Read(old,
                         ledger.confirmedAt(old.height()).stream().map(coin -> new WalletState.Coin(coin.outPoint(),
                                 coin.output(), coin.height(), coin.coinbase())).toList())));

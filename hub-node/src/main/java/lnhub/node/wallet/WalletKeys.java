@@ -149,6 +149,11 @@ final class WalletKeys {
         advance(Branch.INTERNAL, index);
     }
 
+    /** Where change goes on after a restart: at the first key that was not paid, if all that were taken are known. */
+    int nextChange() {
+        return Math.max(unpaidChange, next(Branch.INTERNAL) - GAP);
+    }
+
     Optional<Path> path(Bytes script) {
         return Optional.ofNullable(byScript.get(script));
     }
