@@ -1,0 +1,65 @@
+package lnhub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Context;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import lnhub.ops.command.NodeClient;
+import lnhub.ops.lnrpc.OpenChannelRequest;
+import lnhub.ops.lnrpc.PendingChannelsRequest;
+import lnhub.protocol.wire.OpenChannel;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A peer takes its time until the client has stopped waiting. The operator finds nothing among the pending channels and
+ * asks again, and the peer agrees to all that it was offered.
+ */
+@Timeout(900)
+class RepeatedOpeningIT {
+    private static final long PUSH_SAT = 300_000;
+
+    @Test
+    void whoHasLeftTheStreamAndFindsNoChannelPushesOnce(@TempDir Path folder) throws Exception {
+        pushesOnce(folder, (client, request) -> client.lightning().openChannel(request).next());
+    }
+
+    @Test
+    void whoHasGivenUpTheCallAndFindsNoChannelPushesOnce(@TempDir Path folder) throws Exception {
+        pushesOnce(folder, (client, request) -> client.lightning().openChannelSync(request));
+    }
+
+    private static void pushesOnce(Path folder, BiConsumer<NodeClient, OpenChannelRequest> open) throws Exception {
+        CompletableFuture<Integer> agrees = new CompletableFuture<>();
+        try (TestNetwork network = new TestNetwork(folder); TestPeer peer = new TestPeer(1, agrees::join)) {
+            HubNode hub = network.start("hub");
+            network.fund(hub, 2);
+            network.awaitConnected(hub, peer.connect(hub).nodeId());
+            OpenChannelRequest request = OpenChannelRequest.newBuilder().setLocalFundingAmount(1_000_000)
+                    .setNodePubkey(ByteString.copyFrom(peer.nodeId().toArray())).setPushSat(PUSH_SAT).build();
+            try (NodeClient client = NodeClient.of(hub.grpcAddress(), hub.dataFolder());
+                    Context.CancellableContext waiting = Context.current().withCancellation()) {
+                CompletableFuture.runAsync(waiting.wrap(() -> open.accept(client, request)), Thread.ofVirtual()::start);
+                peer.expect(OpenChannel.class);
+                waiting.cancel(null);
+                assertThat(pushedSat(client)).isZero();
+
+                agrees.complete(network.height());
+                open.accept(client, request);
+
+                assertThat(pushedSat(client)).isEqualTo(PUSH_SAT);
+            } finally {
+                agrees.complete(0);
+            }
+        }
+    }
+
+    private static long pushedSat(NodeClient client) {
+        return client.lightning().pendingChannels(PendingChannelsRequest.getDefaultInstance())
+                .getPendingOpenChannelsList().stream().mapToLong(each -> each.getChannel().getRemoteBalance()).sum();
+    }
+}
