@@ -32,7 +32,7 @@ import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
 
-/** Opens one channel and tells how that goes on. It is gone when the node stops; the opening is not. */
+/** Opens one channel and tells how that goes on. Once the peer has signed, the opening goes on without it. */
 final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private static final long MAX_FEE = 0xFFFF_FFFFL;
     /** A channel gives up by itself, and says so, long before. */

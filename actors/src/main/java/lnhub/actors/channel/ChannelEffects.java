@@ -73,10 +73,15 @@ final class ChannelEffects {
     }
 
     /** @return whether there is room: else the caller is told no, and what it asks for must not be done */
-    boolean expect(ActorRef<Effect.Outcome> replyTo) {
+    boolean expect(ChannelCommand.Ask ask) {
+        ActorRef<Effect.Outcome> replyTo = ask.replyTo();
         if (waiting.size() >= MAX_WAITING) {
             replyTo.tell(new Effect.Outcome.Refused("too many callers wait for this channel already"));
             return false;
+        }
+        if (ask.command() instanceof Command.Open || ask.command() instanceof Command.OpenFrom) {
+            // No list shows it before the peer has agreed: who has stopped waiting finds nothing, and opens another.
+            context.watchWith(replyTo, new ChannelCommand.Tell(new Command.GiveUpOpening("nobody waits for it")));
         }
         waiting.add(replyTo);
         asking = Optional.of(replyTo);

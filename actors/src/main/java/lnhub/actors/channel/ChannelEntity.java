@@ -139,7 +139,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
             case ChannelCommand.FromPeer from when isEarly(from.connection()) -> heard(() -> early.add(from));
             case ChannelCommand.FromPeer stale -> heard(() -> refuse(state, stale.connection()));
             case ChannelCommand.Ask ask ->
-                effects.expect(ask.replyTo()) ? decide(state, ask.command()) : Effect().none();
+                effects.expect(ask) ? decide(state, ask.command()) : Effect().none();
             case ChannelCommand.PeerConnected connected -> connected(state, connected);
             case ChannelCommand.PeerDisconnected gone when peer.isCurrent(gone.connection()) -> disconnected(state);
             case ChannelCommand.PeerDisconnected gone when isEarly(gone.connection()) -> heard(early::clear);

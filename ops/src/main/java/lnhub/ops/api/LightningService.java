@@ -1,5 +1,6 @@
 package lnhub.ops.api;
 
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
@@ -159,6 +160,7 @@ final class LightningService extends BackupService {
             Requests.refuse(request, "funding_shim");
             var funding = new ChannelRequests.Funding();
             NodeApi.Subscription opening = ChannelRequests.open(node, request, funding);
+            ((ServerCallStreamObserver<ChannelPoint>) caller).setOnCancelHandler(opening::cancel);
             return funding.whenComplete((done, failure) -> opening.cancel());
         }, Messages::channelPoint);
     }
