@@ -14,10 +14,12 @@ abstract class PayingVerb extends Verb {
         return "repeat it with --request-id " + requestId + ", which does not pay twice";
     }
 
+    /** Said before it is used: who is interrupted hears nothing more. */
     final String requestId() {
         if (requestId.isBlank()) {
             throw wrong("--request-id is empty: repeated like that the command would pay again");
         }
+        progress("should this be interrupted, " + beforeRepeating());
         return requestId;
     }
 }
