@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.ops.lnrpc.PendingChannelsRequest;
+import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.OpenChannel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,8 +35,7 @@ class RepeatedOpeningIT {
     }
 
     private static void pushesOnce(Path folder, BiConsumer<NodeClient, OpenChannelRequest> open) throws Exception {
-        CompletableFuture<Integer> agrees = new CompletableFuture<>();
-        try (TestNetwork network = new TestNetwork(folder); TestPeer peer = new TestPeer(1, agrees::join)) {
+        try (TestNetwork network = new TestNetwork(folder); TestPeer peer = new TestPeer(1, network::height)) {
             HubNode hub = network.start("hub");
             network.fund(hub, 2);
             network.awaitConnected(hub, peer.connect(hub).nodeId());
@@ -43,17 +43,18 @@ class RepeatedOpeningIT {
                     .setNodePubkey(ByteString.copyFrom(peer.nodeId().toArray())).setPushSat(PUSH_SAT).build();
             try (NodeClient client = NodeClient.of(hub.grpcAddress(), hub.dataFolder());
                     Context.CancellableContext waiting = Context.current().withCancellation()) {
+                peer.stalls = true;
                 CompletableFuture.runAsync(waiting.wrap(() -> open.accept(client, request)), Thread.ofVirtual()::start);
-                peer.expect(OpenChannel.class);
+                OpenChannel first = peer.expect(OpenChannel.class);
                 waiting.cancel(null);
                 assertThat(pushedSat(client)).isZero();
+                assertThat(peer.expect(ErrorMessage.class).channelId()).isEqualTo(first.temporaryChannelId());
 
-                agrees.complete(network.height());
+                peer.accept(first);
+                peer.stalls = false;
                 open.accept(client, request);
 
                 assertThat(pushedSat(client)).isEqualTo(PUSH_SAT);
-            } finally {
-                agrees.complete(0);
             }
         }
     }

@@ -77,6 +77,8 @@ final class TestPeer implements AutoCloseable {
     private Thread reader;
     private volatile boolean polite;
     private volatile boolean deaf;
+    /** While true it leaves open_channel to the test. */
+    volatile boolean stalls;
 
     /** @param number names it: the same number is the same node */
     TestPeer(int number, IntSupplier height) {
@@ -173,7 +175,9 @@ final class TestPeer implements AutoCloseable {
                 }
                 queue.add(Optional.of(message));
                 if (message instanceof OpenChannel open) {
-                    accept(open);
+                    if (!stalls) {
+                        accept(open);
+                    }
                 } else if (message instanceof ChannelMessage forChannel && channel != null) {
                     channel.run(new Command.FromPeer(forChannel));
                 }
@@ -311,7 +315,7 @@ final class TestPeer implements AutoCloseable {
     // --- channels ---
 
     /** Takes part in whatever channel it is offered; one at a time. */
-    private void accept(OpenChannel open) {
+    void accept(OpenChannel open) {
         ChannelRef ref = new ChannelRef(Hashes.sha256(open.temporaryChannelId().toArray()));
         channel = new TestChannel(context(ref), this::send);
         channel.run(new Command.Connected(TestChannel.FEATURES));
