@@ -2,16 +2,25 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import fr.acinq.bitcoin.ByteVector;
+import fr.acinq.bitcoin.Satoshi;
+import fr.acinq.bitcoin.ScriptWitness;
+import fr.acinq.bitcoin.SigHash;
+import fr.acinq.bitcoin.SigVersion;
+import fr.acinq.bitcoin.Transaction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.DerSignature;
+import lnhub.protocol.transactions.Interpreter;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -38,6 +47,8 @@ class FewHtlcsUnderAnOldClaimTest {
             ChannelPolicy.DEFAULT, 0);
     private final ChainEnd hub = chained.bob;
     private final List<PublishedClaim> published = new ArrayList<>();
+    /** What the peer does to the old claim before he publishes it. */
+    private UnaryOperator<Bytes> change = UnaryOperator.identity();
 
     @ParameterizedTest
     @CsvSource({"true, 16, false", "true, 16, true", "false, 28, false", "false, 28, true"})
@@ -53,6 +64,27 @@ class FewHtlcsUnderAnOldClaimTest {
         hub.end.node.walletScript = Optional.of(hub.end.node.coinScript());
         hub.restart();
         assertSaved(true);
+    }
+
+    /** He can make another signature of his own, and the txid stays. */
+    @Test
+    void theyAreSavedWhereThePeerHasSignedTheOldClaimAnew() {
+        close(hub, 16);
+        change = this::signedAnew;
+        assertSaved(true);
+    }
+
+    private Bytes signedAnew(Bytes raw) {
+        OutPoint first = ChainTransaction.parse(raw).inputs().getFirst().outPoint();
+        Claim claim = open().stream().filter(open -> open.outPoint().equals(first)).findFirst().orElseThrow();
+        Transaction parsed = Interpreter.parse(raw);
+        Bytes32 hash = Bytes32.wrap(parsed.hashForSigning(0, claim.scriptCode().toArray(), SigHash.SIGHASH_ALL,
+                new Satoshi(claim.amountSat()), SigVersion.SIGVERSION_WITNESS_V0));
+        End peer = chained.alice.end;
+        List<ByteVector> items = new ArrayList<>(parsed.txIn.getFirst().witness.stack);
+        items.set(1, new ByteVector(DerSignature.encode(peer.node.signer(peer.ref).signClaim(hash, claim.key()),
+                SigHash.SIGHASH_ALL)));
+        return Bytes.wrap(Transaction.write(parsed.updateWitness(0, new ScriptWitness(items))));
     }
 
     private void assertSaved(boolean putBack) {
@@ -107,8 +139,8 @@ class FewHtlcsUnderAnOldClaimTest {
 
     /** It outbids the cheap claim of those that have time. */
     private void putBack(PublishedClaim old) {
-        Bytes signed = old.coins().isEmpty() ? old.transaction()
-                : TestChain.signCoins(old.transaction(), hub.end.node.key, chained.book::paidSat);
+        Bytes signed = change.apply(old.coins().isEmpty() ? old.transaction()
+                : TestChain.signCoins(old.transaction(), hub.end.node.key, chained.book::paidSat));
         assertThat(ledger.publish(List.of(signed))).isEmpty();
         old.outputs().forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, signed)));
     }
@@ -118,8 +150,11 @@ class FewHtlcsUnderAnOldClaimTest {
     }
 
     private List<OutPoint> expired() {
-        List<Claim> open = hub.end.state() instanceof OnChain state
+        return open().stream().filter(claim -> claim.isContested(ledger.height() + 1)).map(Claim::outPoint).toList();
+    }
+
+    private List<Claim> open() {
+        return hub.end.state() instanceof OnChain state
                 ? ChainClaims.of(state, hub.end.node.signer(hub.end.ref)).orElseThrow().open() : List.of();
-        return open.stream().filter(claim -> claim.isContested(ledger.height() + 1)).map(Claim::outPoint).toList();
     }
 }
