@@ -56,7 +56,7 @@ final class OldClaim {
 
     /** Where it pays says nothing: the wallet gives another address whenever the channel is read from the database. */
     private static boolean isSignedByUs(ChainTransaction seen, List<Claim> claims) {
-        return claims.stream().allMatch(claim -> claim.witness()
-                .isShapeOf(seen.inputs().get(seen.inputSpending(claim.outPoint()).orElseThrow()).witness()));
+        return claims.stream().allMatch(claim ->
+                claim.isOurs(seen.inputs().get(seen.inputSpending(claim.outPoint()).orElseThrow()).witness()));
     }
 }

@@ -1,5 +1,6 @@
 package lnhub.protocol.claims;
 
+import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -75,6 +76,15 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
     /** What the claim adds to a transaction's weight at most, with the output of its second stage. */
     public int weight() {
         return INPUT_WEIGHT + witness.maxSize() + secondStage.map(SecondStage::weight).orElse(0);
+    }
+
+    /**
+     * Whether this witness of a valid transaction needs our signature. Of an HTLC only its length says so: the peer can
+     * sign a second stage anew, and anybody can put bytes in the place of a missing preimage. The txid stays the same.
+     */
+    public boolean isOurs(List<Bytes> seen) {
+        return kind == Kind.DELAYED || kind == Kind.PENALTY_DELAYED || kind == Kind.ANCHOR ? witness.isShapeOf(seen)
+                : witness.isAsLongAs(seen);
     }
 
     /** The same, where nothing is lost if somebody else takes the output. */

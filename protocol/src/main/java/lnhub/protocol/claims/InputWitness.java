@@ -45,9 +45,13 @@ public record InputWitness(List<Bytes> before, List<Bytes> after) {
         return items;
     }
 
-    /** Whether a witness is this one with some signature: in a valid transaction that can only be ours. */
-    public boolean isShapeOf(List<Bytes> witness) {
-        return witness.size() > before.size() && stack(witness.get(before.size())).equals(witness);
+    boolean isAsLongAs(List<Bytes> witness) {
+        return witness.size() == before.size() + 1 + after.size();
+    }
+
+    /** Whether a witness is this one with some signature. */
+    boolean isShapeOf(List<Bytes> witness) {
+        return isAsLongAs(witness) && stack(witness.get(before.size())).equals(witness);
     }
 
     /** A witness may hold a preimage that is not on chain yet. */
