@@ -74,6 +74,14 @@ class FewHtlcsUnderAnOldClaimTest {
         assertSaved(true);
     }
 
+    /** It is still the hub's claim when it is seen again, and would part only when the wallet answers. */
+    @Test
+    void theyAreSavedWhereTheClaimIsBackBeforeTheWalletHasAnswered() {
+        close(hub, 16, EXPIRY - 1);
+        chained.mine(() -> hub.walletIsBusy = true);
+        assertSaved(true);
+    }
+
     private Bytes signedAnew(Bytes raw) {
         OutPoint first = ChainTransaction.parse(raw).inputs().getFirst().outPoint();
         Claim claim = open().stream().filter(open -> open.outPoint().equals(first)).findFirst().orElseThrow();
@@ -98,6 +106,7 @@ class FewHtlcsUnderAnOldClaimTest {
             pins.forEach(ledger::forget);
             putBack(old);
         }
+        hub.walletCatchesUp();
 
         ledger.fullBelowPerKw = old.feeratePerKw() * 3 / 2;
         hub.end.node.soonPerKw = (int) ledger.fullBelowPerKw;
@@ -108,6 +117,10 @@ class FewHtlcsUnderAnOldClaimTest {
     }
 
     private void close(ChainEnd closer, int earlyHtlcs) {
+        close(closer, earlyHtlcs, EXPIRY);
+    }
+
+    private void close(ChainEnd closer, int earlyHtlcs, int awakeAt) {
         hub.earn(100);
         hub.listener = effect -> published.addAll(claims());
         chained.pair.hold = true;
@@ -126,8 +139,8 @@ class FewHtlcsUnderAnOldClaimTest {
         chained.mine(1);
         ledger.fullBelowPerKw = SPIKE_PER_KW;
         hub.end.node.soonPerKw = SPIKE_PER_KW / 3;
-        hub.asleepUntil = EXPIRY - 1;
-        chained.mine(EXPIRY - ledger.height());
+        hub.asleepUntil = awakeAt - 1;
+        chained.mine(awakeAt - ledger.height());
     }
 
     private Bytes32 take(OutPoint output) {
