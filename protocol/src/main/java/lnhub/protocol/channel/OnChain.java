@@ -183,8 +183,10 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     /** With somebody else's transaction in the mempool, one of ours may be refused for this output: see at once. */
     private Decision seen(Command.OutputSpentUnconfirmed spent, Link link, Context context) {
         ChainTransaction transaction = ChainTransaction.parse(spent.transaction());
-        boolean news = !link.chain().rivals().isKnown(spent.output(), transaction.txid())
-                && claims.stream().noneMatch(claim -> claim.txid().equals(transaction.txid()));
+        Rivals rivals = link.chain().rivals();
+        // So is a claim of ours that was thought to be displaced: its parts would not outbid it.
+        boolean news = !rivals.isKnown(spent.output(), transaction.txid()) && claims.stream()
+                .noneMatch(claim -> claim.txid().equals(transaction.txid()) && !rivals.divide(claim.outputs()));
         Link rivalled = news ? link.rivalled(ChainClaims.takenBy(transaction, spent.output(), this, context.signer()),
                 transaction.txid()) : link;
         DecisionDraft draft = new DecisionDraft(rivalled);
