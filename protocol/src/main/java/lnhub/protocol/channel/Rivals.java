@@ -54,15 +54,15 @@ record Rivals(Map<OutPoint, Bytes32> txids) {
     }
 
     /**
-     * What one transaction took, output by output, the most valuable first. Not HTLCs of which none could outbid it, or
-     * a dearer one before it: a rival can go, and the peer publish ours again, which would pin them at no cost to him.
+     * What one transaction took, output by output, the most valuable first. Not where none could outbid it, or a dearer
+     * one before it: a rival can go, and the peer publish ours again, which would pin them at no cost to him. Penalties
+     * for HTLCs part all the same: what he takes of them is taken from him again.
      */
     List<List<Claim>> separated(List<Claim> claims, PublishedClaim published, int nextHeight) {
         List<List<Claim>> each = claims.stream().sorted(Comparator.comparingLong(Claim::amountSat).reversed())
                 .map(List::of).toList();
-        Claim.Kind kind = claims.getFirst().kind();
         boolean mayComeBack = hasAny(published.outputs()) || published.highestFeeSat() > published.feeSat();
-        return (kind == Claim.Kind.HTLC_EXPIRED || kind == Claim.Kind.HTLC_PREIMAGE) && mayComeBack
+        return claims.getFirst().kind() != Claim.Kind.PENALTY_HTLC && mayComeBack
                 && !ClaimBatch.of(each.getFirst(), nextHeight).canOutbid(published.highestFeeSat()) ? apart(claims)
                 : each;
     }
