@@ -45,7 +45,7 @@ public interface NodeApi extends NodeParts {
 
     CompletionStage<WalletBalance> walletBalance();
 
-    /** @return the id of the transaction, which the mempool has accepted */
+    /** @return the id of the transaction, which the mempool has accepted. Cancelled, it pays nothing more */
     CompletionStage<Bytes32> sendCoins(SendCoins request);
 
     // Peers

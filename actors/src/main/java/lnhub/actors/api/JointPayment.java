@@ -44,13 +44,17 @@ final class JointPayment {
     }
 
     CompletionStage<Bytes32> send(SendMany request) {
+        return Errand.of(errand -> send(request, errand));
+    }
+
+    private CompletionStage<Bytes32> send(SendMany request, Errand<?> errand) {
         List<Output> outputs = request.amountsSat().entrySet().stream().map(payment -> new Output(payment.getValue(),
                 Refusals.read("address", payment.getKey(), wallet()::scriptOf)))
                 .sorted(Comparator.comparing(Output::scriptPubkey).thenComparing(Output::amountSat)).toList();
         Bytes script = first(outputs);
         Function<Bytes32, CompletionStage<Bytes32>> payment = name -> send(request.requestId(), name,
                 new Template.Payments(List.of(), request.amountsSat()), script, request.feeratePerKw(),
-                request.leastConfirmations()).thenApply(Wallet.FundedTransaction::txid);
+                request.leastConfirmations(), errand).thenApply(Wallet.FundedTransaction::txid);
         if (request.requestId().isEmpty()) {
             return payment.apply(unnamed());
         }
@@ -93,8 +97,9 @@ final class JointPayment {
         Refusals.check(request.outputs().stream().noneMatch(output -> output.scriptPubkey().isEmpty()),
                 "an output has no script: anybody could take it");
         Bytes psbt = PsbtTemplate.paying(request.outputs()).encode();
-        return send("", unnamed(), new Template.Whole(psbt), first(request.outputs()), request.feeratePerKw(),
-                request.leastConfirmations()).thenApply(Wallet.FundedTransaction::signedTx);
+        return Errand.of(errand -> send("", unnamed(), new Template.Whole(psbt), first(request.outputs()),
+                request.feeratePerKw(), request.leastConfirmations(), errand)
+                .thenApply(Wallet.FundedTransaction::signedTx));
     }
 
     private static Bytes first(List<Output> outputs) {
@@ -112,12 +117,12 @@ final class JointPayment {
 
     /** @param script of the payment that the wallet remembers it by */
     private CompletionStage<Wallet.FundedTransaction> send(String requestId, Bytes32 name, Template payments,
-            Bytes script, OptionalInt chosen, int leastConfirmations) {
+            Bytes script, OptionalInt chosen, int leastConfirmations, Errand<?> errand) {
         ChosenFeerate.checkKnown(chosen, services.chain().view());
         int feerate = chosen.orElseGet(services.chain().view()::feeratePerKw);
         return psbts.fund(new Fund(payments, feerate, leastConfirmations, 0, name, PsbtApi.USUAL_LEASE_S))
                 .thenCompose(funded -> thenFree(name, funded, psbts.finalise(funded.psbt()).thenCompose(signed ->
-                        pay(requestId, name, transaction(signed.transaction(), script, funded)))));
+                        pay(requestId, name, transaction(signed.transaction(), script, funded), errand))));
     }
 
     private static Wallet.FundedTransaction transaction(Bytes signed, Bytes script, Funded funded) {
@@ -129,12 +134,13 @@ final class JointPayment {
     }
 
     private CompletionStage<Wallet.FundedTransaction> pay(
-            String requestId, Bytes32 name, Wallet.FundedTransaction payment) {
+            String requestId, Bytes32 name, Wallet.FundedTransaction payment, Errand<?> errand) {
         // The wallet keeps what the chain has not answered, and its coins: also what no mempool will ever take.
         return Refusals.ofWallet(services.chain().blocks().refusal(payment.signedTx())).thenCompose(refused -> {
             refused.ifPresent(why -> {
                 throw Refusals.invalid("nothing was paid, " + new UnacceptableTransaction(why).getMessage());
             });
+            errand.requireWanted();
             return WalletCalls.certain(requestId, "look for transaction " + payment.txid().reversed(),
                     wallet().pay(name, payment).thenApply(paid -> payment));
         });

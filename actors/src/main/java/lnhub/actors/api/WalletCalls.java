@@ -47,6 +47,10 @@ final class WalletCalls {
      * was told that nobody knows, and has asked again.
      */
     CompletionStage<Bytes32> send(SendCoins request) {
+        return Errand.of(errand -> send(request, errand));
+    }
+
+    private CompletionStage<Bytes32> send(SendCoins request, Errand<?> errand) {
         Bytes script = Refusals.read("address", request.address(), services.chain().wallet()::scriptOf);
         boolean named = !request.requestId().isEmpty();
         Bytes32 name = PaymentName.of(named ? request.requestId() : UUID.randomUUID().toString(),
@@ -54,7 +58,8 @@ final class WalletCalls {
         CompletionStage<Optional<Wallet.FundedTransaction>> before = services.chain().wallet().sent(name, script);
         return (named ? certain(request.requestId(), before) : before.exceptionallyCompose(WalletCalls::notAsked))
                 .thenCompose(first -> first.isPresent() ? CompletableFuture.completedFuture(first.get().txid())
-                        : new AwakeChannels(services).counted().thenCompose(all -> pay(request, name, script)));
+                        : new AwakeChannels(services).counted().thenRun(errand::requireWanted)
+                                .thenCompose(wanted -> pay(request, name, script)));
     }
 
     private static <T> CompletionStage<T> notAsked(Throwable failure) {

@@ -1,5 +1,6 @@
 package lnhub.ops.api;
 
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -38,6 +39,12 @@ final class Answers {
         } catch (RuntimeException e) {
             caller.onError(status(e));
         }
+    }
+
+    /** Cancels the stage when the client of the current call stops waiting. */
+    static <A> CompletionStage<A> whileAwaited(CompletionStage<A> stage) {
+        Context.current().addListener(over -> stage.toCompletableFuture().cancel(false), Runnable::run);
+        return stage;
     }
 
     /** A stream; when the client goes away the subscription is cancelled. An empty reply is not sent. */

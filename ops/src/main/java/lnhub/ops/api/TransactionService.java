@@ -120,8 +120,9 @@ abstract class TransactionService extends PsbtService {
             throw Requests.invalid("label must be at most " + TransactionApi.MAX_LABEL + " characters, got "
                     + label.length());
         }
+        CompletionStage<T> paying = Answers.whileAwaited(payment.get());
         // What is paid is paid, with or without its label: bitcoind's wallet has none.
-        return label.isEmpty() ? payment.get() : payment.get().thenCompose(paid ->
+        return label.isEmpty() ? paying : paying.thenCompose(paid ->
                 label(node, txid.apply(paid), label).handle((done, failure) -> paid));
     }
 

@@ -1,0 +1,47 @@
+package lnhub.actors.api;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * The answer to what spends money after a wait in which no list shows it. Who has stopped waiting finds nothing, and
+ * asks again: so cancelling gives up what is not spent yet. The answer still comes, and says which it was.
+ */
+final class Errand<T> extends CompletableFuture<T> {
+    static final String GIVEN_UP = "nobody waits for it";
+
+    private volatile boolean givenUp;
+
+    private Errand() {
+    }
+
+    static <T> CompletionStage<T> of(Function<Errand<?>, CompletionStage<T>> work) {
+        Errand<T> errand = new Errand<>();
+        work.apply(errand).whenComplete((done, failure) -> {
+            if (failure == null) {
+                errand.complete(done);
+            } else {
+                errand.completeExceptionally(failure);
+            }
+        });
+        return errand;
+    }
+
+    @Override
+    public boolean cancel(boolean interrupt) {
+        givenUp = true;
+        return false;
+    }
+
+    boolean isGivenUp() {
+        return givenUp;
+    }
+
+    /** Right before the wallet is told to pay. */
+    void requireWanted() {
+        if (givenUp) {
+            throw Refusals.precondition("nothing was paid: " + GIVEN_UP);
+        }
+    }
+}
