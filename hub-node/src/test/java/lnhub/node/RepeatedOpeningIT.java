@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import lnhub.ops.command.NodeClient;
+import lnhub.ops.lnrpc.BatchOpenChannel;
+import lnhub.ops.lnrpc.BatchOpenChannelRequest;
 import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.ops.lnrpc.PendingChannelsRequest;
 import lnhub.protocol.wire.ErrorMessage;
@@ -32,6 +34,37 @@ class RepeatedOpeningIT {
     @Test
     void whoHasGivenUpTheCallAndFindsNoChannelPushesOnce(@TempDir Path folder) throws Exception {
         pushesOnce(folder, (client, request) -> client.lightning().openChannelSync(request));
+    }
+
+    /** A batch does not know a channel before its peer has accepted it. */
+    @Test
+    void whoHasGivenUpABatchAndFindsNoChannelPushesOnce(@TempDir Path folder) throws Exception {
+        try (TestNetwork network = new TestNetwork(folder); TestPeer peer = new TestPeer(1, network::height)) {
+            HubNode hub = network.start("hub");
+            network.fund(hub, 2);
+            network.awaitConnected(hub, peer.connect(hub).nodeId());
+            ByteString key = ByteString.copyFrom(peer.nodeId().toArray());
+            BatchOpenChannelRequest batch = BatchOpenChannelRequest.newBuilder().addChannels(BatchOpenChannel
+                    .newBuilder().setNodePubkey(key).setLocalFundingAmount(1_000_000).setPushSat(PUSH_SAT)).build();
+            try (NodeClient client = NodeClient.of(hub.grpcAddress(), hub.dataFolder());
+                    Context.CancellableContext waiting = Context.current().withCancellation()) {
+                peer.stalls = true;
+                CompletableFuture<?> call = CompletableFuture.runAsync(waiting.wrap(() -> {
+                    client.lightning().batchOpenChannel(batch);
+                }), Thread.ofVirtual()::start);
+                OpenChannel first = peer.expect(OpenChannel.class);
+                waiting.cancel(null);
+                Await.until("the client to leave", call::isDone);
+                assertThat(pushedSat(client)).isZero();
+
+                peer.stalls = false;
+                peer.accept(first);
+                client.lightning().openChannelSync(OpenChannelRequest.newBuilder().setNodePubkey(key)
+                        .setLocalFundingAmount(1_000_000).setPushSat(PUSH_SAT).build());
+
+                assertThat(pushedSat(client)).isEqualTo(PUSH_SAT);
+            }
+        }
     }
 
     private static void pushesOnce(Path folder, BiConsumer<NodeClient, OpenChannelRequest> open) throws Exception {
