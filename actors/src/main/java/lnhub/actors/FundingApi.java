@@ -18,7 +18,8 @@ public interface FundingApi {
 
     /**
      * Opens channels, each with another peer, that one transaction of the wallet pays for. All or none: it is published
-     * when every peer has signed for what is in its channel, and that is recorded.
+     * when every peer has signed for what is in its channel, and that is recorded. Cancelling the stage gives
+     * them up, until the last peer is asked to sign.
      *
      * @return the channels in the order of the request, once the transaction is published
      */

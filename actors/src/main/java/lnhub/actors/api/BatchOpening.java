@@ -87,6 +87,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     private final ApiServices services;
     private final Batch batch;
     private final SharedFunding funding;
+    private final Errand<?> errand;
     private final CompletableFuture<List<OutPoint>> answer;
     private final TimerScheduler<Message> timers;
     private final List<Part> parts;
@@ -100,19 +101,20 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     private boolean withdrawn;
     private String why = "";
 
-    static Behavior<Message> create(ApiServices services, Batch batch, SharedFunding funding,
+    static Behavior<Message> create(ApiServices services, Batch batch, SharedFunding funding, Errand<?> errand,
             CompletableFuture<List<OutPoint>> answer) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers ->
-                new BatchOpening(context, timers, services, batch, funding, answer)));
+                new BatchOpening(context, timers, services, batch, funding, errand, answer)));
     }
 
     private BatchOpening(ActorContext<Message> context, TimerScheduler<Message> timers, ApiServices services,
-            Batch batch, SharedFunding funding, CompletableFuture<List<OutPoint>> answer) {
+            Batch batch, SharedFunding funding, Errand<?> errand, CompletableFuture<List<OutPoint>> answer) {
         super(context);
         this.timers = timers;
         this.services = services;
         this.batch = batch;
         this.funding = funding;
+        this.errand = errand;
         this.answer = answer;
         this.parts = batch.channels().stream().map(Part::new).toList();
         timers.startSingleTimer(phase, new TooLate(phase), ACCEPTED_WITHIN);
@@ -139,6 +141,9 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     }
 
     private Behavior<Message> onMessage(Message message) {
+        if (errand.isGivenUp() && phase != Phase.PUBLISHING) {
+            fail(Errand.GIVEN_UP);
+        }
         switch (message) {
             case Found found when phase == Phase.NEGOTIATING -> open(found);
             case Found late -> { }

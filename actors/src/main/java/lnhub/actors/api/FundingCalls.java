@@ -50,10 +50,12 @@ final class FundingCalls implements FundingApi {
             underWay.decrementAndGet();
             throw new Refused(Refused.Code.RESOURCE_EXHAUSTED, MOST_AT_A_TIME + " batches are being opened already");
         }
-        CompletableFuture<List<OutPoint>> answer = new CompletableFuture<>();
-        services.system().systemActorOf(BatchOpening.create(services, request, funding, answer),
-                "batch-opening-" + batches.incrementAndGet(), Props.empty());
-        return answer.whenComplete((opened, failure) -> underWay.decrementAndGet());
+        return Errand.of(errand -> {
+            CompletableFuture<List<OutPoint>> answer = new CompletableFuture<>();
+            services.system().systemActorOf(BatchOpening.create(services, request, funding, errand, answer),
+                    "batch-opening-" + batches.incrementAndGet(), Props.empty());
+            return answer.whenComplete((opened, failure) -> underWay.decrementAndGet());
+        });
     }
 
     @Override

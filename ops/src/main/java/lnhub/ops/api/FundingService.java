@@ -35,7 +35,8 @@ abstract class FundingService extends PluginService {
 
     @Override
     public void batchOpenChannel(BatchOpenChannelRequest request, StreamObserver<BatchOpenChannelResponse> caller) {
-        Answers.one(caller, () -> node.fundings().openBatch(batch(request, Requests.feeWithin(node))),
+        Answers.one(caller, () -> Answers.whileAwaited(
+                        node.fundings().openBatch(batch(request, Requests.feeWithin(node)))),
                 channels -> BatchOpenChannelResponse.newBuilder()
                         .addAllPendingChannels(channels.stream().map(funding -> PendingUpdate.newBuilder()
                                 .setTxid(Messages.bytes(funding.txid())).setOutputIndex(funding.index()).build())
