@@ -203,6 +203,7 @@ final class PaymentVerbs {
                 new SecureRandom().nextBytes(preimage);
                 request.putDestCustomRecords(HopPayload.Final.KEYSEND_PREIMAGE, ByteString.copyFrom(preimage));
                 paymentHash = Hashes.sha256(preimage).toHex();
+                progress("should this be interrupted, " + beforeRepeating());
             }
             ByteString hash = bytes("--payment_hash", either(paymentHash, null, "--payment_hash"));
             return pay(node, request.setDest(dest).setPaymentHash(hash), amountSat * 1000);
