@@ -17,11 +17,13 @@ import lnhub.protocol.wire.OpenChannel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * A peer takes its time until the client has stopped waiting. The operator finds nothing among the pending channels and
  * asks again, and the peer agrees to all that it was offered.
  */
+@ResourceLock(GivenUp.LOG)
 @Timeout(900)
 class RepeatedOpeningIT {
     private static final long PUSH_SAT = 300_000;
@@ -49,12 +51,11 @@ class RepeatedOpeningIT {
             try (NodeClient client = NodeClient.of(hub.grpcAddress(), hub.dataFolder());
                     Context.CancellableContext waiting = Context.current().withCancellation()) {
                 peer.stalls = true;
-                CompletableFuture<?> call = CompletableFuture.runAsync(waiting.wrap(() -> {
+                CompletableFuture.runAsync(waiting.wrap(() -> {
                     client.lightning().batchOpenChannel(batch);
                 }), Thread.ofVirtual()::start);
                 OpenChannel first = peer.expect(OpenChannel.class);
-                waiting.cancel(null);
-                Await.until("the client to leave", call::isDone);
+                GivenUp.by(waiting);
                 assertThat(pushedSat(client)).isZero();
 
                 peer.stalls = false;

@@ -19,11 +19,13 @@ import org.bitcoinj.base.SegwitAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The wallet answers nothing for a while, as when it changes its owner or reads the chain. One of lnd's clients, which
  * name no request, stops waiting, finds no payment among the transactions, and asks again.
  */
+@ResourceLock(GivenUp.LOG)
 @Timeout(900)
 class RepeatedPaymentIT {
     private static final long AMOUNT_SAT = 300_000;
@@ -50,11 +52,9 @@ class RepeatedPaymentIT {
                     Context.CancellableContext waiting = Context.current().withCancellation()) {
                 assertThat(paidSat(client)).isZero();
                 holdUp(hub.assembly().wallet(), answers);
-                CompletableFuture<Void> first = new CompletableFuture<>();
-                waiting.run(() -> pay.accept(client.lightningAsync(), first));
+                waiting.run(() -> pay.accept(client.lightningAsync(), new CompletableFuture<>()));
                 assertThat(paidSat(client)).isZero();
-                waiting.cancel(null);
-                Await.until("the client to leave", first::isDone);
+                GivenUp.by(waiting);
                 assertThat(paidSat(client)).isZero();
 
                 answers.complete(0L);

@@ -173,9 +173,10 @@ final class TestPeer implements AutoCloseable {
                     // Before anything else is read: what follows may be for the channel.
                     greet();
                 }
+                boolean accepts = !stalls;
                 queue.add(Optional.of(message));
                 if (message instanceof OpenChannel open) {
-                    if (!stalls) {
+                    if (accepts) {
                         accept(open);
                     }
                 } else if (message instanceof ChannelMessage forChannel && channel != null) {

@@ -3,6 +3,8 @@ package lnhub.actors.api;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The answer to what spends money after a wait in which no list shows it. Who has stopped waiting finds nothing, and
@@ -10,6 +12,8 @@ import java.util.function.Function;
  */
 final class Errand<T> extends CompletableFuture<T> {
     static final String GIVEN_UP = "nobody waits for it";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Errand.class);
 
     private volatile boolean givenUp;
 
@@ -31,6 +35,9 @@ final class Errand<T> extends CompletableFuture<T> {
     @Override
     public boolean cancel(boolean interrupt) {
         givenUp = true;
+        if (!isDone()) {
+            LOG.info("a client has stopped waiting: what it asked for is given up, unless it is paid already");
+        }
         return false;
     }
 

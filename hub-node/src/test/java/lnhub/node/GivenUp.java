@@ -1,0 +1,38 @@
+package lnhub.node;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import io.grpc.Context;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+
+/** A client that leaves hears nothing of when the node has noticed; the log does. One test at a time can look. */
+final class GivenUp {
+    static final String LOG = "lnhub.actors.api.Errand";
+
+    private GivenUp() {
+    }
+
+    /** Ends the calls of this context, and returns once the node has given up what one of them asked for. */
+    static void by(Context.CancellableContext client) {
+        CompletableFuture<Void> noticed = new CompletableFuture<>();
+        AppenderBase<ILoggingEvent> lines = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                noticed.complete(null);
+            }
+        };
+        Logger logger = (Logger) LoggerFactory.getLogger(LOG);
+        logger.setLevel(Level.INFO);
+        lines.start();
+        logger.addAppender(lines);
+        try {
+            client.cancel(null);
+            Await.get(noticed);
+        } finally {
+            logger.detachAppender(lines);
+        }
+    }
+}
