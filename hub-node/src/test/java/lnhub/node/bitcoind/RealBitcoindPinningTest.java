@@ -34,6 +34,11 @@ class RealBitcoindPinningTest {
     }
 
     @Test
+    void soIsOneThatHasAllTheDescendantsThatItMay() {
+        cases.aCommitmentHasAllTheDescendantsThatItMay();
+    }
+
+    @Test
     void soIsARevokedOneWithoutAnAnchorOfTheHubs() {
         new PinningCases(ledger, true).aCommitmentIsPinnedWithTwoChildren(true);
     }

@@ -100,6 +100,38 @@ public final class PinningCases {
         hasPaidLittle();
     }
 
+    /**
+     * The peer's anchor has as many descendants as a mempool takes, and the hub's estimate is too low: its child is
+     * taken, and replaced, only as the one more that bitcoind allows for outside of packages.
+     */
+    public void aCommitmentHasAllTheDescendantsThatItMay() {
+        chained.pair.pay(peer.end, 1, HTLC_SAT * 1000, expiry);
+        part();
+        hub.end.node.feeratePerKw = ESTIMATE_PER_KW / 2 - 100;
+        Rogue rogue = new Rogue(peer.end.node, peer.end.ref);
+        rogue.keep(peer.end.ref, peer.end.state());
+        Rogue.Kept pinned = rogue.kept().getLast();
+        Bytes last = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments().params()),
+                pinned.commitment(), true).orElseThrow(), peersCoins(1).getFirst(), 300);
+        publish(pinned.transaction());
+        while (ledger.publish(List.of(last)).isEmpty()) {
+            ChainTransaction parent = ChainTransaction.parse(last);
+            long sat = parent.outputs().getFirst().amountSat();
+            last = CoinSpend.signed(new FeeInput(parent.outPoint(0), sat, FeeInput.P2WPKH_WITNESS_SIZE), peer.end.node,
+                    List.of(new ChainTransaction.Output(sat - 200, peer.end.node.coinScript())));
+        }
+        assertThat(ledger.publish(List.of(last)).orElseThrow()).contains("too-long-mempool-chain");
+
+        hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, pinned.transaction()));
+        hub.tell(new Command.Settle(0, FULFILLED, Optional.empty()));
+        while (ledger.height() < expiry - 1 && !hasTaken(HTLC_SAT)) {
+            lookAndMine();
+        }
+        assertThat(hasTaken(HTLC_SAT)).as("whether it is taken before it expires; refused: %s",
+                chained.book.refused()).isTrue();
+        hasPaidLittle();
+    }
+
     /** The larger HTLC is pinned with its preimage. The peer would show that of the other when it is too late. */
     public void anHtlcIsPinnedBesideAnother(int blocksLater) {
         chained.pair.pay(hub.end, 1, HTLC_SAT * 1000, expiry);
