@@ -193,8 +193,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         if (news) {
             OldClaim.takenUp(transaction, this, context).ifPresent(draft::event);
         }
-        Enforcement enforcement = new Enforcement((OnChain) draft.applyTo(this), draft, context);
-        enforcement.releaseFormer(claims);
+        OnChain now = (OnChain) draft.applyTo(this);
+        Enforcement enforcement = new Enforcement(now, draft, context);
+        // Coins are kept in the name of the first output, and those of the old claim's stay.
+        enforcement.releaseFormer(claims.stream().filter(former -> now.claims.stream()
+                .noneMatch(claim -> claim.outputs().getFirst().equals(former.outputs().getFirst()))).toList());
         enforcement.seen(spent.transaction());
         return news ? enforcement.advance() : enforcement.decision();
     }
