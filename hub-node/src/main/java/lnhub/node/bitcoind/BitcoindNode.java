@@ -257,7 +257,8 @@ final class BitcoindNode implements AutoCloseable {
     /**
      * When bitcoind refuses the package, its parts go out one by one: what is acceptable alone is then in the mempool,
      * as after submitpackage, and the reasons are those of {@link #publish}. Where both are refused the parent's is
-     * told, unless bitcoind had looked at the child and found what no fee can mend.
+     * told, unless bitcoind had looked at the child and found what no fee can mend. Only so does a child get in
+     * beside a peer's that has all the descendants allowed: submitpackage makes no room for one more.
      */
     Published publishPackage(Bytes parent, Bytes child) throws InterruptedException {
         Published together = submitPackage(parent, child);
