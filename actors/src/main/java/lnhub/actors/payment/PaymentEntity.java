@@ -64,7 +64,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private final Watchers watchers;
     private final Listing listing;
     private final Backlog<PaymentCommand, PaymentEvent, PaymentState> backlog;
-    /** A run that becomes durable together with its first attempt. */
+    /** A run that becomes durable together with its first attempt, unless somebody stops waiting for that. */
     private Optional<PaymentStarted> asked = Optional.empty();
     private boolean searching;
     /** The offers under way by number, and whether the channel has said that it carries them, or how they ended. */
@@ -124,7 +124,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
             case Refused refused -> refused(state, refused);
             case Settled settled -> settled(state, settled);
             case AskAgain again -> askAgain(state, again.number());
-            case WatcherGone gone -> run(() -> watchers.remove(gone.watcher()));
+            case WatcherGone gone -> left(state, gone);
             case Wake up -> run(() -> rest(state));
             case Listed done -> run(() -> {
                 if (listing.stored(done.revision())) {
@@ -186,6 +186,13 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
             }
             rest(state);
         });
+    }
+
+    /** A search may wait for peers for a minute: who leaves and finds nothing in the list pays in another way. */
+    private Effect<PaymentEvent, PaymentState> left(PaymentState state, WatcherGone gone) {
+        watchers.remove(gone.watcher());
+        return asked.isEmpty() || state.preimage().isPresent() ? Effect().none() : Effect().persist(asked.get())
+                .thenRun(() -> asked = Optional.empty()).thenRun(this::changed);
     }
 
     // --- attempts ---
@@ -265,10 +272,6 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
                 : run(() -> makeOffer(open.get().start(), state.offer(open.get())));
     }
 
-    private boolean isUnanswered(long number) {
-        return !offers.getOrDefault(number, true);
-    }
-
     // --- what channels tell ---
 
     private Effect<PaymentEvent, PaymentState> taken(long number) {
@@ -281,7 +284,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     /** From a channel that will never take anything. One that might records the refusal and settles with it. */
     private Effect<PaymentEvent, PaymentState> refused(PaymentState state, Refused refused) {
-        if (!isUnanswered(refused.number())) {
+        if (offers.getOrDefault(refused.number(), true)) {
             return run(() -> rest(state));
         }
         Attempt attempt = state.attempt(refused.number()).orElseThrow();
@@ -331,7 +334,8 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private Effect<PaymentEvent, PaymentState> failed(PaymentState state, Attempt attempt, Settlement settlement,
             Runnable acknowledge) {
         long nowMs = ports.clock().millis();
-        AttemptFailed failed = AttemptOnion.read(order(state), attempt.start(), settlement, nowMs);
+        PaymentOrder order = asked.or(state::start).orElseThrow().order();
+        AttemptFailed failed = AttemptOnion.read(order, attempt.start(), settlement, nowMs);
         List<PaymentEvent> events = new ArrayList<>(List.of(failed));
         PaymentState then = state.apply(failed);
         if (then.isInFlight() && then.open().isEmpty()) {
@@ -388,10 +392,6 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
             wake.run();
         }
         return Effect().stop();
-    }
-
-    private PaymentOrder order(PaymentState state) {
-        return asked.or(state::start).orElseThrow().order();
     }
 
     private Effect<PaymentEvent, PaymentState> run(Runnable action) {
