@@ -86,7 +86,7 @@ final class Exchange extends ClientCall.Listener<Message> {
     }
 
     /** Clients repeat by themselves what is unavailable; of what was begun nobody is told that. */
-    private static Status unlessCut(Status ended) {
+    static Status unlessCut(Status ended) {
         return !CUT.equals(ended.getDescription()) ? ended : Status.DEADLINE_EXCEEDED.withDescription("the node is"
                 + " stopping: what was asked for may be done all the same, so look before you ask again");
     }

@@ -69,7 +69,8 @@ final class SocketCall extends ClientCall.Listener<Message> {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-        Optional<ByteBuf> why = status.isOk() ? Optional.empty() : Optional.of(Exchange.json(Exchange.error(status)));
+        Optional<ByteBuf> why = status.isOk() ? Optional.empty()
+                : Optional.of(Exchange.json(Exchange.error(Exchange.unlessCut(status))));
         later(() -> ended.accept(type.serverSendsOneMessage() ? why : why.map(error ->
                 Exchange.object("error", error))));
     }
