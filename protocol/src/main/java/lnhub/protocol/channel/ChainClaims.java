@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -193,12 +194,15 @@ final class ChainClaims {
     /**
      * The same, each as urgent as it is now. A peer that takes an HTLC of ours in the mempool has shown the preimage,
      * and upstream pays for it: to outbid his pin would empty the wallet, and leave no coin for larger HTLCs. A rival
-     * alone says too little, it may be a claim of ours that was replaced.
+     * alone says too little, it may be a claim of ours that was replaced. It is one where it takes an HTLC that is
+     * still owed: that waits in it, and is raised only with what all of them may cost.
      */
     List<Claim> open(Rivals rivals, int nextHeight) {
-        Set<Long> owed = OfferedOutcomes.open(state).stream().map(Htlc.Offered::id).collect(Collectors.toSet());
+        Set<Bytes32> ours = OfferedOutcomes.open(state).stream()
+                .flatMap(htlc -> offered.getOrDefault(htlc.id(), List.of()).stream()).map(rivals.txids()::get)
+                .filter(Objects::nonNull).collect(Collectors.toSet());
         return open().stream().map(claim -> claim.kind() == Claim.Kind.HTLC_TIMEOUT
-                && rivals.hasAny(List.of(claim.outPoint())) && !owed.contains(htlcs.get(claim.outPoint()).htlc().id())
+                && rivals.hasAny(List.of(claim.outPoint())) && !ours.contains(rivals.txids().get(claim.outPoint()))
                 || isLateGift(claim, nextHeight) ? claim.withoutDeadline() : claim).toList();
     }
 
