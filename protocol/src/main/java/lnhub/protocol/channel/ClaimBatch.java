@@ -74,7 +74,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
 
     static ClaimBatch of(List<Claim> claims, int nextHeight) {
         return new ClaimBatch(claims, FeePolicy.blocksLeft(claims, nextHeight), Deadlines.of(claims, nextHeight),
-                FeePolicy.budgetSat(claims), ClaimRequest.Unconfirmed.NONE, Optional.empty(), 0, 0);
+                FeePolicy.budgetSat(claims, nextHeight), ClaimRequest.Unconfirmed.NONE, Optional.empty(), 0, 0);
     }
 
     boolean isPresigned() {

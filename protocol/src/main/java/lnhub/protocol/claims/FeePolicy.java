@@ -113,18 +113,22 @@ public final class FeePolicy {
         return Math.min((long) (feeratePerKw * Math.pow((double) highest / feeratePerKw, share)), highest);
     }
 
-    /**
-     * The most that claims may pay in fees: all of it where otherwise a cheater gets it, else half. What can wait pays
-     * no more for the haste of others than it would alone.
-     */
+    /** The most that claims may pay in fees: all of it where otherwise a cheater gets it, else half. */
     public static long budgetSat(List<Claim> claims) {
-        long sum = 0;
-        boolean penalty = true;
-        boolean due = claims.stream().anyMatch(claim -> claim.deadline() != Claim.NO_DEADLINE);
-        for (Claim claim : claims) {
-            sum += claim.amountSat() / (due && claim.deadline() == Claim.NO_DEADLINE ? PATIENT_SHARE : 1);
-            penalty &= isPenalty(claim);
+        long sum = claims.stream().mapToLong(Claim::amountSat).sum();
+        return claims.stream().allMatch(FeePolicy::isPenalty) ? sum : sum / 2;
+    }
+
+    /**
+     * The same, where what can wait pays no more for a race of others than it would alone. Not so beside what nobody
+     * else can take yet: that may be unable to outbid the fee of all, and is saved only together with them.
+     */
+    public static long budgetSat(List<Claim> claims, long nextHeight) {
+        List<Claim> due = claims.stream().filter(claim -> claim.deadline() != Claim.NO_DEADLINE).toList();
+        if (due.isEmpty() || due.stream().anyMatch(claim -> !claim.isContested(nextHeight))) {
+            return budgetSat(claims);
         }
-        return penalty ? sum : sum / 2;
+        long dueSat = budgetSat(due);
+        return dueSat + (budgetSat(claims) - dueSat) / PATIENT_SHARE;
     }
 }
