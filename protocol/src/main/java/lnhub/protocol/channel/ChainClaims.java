@@ -16,6 +16,7 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
@@ -195,15 +196,23 @@ final class ChainClaims {
      * The same, each as urgent as it is now. A peer that takes an HTLC of ours in the mempool has shown the preimage,
      * and upstream pays for it: to outbid his pin would empty the wallet, and leave no coin for larger HTLCs. A rival
      * alone says too little, it may be a claim of ours that was replaced. It is one where it takes an HTLC that is
-     * still owed: that waits in it, and is raised only with what all of them may cost.
+     * still owed: that waits in it, and is raised only with what all of them may cost. Nobody pays for one that
+     * upstream could not wait for.
      */
-    List<Claim> open(Rivals rivals, int nextHeight) {
+    List<Claim> open(Hearsay chain, int nextHeight) {
+        Rivals rivals = chain.rivals();
         Set<Bytes32> ours = OfferedOutcomes.open(state).stream()
                 .flatMap(htlc -> offered.getOrDefault(htlc.id(), List.of()).stream()).map(rivals.txids()::get)
                 .filter(Objects::nonNull).collect(Collectors.toSet());
         return open().stream().map(claim -> claim.kind() == Claim.Kind.HTLC_TIMEOUT
                 && rivals.hasAny(List.of(claim.outPoint())) && !ours.contains(rivals.txids().get(claim.outPoint()))
+                && !chain.expiring().containsKey(origin(claim))
                 || isLateGift(claim, nextHeight) ? claim.withoutDeadline() : claim).toList();
+    }
+
+    private Origin origin(Claim timeout) {
+        return state.funded().commitments().offered().get(htlcs.get(timeout.outPoint()).htlc().id()).orElseThrow()
+                .origin();
     }
 
     /**
