@@ -94,7 +94,15 @@ final class FormerChannels {
     record OnChainV1(Funded funded, Optional<Bytes> transaction, Optional<Bytes32> spentBy, String reason) {
         OnChain now() {
             ChainFacts nothing = new ChainFacts(Optional.empty(), Map.of());
-            return new OnChain(funded, transaction, reason, false, nothing, List.of(), List.of());
+            return new OnChain(funded, transaction, reason, false, nothing, List.of(), List.of(), List.of());
+        }
+    }
+
+    /** Before it knew which HTLCs were failed upstream. */
+    record OnChainV2(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
+            List<Long> resolved, List<PublishedClaim> claims) {
+        OnChain now() {
+            return new OnChain(funded, transaction, reason, lost, facts, resolved, List.of(), claims);
         }
     }
 
@@ -167,6 +175,7 @@ final class FormerChannels {
         table.former(Closing.class, 1, ClosingV1.class, ClosingV1::now);
         table.former(DataLost.class, 1, DataLostV1.class, DataLostV1::now);
         table.former(OnChain.class, 1, OnChainV1.class, OnChainV1::now);
+        table.former(OnChain.class, 2, OnChainV2.class, OnChainV2::now);
         table.former(Closed.class, 1, ClosedV1.class, ClosedV1::now);
         table.former(Event.FundingSpent.class, 1, FundingSpentV1.class, FundingSpentV1::now);
     }

@@ -16,7 +16,6 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
-import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
@@ -199,20 +198,14 @@ final class ChainClaims {
      * still owed: that waits in it, and is raised only with what all of them may cost. Nobody pays for one that
      * upstream could not wait for.
      */
-    List<Claim> open(Hearsay chain, int nextHeight) {
-        Rivals rivals = chain.rivals();
+    List<Claim> open(Rivals rivals, int nextHeight) {
         Set<Bytes32> ours = OfferedOutcomes.open(state).stream()
                 .flatMap(htlc -> offered.getOrDefault(htlc.id(), List.of()).stream()).map(rivals.txids()::get)
                 .filter(Objects::nonNull).collect(Collectors.toSet());
         return open().stream().map(claim -> claim.kind() == Claim.Kind.HTLC_TIMEOUT
                 && rivals.hasAny(List.of(claim.outPoint())) && !ours.contains(rivals.txids().get(claim.outPoint()))
-                && !chain.expiring().containsKey(origin(claim))
+                && !state.failed().contains(htlcs.get(claim.outPoint()).htlc().id())
                 || isLateGift(claim, nextHeight) ? claim.withoutDeadline() : claim).toList();
-    }
-
-    private Origin origin(Claim timeout) {
-        return state.funded().commitments().offered().get(htlcs.get(timeout.outPoint()).htlc().id()).orElseThrow()
-                .origin();
     }
 
     /**

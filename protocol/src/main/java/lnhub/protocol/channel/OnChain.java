@@ -20,21 +20,23 @@ import lnhub.protocol.wire.UpdateFulfillHtlc;
  *     peer's commitment that a reorganisation has taken out of the chain
  * @param lost whether our own commitment may be revoked, so that it must never be published
  * @param resolved HTLCs of ours whose outcome on chain is owed to their origin, by id
+ * @param failed those of them that were failed there: nobody pays us if the peer takes one after all
  * @param claims transactions of ours that are not known to have failed, in the order they were made
  */
 public record OnChain(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
-        List<Long> resolved, List<PublishedClaim> claims) implements Live {
+        List<Long> resolved, List<Long> failed, List<PublishedClaim> claims) implements Live {
 
     /** Nothing has spent the funding output yet. */
     static OnChain published(Live state, Event.ForceCloseStarted started) {
         return new OnChain(state.funded(), Optional.of(started.transaction()), started.reason(), false,
-                ChainFacts.NONE, state instanceof OnChain before ? before.resolved : List.of(), List.of());
+                ChainFacts.NONE, state instanceof OnChain before ? before.resolved : List.of(),
+                state instanceof OnChain before ? before.failed : List.of(), List.of());
     }
 
     /** @param transaction what was ours to publish, if anything */
     static OnChain spent(Live state, Optional<Bytes> transaction, boolean lost, Event.FundingSpent spent) {
         return new OnChain(state.funded(), transaction, "the funding output was spent by " + spent.txid().reversed(),
-                lost, ChainFacts.NONE, List.of(), List.of()).spent(spent);
+                lost, ChainFacts.NONE, List.of(), List.of(), List.of()).spent(spent);
     }
 
     static OnChain spent(Live state, Event.FundingSpent spent) {
@@ -63,7 +65,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     }
 
     OnChain losing() {
-        return new OnChain(funded, Optional.empty(), reason, true, facts, resolved, claims);
+        return new OnChain(funded, Optional.empty(), reason, true, facts, resolved, failed, claims);
     }
 
     /** The transaction in the chain that spends the funding output. */
@@ -95,11 +97,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     @Override
     public Live with(Funded funded) {
-        return new OnChain(funded, transaction, reason, lost, facts, resolved, claims);
+        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims);
     }
 
     private OnChain with(ChainFacts facts, List<PublishedClaim> claims) {
-        return new OnChain(funded, transaction, reason, lost, facts, resolved, claims);
+        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims);
     }
 
     @Override
@@ -229,8 +231,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     private OnChain resolved(Event.OfferedResolved event) {
         List<Long> all = new ArrayList<>(resolved);
         all.addAll(event.outcomes().keySet());
+        List<Long> allFailed = new ArrayList<>(failed);
+        event.outcomes().keySet().stream().filter(id -> !event.outcomes().get(id).isFulfilled())
+                .forEach(allFailed::add);
         return new OnChain(funded.with(funded.debts().owing(OfferedOutcomes.byOrigin(funded, event.outcomes()))),
-                transaction, reason, lost, facts, all, claims);
+                transaction, reason, lost, facts, all, allFailed, claims);
     }
 
     private List<PublishedClaim> replaced(Event.ClaimPublished published) {

@@ -11,7 +11,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The mempool is too full for the hub, Alice, to take an HTLC back before it is failed upstream. Then the peer shows
@@ -32,8 +32,8 @@ class RaceForWhatWasFailedUpstreamTest {
     private final ChainEnd peer = chained.bob;
 
     @ParameterizedTest
-    @ValueSource(ints = {12_500, 25_000})
-    void thePeerIsOutbid(int laterPerKw) {
+    @CsvSource({"12500, false", "25000, false", "12500, true"})
+    void thePeerIsOutbid(int laterPerKw, boolean restarted) {
         chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
         peer.mute = true;
         hub.tell(new Command.ForceClose("test"));
@@ -43,6 +43,9 @@ class RaceForWhatWasFailedUpstreamTest {
         Origin origin = hub.end.commitments().offered().get(0).orElseThrow().origin();
         hub.tell(new Command.UpstreamExpiring(origin, ledger.height()));
         assertThat(hub.outcomes.get(origin).isFulfilled()).isFalse();
+        if (restarted) {
+            hub.restart();
+        }
 
         OutPoint output = open().getFirst().outPoint();
         peer.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
