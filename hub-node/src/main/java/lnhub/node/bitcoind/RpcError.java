@@ -6,6 +6,7 @@ public final class RpcError extends RuntimeException {
     public static final int TYPE = -3;
     public static final int INVALID_ADDRESS_OR_KEY = -5;
     public static final int INVALID_PARAMETER = -8;
+    public static final int UNKNOWN_LABEL = -11;
     public static final int WALLET_NOT_FOUND = -18;
     public static final int WALLET_ALREADY_LOADED = -35;
     public static final int DESERIALIZATION = -22;

@@ -157,7 +157,7 @@ public final class BitcoindWallet implements Wallet {
 
     @Override
     public CompletionStage<String> closingAddress() {
-        return newAddress();
+        return turn.run(rpc::closingAddress);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,6 +42,9 @@ final class BitcoindWalletRpc implements AutoCloseable {
     private static final int MOST_CONFIRMATIONS = 9_999_999;
     /** Who sends more coins of this size than can be listed has given us bitcoins. */
     private static final long LARGE_SAT = 10_000;
+    /** Half of the unpaid addresses in a row that a backup looks past (bitcoind's -keypool). */
+    private static final int CLOSING_ADDRESSES = 500;
+    private static final String CLOSING_LABEL = "closing";
 
     private final BitcoindConfig config;
     private final String name;
@@ -128,6 +132,24 @@ final class BitcoindWalletRpc implements AutoCloseable {
 
     String newAddress() throws InterruptedException {
         return call("getnewaddress", "", "bech32").asText();
+    }
+
+    /** Most channels never use theirs: with a new one for each, a backup would miss all that is paid after them. */
+    String closingAddress() throws InterruptedException {
+        List<String> known = closingAddresses();
+        return known.size() < CLOSING_ADDRESSES ? call("getnewaddress", CLOSING_LABEL, "bech32").asText()
+                : known.get(ThreadLocalRandom.current().nextInt(known.size()));
+    }
+
+    private List<String> closingAddresses() throws InterruptedException {
+        try {
+            return call("getaddressesbylabel", CLOSING_LABEL).propertyStream().map(Map.Entry::getKey).toList();
+        } catch (RpcError error) {
+            if (error.code() == RpcError.UNKNOWN_LABEL) {
+                return List.of();
+            }
+            throw error;
+        }
     }
 
     /** In a wallet that only we use, called by one thread at a time, what it chose is free until we lock it. */
