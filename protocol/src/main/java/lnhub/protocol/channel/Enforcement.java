@@ -265,6 +265,7 @@ final class Enforcement {
             return draft.decision();
         }
         askForRevoked();
+        OnChainEnd.takenBack(state, claims.get()).forEach(draft::effect);
         if (isOver(claims.get())) {
             end(claims.get());
             return draft.decision();

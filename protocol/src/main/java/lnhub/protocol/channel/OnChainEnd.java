@@ -66,6 +66,24 @@ final class OnChainEnd {
         return state.funded().commitments().received().get(output.htlc().id()).flatMap(Htlc.Received::preimage);
     }
 
+    /**
+     * Forwards that the peer has taken back on chain, since it was not there to have them failed. The channels that
+     * carry them on must know that nobody pays for a preimage any more: else they leave them to whoever shows one.
+     */
+    static List<Effect.TellExpiring> takenBack(OnChain state, ChainClaims claims) {
+        List<Effect.TellExpiring> effects = new ArrayList<>();
+        state.facts().taken().forEach((outPoint, taken) -> {
+            ChainClaims.HtlcOutput output = claims.htlcs().get(outPoint);
+            if (output != null && !output.offeredByUs() && !taken.preimage()
+                    && state.funded().commitments().received().get(output.htlc().id())
+                            .filter(htlc -> htlc.settlement().isEmpty() && htlc.cltvExpiry() <= taken.height())
+                            .flatMap(Htlc.Received::assignment).orElse(null) instanceof Assignment.ToChannel to) {
+                effects.add(new Effect.TellExpiring(to.outgoing(), output.htlc().id(), taken.height()));
+            }
+        });
+        return effects;
+    }
+
     /** Forwards whose incoming HTLC was claimed on chain, or was paid in the commitment that confirmed. */
     static List<ForwardRecord> earned(OnChain state, ChainClaims claims, long nowMs) {
         Set<Long> claimed = new HashSet<>();
