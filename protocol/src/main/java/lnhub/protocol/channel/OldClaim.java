@@ -37,7 +37,7 @@ final class OldClaim {
                 + coins.stream().mapToLong(FeeInput::amountSat).sum()
                 - seen.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
         if (batch.needsCoins() == coins.isEmpty()
-                || parts.stream().anyMatch(part -> outbids(part, claims, feeSat))) {
+                || parts.stream().anyMatch(part -> part.txid().equals(seen.txid()) || outbids(part, claims, feeSat))) {
             return Optional.empty();
         }
         PublishedClaim old = new PublishedClaim(seen.txid(),
@@ -50,7 +50,7 @@ final class OldClaim {
 
     /** A part may have given its coins back: with others it is made anew, for what its own outputs are worth. */
     private static boolean outbids(PublishedClaim part, List<Claim> claims, long feeSat) {
-        return part.feeSat() >= feeSat
+        return part.feeSat() >= feeSat + part.relayFeeSat()
                 && (part.coins().isEmpty() || claims.stream().map(Claim::outPoint).allMatch(part::spends));
     }
 

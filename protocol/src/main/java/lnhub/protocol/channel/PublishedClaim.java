@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
@@ -52,6 +53,11 @@ public record PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> out
     /** Whether it spends any of these. */
     boolean spends(OutPoint output) {
         return outputs.contains(output);
+    }
+
+    /** About what it must pay more than one that it replaces (BIP 125, rule 4), and not less. */
+    long relayFeeSat() {
+        return Math.ceilDiv(feeSat * ClaimTransaction.INCREMENTAL_FEERATE_PER_KW, Math.max(1, feeratePerKw));
     }
 
     /** Whether this rate is worth a replacement. */
