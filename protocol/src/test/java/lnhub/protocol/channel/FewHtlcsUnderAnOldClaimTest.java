@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
@@ -82,6 +83,33 @@ class FewHtlcsUnderAnOldClaimTest {
         assertSaved(true);
     }
 
+    /**
+     * What went on without one HTLC had another coin. The claim before it is taken up, and ends when a block has the
+     * peer's transaction for that HTLC; what went on without it is still valid.
+     */
+    @Test
+    void theyAreSavedWhereAClaimThatWasTakenUpHasEnded() {
+        LongStream.rangeClosed(1, 40).forEach(step -> hub.earn(1, step * 50_000));
+        close(hub, 28, EXPIRY - 20);
+        hub.asleepUntil = EXPIRY - 2;
+        hub.walletIsBusy = true;
+        chained.mine(20);
+        PublishedClaim all = claims().getFirst();
+        OutPoint first = all.outputs().getFirst();
+        Bytes32 pin = take(first);
+        hub.walletCatchesUp();
+        hub.walletIsBusy = true;
+        ledger.forget(pin);
+        ledger.forget(take(expired().stream().filter(output -> !output.equals(first)).findFirst().orElseThrow(),
+                2 * PIN_SAT));
+        putBack(all);
+        take(first);
+        chained.mine(1);
+        hub.walletCatchesUp();
+        published.removeIf(claim -> claim.spends(first));
+        assertSaved(true);
+    }
+
     private Bytes signedAnew(Bytes raw) {
         OutPoint first = ChainTransaction.parse(raw).inputs().getFirst().outPoint();
         Claim claim = open().stream().filter(open -> open.outPoint().equals(first)).findFirst().orElseThrow();
@@ -144,7 +172,11 @@ class FewHtlcsUnderAnOldClaimTest {
     }
 
     private Bytes32 take(OutPoint output) {
-        Bytes rival = chained.rival(chained.alice, List.of(output), 2 * PIN_SAT, PIN_SAT);
+        return take(output, PIN_SAT);
+    }
+
+    private Bytes32 take(OutPoint output, long feeSat) {
+        Bytes rival = chained.rival(chained.alice, List.of(output), 2 * feeSat, feeSat);
         ledger.publish(List.of(rival));
         hub.tell(new Command.OutputSpentUnconfirmed(output, rival));
         return ChainTransaction.parse(rival).txid();
