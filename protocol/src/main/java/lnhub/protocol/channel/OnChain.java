@@ -193,7 +193,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 transaction.txid()) : link;
         DecisionDraft draft = new DecisionDraft(rivalled);
         if (news) {
-            OldClaim.takenUp(transaction, this, context).ifPresent(draft::event);
+            OldClaim.takenUp(transaction, this, rivals, context).ifPresent(draft::event);
         }
         OnChain now = (OnChain) draft.applyTo(this);
         Enforcement enforcement = new Enforcement(now, draft, context);
