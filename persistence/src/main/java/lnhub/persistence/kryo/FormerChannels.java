@@ -94,15 +94,17 @@ final class FormerChannels {
     record OnChainV1(Funded funded, Optional<Bytes> transaction, Optional<Bytes32> spentBy, String reason) {
         OnChain now() {
             ChainFacts nothing = new ChainFacts(Optional.empty(), Map.of());
-            return new OnChain(funded, transaction, reason, false, nothing, List.of(), List.of(), List.of());
+            return new OnChain(funded, transaction, reason, false, nothing, List.of(), List.of(), List.of(),
+                    List.of());
         }
     }
 
-    /** Before it knew which HTLCs were failed upstream. */
+    /** Before it knew which HTLCs were failed upstream, and the coins of claims that have ended. */
     record OnChainV2(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
             List<Long> resolved, List<PublishedClaim> claims) {
         OnChain now() {
-            return new OnChain(funded, transaction, reason, lost, facts, resolved, List.of(), claims);
+            return new OnChain(funded, transaction, reason, lost, facts, resolved, List.of(), claims,
+                    claims.stream().flatMap(claim -> claim.coins().stream()).toList());
         }
     }
 
@@ -161,6 +163,14 @@ final class FormerChannels {
         }
     }
 
+    /** When each remembered the coins of those before it, which ended with it. */
+    record PublishedClaimV2(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins, long feeSat,
+            long feeratePerKw, int height, long highestFeeSat, List<FeeInput> formerCoins) {
+        PublishedClaim now() {
+            return new PublishedClaim(txid, transaction, outputs, coins, feeSat, feeratePerKw, height, highestFeeSat);
+        }
+    }
+
     static void register(KryoRegistry.Builder table) {
         table.former(Htlc.Offered.class, 1, OfferedV1.class, OfferedV1::now);
         table.former(Htlc.Received.class, 1, ReceivedV1.class, ReceivedV1::now);
@@ -172,6 +182,7 @@ final class FormerChannels {
         table.former(Event.ShutdownDecided.class, 1, ShutdownDecidedV1.class, ShutdownDecidedV1::now);
         table.former(Event.ShutdownDecided.class, 2, ShutdownDecidedV2.class, ShutdownDecidedV2::now);
         table.former(PublishedClaim.class, 1, PublishedClaimV1.class, PublishedClaimV1::now);
+        table.former(PublishedClaim.class, 2, PublishedClaimV2.class, PublishedClaimV2::now);
         table.former(Closing.class, 1, ClosingV1.class, ClosingV1::now);
         table.former(DataLost.class, 1, DataLostV1.class, DataLostV1::now);
         table.former(OnChain.class, 1, OnChainV1.class, OnChainV1::now);

@@ -60,7 +60,7 @@ final class Enforcement {
         List<PublishedClaim> before = state.claims();
         List<OutPoint> taken = ChainClaims.takenBy(transaction, spent.output(), state, context.signer());
         taken.forEach(output -> record(new Event.OutputTaken(output, taken(output, spent, transaction))));
-        draft.link(draft.link().with(draft.link().chain().withoutRefusals(before)));
+        draft.link(draft.link().with(draft.link().chain().withoutRefusals()));
         releaseFormer(before);
         // More may be kept for it than it has spent: coins that it left out, or got for a replacement.
         state.claims().stream().filter(claim -> claim.txid().equals(transaction.txid())).forEach(this::release);

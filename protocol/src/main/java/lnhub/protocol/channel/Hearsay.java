@@ -112,12 +112,10 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
     /**
      * A block has taken an output, so another claim has had its turn. A peer can have any HTLC refused once, together
      * with a small one: it would wait behind all that expire later, however little they are worth.
-     *
-     * @param claims until then, of which some may have ended
      */
-    Hearsay withoutRefusals(List<PublishedClaim> claims) {
-        return new Hearsay(height, spend, unfunded, expiring, rivals.withCoinsOf(claims), haste, closing, List.of(),
-                tooDear, belowMinimum);
+    Hearsay withoutRefusals() {
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, List.of(), tooDear,
+                belowMinimum);
     }
 
     /**

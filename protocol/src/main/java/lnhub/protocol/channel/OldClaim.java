@@ -20,13 +20,13 @@ final class OldClaim {
     }
 
     /** Empty for what is not ours, and where one of ours pays more: that takes its place, or has taken it already. */
-    static Optional<Event.ClaimPublished> takenUp(ChainTransaction seen, OnChain state, Rivals rivals,
-            Context context) {
+    static Optional<Event.ClaimPublished> takenUp(ChainTransaction seen, OnChain state, Context context) {
         List<OutPoint> inputs = seen.inputs().stream().map(ChainTransaction.Input::outPoint).toList();
         List<PublishedClaim> parts = state.claims().stream().filter(claim -> claim.spendsAny(inputs)).toList();
         Map<OutPoint, Claim> open = ChainClaims.of(state, context.signer()).map(ChainClaims::open).orElse(List.of())
                 .stream().collect(Collectors.toMap(Claim::outPoint, claim -> claim));
-        Map<OutPoint, FeeInput> known = rivals.withCoinsOf(state.claims()).coins();
+        Map<OutPoint, FeeInput> known = state.coins().stream()
+                .collect(Collectors.toMap(FeeInput::outPoint, coin -> coin, (coin, same) -> coin));
         List<Claim> claims = inputs.stream().map(open::get).filter(Objects::nonNull).toList();
         List<FeeInput> coins = inputs.stream().map(known::get).filter(Objects::nonNull).toList();
         if (claims.size() < 2 || claims.size() + coins.size() < inputs.size() || !isSignedByUs(seen, claims)) {

@@ -3,8 +3,11 @@ package lnhub.protocol.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -22,21 +25,28 @@ import lnhub.protocol.wire.UpdateFulfillHtlc;
  * @param resolved HTLCs of ours whose outcome on chain is owed to their origin, by id
  * @param failed those of them that were failed there: nobody pays us if the peer takes one after all
  * @param claims transactions of ours that are not known to have failed, in the order they were made
+ * @param coins that claims have had of the wallet, the latest first: by them an {@link OldClaim} is known
  */
 public record OnChain(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
-        List<Long> resolved, List<Long> failed, List<PublishedClaim> claims) implements Live {
+        List<Long> resolved, List<Long> failed, List<PublishedClaim> claims, List<FeeInput> coins) implements Live {
+    private static final int REMEMBERED_COINS = 10 * FeeCoins.MAX_COINS;
 
     /** Nothing has spent the funding output yet. */
     static OnChain published(Live state, Event.ForceCloseStarted started) {
+        OnChain before = state instanceof OnChain onChain ? onChain : begun(state, Optional.empty(), "", false);
         return new OnChain(state.funded(), Optional.of(started.transaction()), started.reason(), false,
-                ChainFacts.NONE, state instanceof OnChain before ? before.resolved : List.of(),
-                state instanceof OnChain before ? before.failed : List.of(), List.of());
+                ChainFacts.NONE, before.resolved, before.failed, List.of(), before.coins);
+    }
+
+    private static OnChain begun(Live state, Optional<Bytes> transaction, String reason, boolean lost) {
+        return new OnChain(state.funded(), transaction, reason, lost, ChainFacts.NONE, List.of(), List.of(), List.of(),
+                List.of());
     }
 
     /** @param transaction what was ours to publish, if anything */
     static OnChain spent(Live state, Optional<Bytes> transaction, boolean lost, Event.FundingSpent spent) {
-        return new OnChain(state.funded(), transaction, "the funding output was spent by " + spent.txid().reversed(),
-                lost, ChainFacts.NONE, List.of(), List.of(), List.of()).spent(spent);
+        return begun(state, transaction, "the funding output was spent by " + spent.txid().reversed(), lost)
+                .spent(spent);
     }
 
     static OnChain spent(Live state, Event.FundingSpent spent) {
@@ -65,7 +75,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     }
 
     OnChain losing() {
-        return new OnChain(funded, Optional.empty(), reason, true, facts, resolved, failed, claims);
+        return new OnChain(funded, Optional.empty(), reason, true, facts, resolved, failed, claims, coins);
     }
 
     /** The transaction in the chain that spends the funding output. */
@@ -97,11 +107,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     @Override
     public Live with(Funded funded) {
-        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims);
+        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims, coins);
     }
 
     private OnChain with(ChainFacts facts, List<PublishedClaim> claims) {
-        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims);
+        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims, coins);
     }
 
     @Override
@@ -193,7 +203,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 transaction.txid()) : link;
         DecisionDraft draft = new DecisionDraft(rivalled);
         if (news) {
-            OldClaim.takenUp(transaction, this, rivals, context).ifPresent(draft::event);
+            OldClaim.takenUp(transaction, this, context).ifPresent(draft::event);
         }
         OnChain now = (OnChain) draft.applyTo(this);
         Enforcement enforcement = new Enforcement(now, draft, context);
@@ -214,7 +224,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                     .toList());
             case Event.BlocksUndone undone -> undone(undone.fromHeight());
             case Event.OfferedResolved outcomes -> resolved(outcomes);
-            case Event.ClaimPublished published -> with(facts, replaced(published));
+            case Event.ClaimPublished published -> replaced(published);
             case Event.ForwardsEarned earned -> with(funded.with(funded.debts().recording(earned.byHtlc())));
             case Event.ChannelClosed closed -> Closed.of(this,
                     isMutual() ? "closed together at height " + closed.height() : reason);
@@ -235,13 +245,14 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         event.outcomes().keySet().stream().filter(id -> !event.outcomes().get(id).isFulfilled())
                 .forEach(allFailed::add);
         return new OnChain(funded.with(funded.debts().owing(OfferedOutcomes.byOrigin(funded, event.outcomes()))),
-                transaction, reason, lost, facts, all, allFailed, claims);
+                transaction, reason, lost, facts, all, allFailed, claims, coins);
     }
 
-    private List<PublishedClaim> replaced(Event.ClaimPublished published) {
+    private OnChain replaced(Event.ClaimPublished published) {
         List<PublishedClaim> all = new ArrayList<>(claims);
         all.removeIf(claim -> published.replaces().contains(claim.txid()));
         all.add(published.claim());
-        return all;
+        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, all, Stream.concat(
+                published.claim().coins().stream(), coins.stream()).distinct().limit(REMEMBERED_COINS).toList());
     }
 }

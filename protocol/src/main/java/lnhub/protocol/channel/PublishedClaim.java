@@ -2,9 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import lnhub.protocol.claims.ClaimTransaction;
-import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -20,30 +18,23 @@ import lnhub.protocol.units.Bytes32;
  * @param feeratePerKw what was asked for when it was built, or more where it had to outbid another
  * @param height of the tip when it was published
  * @param highestFeeSat of this one and those that had its outputs before: anybody can publish them again
- * @param formerCoins what those have spent of the wallet beside {@code coins}, the latest first
  */
 public record PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins,
-        long feeSat, long feeratePerKw, int height, long highestFeeSat, List<FeeInput> formerCoins) {
+        long feeSat, long feeratePerKw, int height, long highestFeeSat) {
     /** A replacement is worth its own relay only if it pays noticeably more. */
     private static final int LEAST_RAISE_PERCENT = 10;
 
     /** One that takes the place of none. */
     public PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins, long feeSat,
             long feeratePerKw, int height) {
-        this(txid, transaction, outputs, coins, feeSat, feeratePerKw, height, feeSat, List.of());
+        this(txid, transaction, outputs, coins, feeSat, feeratePerKw, height, feeSat);
     }
 
     /** With what it must remember of those among these that had its outputs. */
     PublishedClaim after(List<PublishedClaim> published) {
-        List<PublishedClaim> former = published.stream().filter(old -> old.spendsAny(outputs)).toList();
-        return new PublishedClaim(txid, transaction, outputs, coins, feeSat, feeratePerKw, height,
-                former.stream().mapToLong(PublishedClaim::highestFeeSat).reduce(feeSat, Math::max),
-                former.stream().flatMap(PublishedClaim::allCoins).distinct().filter(coin -> !coins.contains(coin))
-                        .limit(FeeCoins.MAX_COINS).toList());
-    }
-
-    Stream<FeeInput> allCoins() {
-        return Stream.concat(coins.stream(), formerCoins.stream());
+        return new PublishedClaim(txid, transaction, outputs, coins, feeSat, feeratePerKw, height, published.stream()
+                .filter(old -> old.spendsAny(outputs)).mapToLong(PublishedClaim::highestFeeSat)
+                .reduce(feeSat, Math::max));
     }
 
     boolean spendsAny(List<OutPoint> others) {

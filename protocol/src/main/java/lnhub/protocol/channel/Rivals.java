@@ -9,30 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import lnhub.protocol.claims.Claim;
-import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 
 /**
  * Outputs that somebody else was seen to spend in the mempool, where our claim may then be refused. What replaces a
  * transaction there need not take the same outputs, so each is kept with what was last seen to take it.
- *
- * @param coins that claims of ours have had, also those that have ended: one before them may lack the output that a
- *     block has taken, and come back as a rival
  */
-record Rivals(Map<OutPoint, Bytes32> txids, Map<OutPoint, FeeInput> coins) {
-    static final Rivals NONE = new Rivals(Map.of(), Map.of());
+record Rivals(Map<OutPoint, Bytes32> txids) {
+    static final Rivals NONE = new Rivals(Map.of());
 
     Rivals with(Collection<OutPoint> outputs, Bytes32 txid) {
         Map<OutPoint, Bytes32> more = new HashMap<>(txids);
         outputs.forEach(output -> more.put(output, txid));
-        return new Rivals(more, coins);
-    }
-
-    Rivals withCoinsOf(List<PublishedClaim> claims) {
-        Map<OutPoint, FeeInput> more = new HashMap<>(coins);
-        claims.stream().flatMap(PublishedClaim::allCoins).forEach(coin -> more.put(coin.outPoint(), coin));
-        return new Rivals(txids, more);
+        return new Rivals(more);
     }
 
     boolean isKnown(OutPoint output, Bytes32 txid) {

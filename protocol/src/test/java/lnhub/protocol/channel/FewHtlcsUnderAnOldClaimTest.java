@@ -106,6 +106,7 @@ class FewHtlcsUnderAnOldClaimTest {
         take(first);
         chained.mine(1);
         hub.walletCatchesUp();
+        hub.restart();
         published.removeIf(claim -> claim.spends(first));
         assertSaved(true);
     }
