@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.api.FakeWallet;
 import lnhub.actors.cluster.TestClusters;
@@ -32,6 +33,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Features;
@@ -66,7 +68,8 @@ abstract class PeerFixture {
     /** Of the operator's programs. */
     volatile CompletionStage<Verdict> verdict = CompletableFuture.completedStage(Verdict.ACCEPTED);
     private final FakeWallet wallet = new FakeWallet();
-    private final Openings openings = new Openings((opener, message) -> verdict, wallet::closingScript, channels,
+    volatile Supplier<CompletionStage<Bytes>> script = wallet::closingScript;
+    private final Openings openings = new Openings((opener, message) -> verdict, () -> script.get(), channels,
             node -> false, clock);
     ActorRef<PeerCommand> peer;
 
