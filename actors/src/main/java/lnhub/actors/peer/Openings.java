@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,6 +43,8 @@ public final class Openings {
      * rows of each for good, so its place is free only after this time.
      */
     static final Duration PLACE_KEPT_FOR = Duration.ofDays(1);
+    /** Each keeps its open_channel in memory until the wallet answers, whether or not its sender is still there. */
+    private static final int MAX_AWAITING_SCRIPT = 200;
     /** Whoever raises the fee rate of such a channel turns the HTLCs in it into fees; those that there are go on. */
     private static final Features WITHOUT_ANCHORS = Features.of(Features.STATIC_REMOTEKEY);
 
@@ -54,6 +57,7 @@ public final class Openings {
     private final Deque<GivenUp> givenUp = new ArrayDeque<>();
     /** Those without a record yet: nobody is asked again before they get one, however long the peer waits with it. */
     private final Set<ChannelRef> begun = ConcurrentHashMap.newKeySet();
+    private final Semaphore awaitingScript = new Semaphore(MAX_AWAITING_SCRIPT);
     private Optional<CompletableFuture<Bytes>> spare = Optional.empty();
 
     /** A channel of a peer's that has ended without its funding. */
@@ -115,8 +119,16 @@ public final class Openings {
         }
         return acceptors.apply(peer, message).<Verdict>thenCompose(verdict ->
                 verdict instanceof Verdict.Accepted accepted && accepted.closeScript().isEmpty()
-                        ? script().thenApply(accepted::paying) : CompletableFuture.completedStage(verdict))
+                        ? withScript(accepted) : CompletableFuture.completedStage(verdict))
                 .exceptionally(failure -> new Verdict.Refused("no address to be paid at"));
+    }
+
+    private CompletionStage<Verdict> withScript(Verdict.Accepted accepted) {
+        CompletionStage<Bytes> script = script();
+        if (!awaitingScript.tryAcquire()) {
+            return CompletableFuture.completedStage(new Verdict.Refused("too many others want to open a channel"));
+        }
+        return script.whenComplete((there, failure) -> awaitingScript.release()).thenApply(accepted::paying);
     }
 
     /**
