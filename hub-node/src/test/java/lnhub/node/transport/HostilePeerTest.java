@@ -192,6 +192,27 @@ class HostilePeerTest {
         }
     }
 
+    /** Peers and strangers may leave less room than there are places for handshakes. */
+    @Test
+    void halfOpenConnectionsMakeRoomAlsoWhenTheyTakeTheLastOfIt() throws Exception {
+        InetSocketAddress address = listen(new TransportSettings(
+                Duration.ofMinutes(5), SETTINGS.closeTimeout(), 256, 256, 3, 32 << 20, 32 << 20, 1));
+        try (RawPeer speaking = new RawPeer(address); RawPeer first = new RawPeer(address);
+                RawPeer second = new RawPeer(address)) {
+            speaking.out.write(speaking.actThree(secret(4), bob.nodeId()));
+            speaking.out.write(speaking.frame(new Ping(1, 1)));
+            assertThat(next(bob.messages)).isEqualTo(new Ping(1, 1));
+            first.actThree(secret(5), bob.nodeId());
+            second.actThree(secret(6), bob.nodeId());
+            try (RawPeer honest = new RawPeer(address)) {
+                honest.out.write(honest.actThree(secret(7), bob.nodeId()));
+                honest.out.write(honest.frame(new Ping(2, 2)));
+                assertThat(next(bob.messages)).isEqualTo(new Ping(2, 2));
+            }
+            assertThat(first.isClosed()).isTrue();
+        }
+    }
+
     private static TransportSettings with(Duration handshakeTimeout, int unauthenticated, int perAddress) {
         return new TransportSettings(
                 handshakeTimeout, SETTINGS.closeTimeout(), unauthenticated, perAddress, 256, 32 << 20, 32 << 20, 1);
