@@ -64,7 +64,7 @@ public final class LightningTransport implements Transport {
     /** Of those who are no strangers: as much again, and all that one of them may leave unread. */
     private final StrangersMemory othersMemory;
     private final AtomicInteger incoming = new AtomicInteger();
-    /** Incoming connections over which nothing was said since the handshake, the oldest first. */
+    /** Incoming connections over which no message has come, half-open ones too; the oldest first. */
     private final Set<Channel> silent = Collections.synchronizedSet(new LinkedHashSet<>());
     private final MultiThreadIoEventLoopGroup threads;
     private final boolean ownThreads;
@@ -137,6 +137,7 @@ public final class LightningTransport implements Transport {
         }
         AdmissionLimit.Admission admission = strangers.admit(remote.getAddress(), channel::close);
         incoming.incrementAndGet();
+        silent.add(channel);
         channel.closeFuture().addListener(_ -> {
             incoming.decrementAndGet();
             silent.remove(channel);
@@ -149,7 +150,6 @@ public final class LightningTransport implements Transport {
                     @Override
                     public void established(ChannelHandlerContext context, Established established) {
                         admission.release();
-                        silent.add(channel);
                         open(context, established, true);
                     }
 
