@@ -1,0 +1,75 @@
+package lnhub.actors.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.messages.ConnectionCommand;
+import lnhub.actors.messages.Entities;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.Init;
+import lnhub.protocol.wire.Ping;
+import lnhub.protocol.wire.Pong;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A channel that is never funded costs nothing, and there are places for a thousand each day. Whoever connects with one
+ * and then gives it up must not keep his place for good.
+ */
+class StrangerAgainTest extends PeerFixture {
+    private final Connections all = new Connections(anybody -> false);
+
+    private record Visitor(ActorRef<ConnectionCommand> actor, BlockingQueue<Object> socket) {
+        Object next() throws InterruptedException {
+            return socket.poll(SOON.toSeconds(), TimeUnit.SECONDS);
+        }
+
+        Object pings() throws InterruptedException {
+            actor.tell(new ConnectionCommand.Received(new Ping(1, 0), 0));
+            return next();
+        }
+    }
+
+    private Visitor comes(int name, Map<Bytes32, ChannelRef> routes) throws InterruptedException {
+        BlockingQueue<Object> socket = new LinkedBlockingQueue<>();
+        ConnectionServices services = new ConnectionServices(InitMessages.OURS, Bytes32.ZEROES,
+                kit.system().ignoreRef(), Duration.ofHours(1), all, (who, introduce) -> () -> { });
+        Visitor visitor = new Visitor(kit.spawn(ConnectionActor.create(
+                new FakeSocket(TestStates.key(name), socket, () -> 0), services,
+                new Entities(ClusterSharding.get(kit.system())))), socket);
+        visitor.actor.tell(new ConnectionCommand.Received(new Init(InitMessages.OURS, List.of(), TlvStream.EMPTY), 0));
+        visitor.actor.tell(new ConnectionCommand.Attach(routes, peer));
+        assertThat(visitor.next()).isInstanceOf(Init.class);
+        return visitor;
+    }
+
+    @Test
+    void whoHasGivenUpHisLastChannelMakesRoomAsOtherStrangersDo() throws Exception {
+        ClusterSharding.get(kit.system()).init(Entity.of(Entities.PEER, entity -> Behaviors.ignore()));
+        Visitor squatter = comes(50, Map.of(CHANNEL_ID, CHANNEL));
+        squatter.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
+        assertThat(squatter.pings()).isEqualTo(new Pong(1));
+        for (int i = 1; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+            TestConnection.of(PEER, i, true, i).openIn(all);
+        }
+
+        Visitor newcomer = comes(51, Map.of());
+        assertThat(newcomer.pings()).isEqualTo(new Pong(1));
+        assertThat(squatter.next()).isEqualTo("closed: others need the room");
+
+        newcomer.actor.tell(new ConnectionCommand.Route(CHANNEL_ID, CHANNEL));
+        newcomer.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
+        assertThat(newcomer.pings()).as("one place is enough for a stranger").isEqualTo(new Pong(1));
+    }
+}
