@@ -146,10 +146,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         return this;
     }
 
-    /**
-     * The channels, gossip and the peer's entity watch this actor. The entity is told all the same: if it has moved,
-     * the message wakes its next incarnation, which watches nothing yet and dials the peer.
-     */
+    /** The peer's entity watches this actor, but not once it has moved: it is told, which wakes it, and dials. */
     private Behavior<ConnectionCommand> closed() {
         peer.close(why);
         introduced.run();
@@ -308,7 +305,9 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void leaves(ChannelRef ref) {
         traffic.leaves(ref).ifPresent(getContext()::unwatch);
-        routes.values().removeIf(ref::equals);
+        if (routes.values().removeIf(ref::equals) && routes.isEmpty() && peer.incoming()) {
+            services.connections().strangerAgain(peer);
+        }
         resumeIfRoom();
     }
 

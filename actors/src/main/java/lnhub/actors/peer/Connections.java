@@ -106,6 +106,13 @@ public final class Connections {
         return true;
     }
 
+    /** Its last channel has ended. That may have cost it nothing: from now on it makes room as all strangers do. */
+    void strangerAgain(PeerConnection peer) {
+        synchronized (strangers) {
+            strangers.add(peer);
+        }
+    }
+
     /** Its entity is read all the same, and handshakes can be faster than that: it counts until it has answered. */
     void left(PublicKey peer, Entities entities) {
         if (!hasOpenChannel.test(peer)) {
