@@ -1,0 +1,126 @@
+package lnhub.actors.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.Cluster;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import lnhub.actors.cluster.TestClusters;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.ConnectionCommand;
+import lnhub.actors.messages.Entities;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.node.NodeRegistry;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ErrorMessage;
+import lnhub.protocol.wire.Init;
+import lnhub.protocol.wire.Ping;
+import lnhub.protocol.wire.Pong;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * All that goes from one process to another shares one queue, which drops what finds it full. A message that a channel
+ * misses ends the connection of its peer, for all of his channels.
+ */
+@Timeout(300)
+class CrowdBetweenProcessesTest {
+    private static final Duration SOON = Duration.ofSeconds(45);
+    private static final ChannelRef CHANNEL = new ChannelRef(Hashes.sha256(new byte[] {1}));
+    private static final int STRANGERS = 1_000;
+
+    private final AtomicInteger heard = new AtomicInteger();
+    private final AtomicInteger introduced = new AtomicInteger();
+    private final ActorSystem<Void> host = process("host");
+    private final ActorSystem<Void> door = process("door");
+    private final Entities entities = new Entities(ClusterSharding.get(door));
+    private final ConnectionServices services = new ConnectionServices(InitMessages.OURS, Bytes32.ZEROES,
+            door.ignoreRef(), Duration.ofHours(1), new Connections(anybody -> false), (peer, introduce) -> {
+                introduce.run();
+                return introduced::incrementAndGet;
+            });
+
+    private ActorSystem<Void> process(String role) {
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "hub", ActorSystemSetup.create(
+                BootstrapSetup.create(TestClusters.config("akka.cluster.roles = [" + role + "]")),
+                AkkaKryoSerializer.setup(NodeRegistry.create())));
+        ClusterSharding.get(system).init(Entity.of(Entities.PEER, entity -> Behaviors.receive((own, message) -> {
+            if (message instanceof PeerCommand.Connected connected) {
+                connected.connection().tell(new ConnectionCommand.Attach(Map.of(), own.getSelf()));
+            }
+            return Behaviors.same();
+        })).withRole("host"));
+        ClusterSharding.get(system).init(Entity.of(Entities.CHANNEL, entity -> Behaviors.receiveMessage(message -> {
+            heard.incrementAndGet();
+            return Behaviors.same();
+        })).withRole("host"));
+        return system;
+    }
+
+    @AfterEach
+    void stop() {
+        ActorTestKit.shutdown(door, SOON);
+        ActorTestKit.shutdown(host, SOON);
+    }
+
+    /** The channel is told something whenever one of them has been heard out. */
+    private ActorRef<ConnectionCommand> stranger(int name) {
+        Queue<Object> socket = new ConcurrentLinkedQueue<>() {
+            @Override
+            public boolean add(Object asked) {
+                if (asked instanceof Pong) {
+                    entities.channel(CHANNEL).tell(new ChannelCommand.Tick());
+                }
+                return true;
+            }
+        };
+        PrivateKey key = PrivateKey.wrap(Hashes.sha256(Integer.toString(name).getBytes()).toArray());
+        ActorRef<ConnectionCommand> connection = door.systemActorOf(ConnectionActor.create(
+                new FakeSocket(key.publicKey(), socket, () -> 0), services, entities),
+                "connection-" + name, Props.empty());
+        connection.tell(new ConnectionCommand.Received(new Init(InitMessages.OURS, List.of(), TlvStream.EMPTY), 0));
+        return connection;
+    }
+
+    @Test
+    void aChannelMissesNothingWhileStrangersSayWhatTheirCreditAllows() {
+        TestProbe<Void> probe = TestProbe.create(door);
+        List.of(host, door).forEach(system -> Cluster.get(system).join(Cluster.get(host).selfAddress()));
+        entities.channel(CHANNEL).tell(new ChannelCommand.Tick());
+        probe.awaitAssert(SOON, () -> assertThat(heard).hasValue(1));
+        List<ActorRef<ConnectionCommand>> crowd = IntStream.range(0, STRANGERS).mapToObj(this::stranger).toList();
+        probe.awaitAssert(SOON, () -> assertThat(introduced).hasValue(STRANGERS));
+
+        heard.set(0);
+        for (ActorRef<ConnectionCommand> stranger : crowd) {
+            for (int i = 0; i < 64; i++) {
+                stranger.tell(new ConnectionCommand.Received(new ErrorMessage(Bytes32.ZEROES, Bytes.EMPTY), 0));
+            }
+            stranger.tell(new ConnectionCommand.Received(new Ping(1, 0), 0));
+        }
+
+        probe.awaitAssert(SOON, () -> assertThat(heard).as("messages that the channel has heard").hasValue(STRANGERS));
+    }
+}
