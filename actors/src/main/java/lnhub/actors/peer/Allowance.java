@@ -2,23 +2,27 @@ package lnhub.actors.peer;
 
 import java.util.concurrent.TimeUnit;
 
-/** How often a peer may do something: so many times at once, and then once a second. */
+/** How often something may be done: so many times at once, and then so often in a second. */
 final class Allowance {
-    private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
-
+    private final long everyNanos;
     private final int atOnce;
     /** When all that it has done will be forgotten. */
     private long evenAt = System.nanoTime();
 
     Allowance(int atOnce) {
+        this(atOnce, 1);
+    }
+
+    Allowance(int atOnce, int perSecond) {
         this.atOnce = atOnce;
+        this.everyNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
     }
 
     /** @return whether it may now */
-    boolean take() {
+    synchronized boolean take() {
         long now = System.nanoTime();
-        long owed = Math.max(0, evenAt - now) + EVERY_NANOS;
-        if (owed > atOnce * EVERY_NANOS) {
+        long owed = Math.max(0, evenAt - now) + everyNanos;
+        if (owed > atOnce * everyNanos) {
             return false;
         }
         evenAt = now + owed;

@@ -56,6 +56,9 @@ final class ChannelTraffic {
     private final Map<ChannelRef, Counts> channels = new HashMap<>();
     private final BooleanSupplier hasOpenChannel;
     private final AtomicLong ofAll;
+    private final Allowance ofStrangers;
+    /** What is for no channel: an honest stranger says a few such things, whatever others do meanwhile. */
+    private final Allowance own = new Allowance(8);
     private boolean stranger = true;
     private long unconsumed;
     private long rounds;
@@ -63,8 +66,12 @@ final class ChannelTraffic {
     private int kilobytes;
     private long heardBytes;
 
-    /** @param ofAll the sum of what all connections have {@link #borrowed} */
-    ChannelTraffic(BooleanSupplier hasOpenChannel, AtomicLong ofAll) {
+    /**
+     * @param ofAll the sum of what all connections have {@link #borrowed}
+     * @param ofStrangers what all of them may say for no channel beyond their own few
+     */
+    ChannelTraffic(BooleanSupplier hasOpenChannel, AtomicLong ofAll, Allowance ofStrangers) {
+        this.ofStrangers = ofStrangers;
         this.hasOpenChannel = hasOpenChannel;
         this.ofAll = ofAll;
     }
@@ -88,6 +95,11 @@ final class ChannelTraffic {
         kilobytes = 1 + bytes / 1_024;
         heardBytes = received.end();
         return bytes;
+    }
+
+    /** Whether the peer's entity may be told of one more: the queue to its process is that of all channels too. */
+    boolean mayPassOn() {
+        return !isStranger() || own.take() || ofStrangers.take();
     }
 
     int kilobytes() {

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
@@ -152,7 +151,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         introduced.run();
         services.connections().closed(peer, traffic);
         if (initialised) {
-            tellPeer(new PeerCommand.Disconnected(getContext().getSelf(), why));
+            entities.peer(peer.nodeId()).tell(new PeerCommand.Disconnected(getContext().getSelf(), why));
             services.connections().left(peer.nodeId(), entities);
         }
         return this;
@@ -168,10 +167,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case Ping silent -> { }
             case Pong pong -> presence.pong();
             case Warning warning -> warned(warning);
-            case ErrorMessage error -> {
-                passOn(new PeerCommand.Failed(getContext().getSelf(), error.channelId(), PeerText.of(error.data())));
-                pauseIfFull();
-            }
+            case ErrorMessage error -> passOn(
+                    new PeerCommand.Failed(getContext().getSelf(), error.channelId(), PeerText.of(error.data())));
             case GossipMessage gossip -> services.gossip().tell(
                     new GossipCommand.FromPeer(getContext().getSelf(), peer.nodeId(), gossip));
             case ChannelMessage channel -> channelMessage(channel);
@@ -181,15 +178,15 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     /** Nothing may come before init, and what it says may be reason to part (BOLT 1, "The init Message"). */
     private void first(Message message) {
-        if (!(message instanceof Init init)) {
+        if (message instanceof Init init) {
+            InitMessages.refusal(init, services).or(() -> services.connections().refusal(peer))
+                    .ifPresentOrElse(this::refuse, () -> begin(init));
+        } else {
             refuse("expected init, got a message of type " + message.type());
-            return;
         }
-        Optional<String> reason = InitMessages.refusal(init, services).or(() -> services.connections().refusal(peer));
-        if (reason.isPresent()) {
-            refuse(reason.get());
-            return;
-        }
+    }
+
+    private void begin(Init init) {
         initialised = true;
         timers.startTimerWithFixedDelay(HEARTBEAT, new ConnectionCommand.Heartbeat(), services.heartbeat());
         services.connections().opened(peer);
@@ -210,7 +207,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         if (introductions++ == MAX_INTRODUCTIONS) {
             peer.close("the peer's entity does not answer");
         } else {
-            tellPeer(connected);
+            entities.peer(peer.nodeId()).tell(connected);
             timers.startSingleTimer("introduce", new ConnectionCommand.Introduce(), INTRODUCE_AGAIN);
         }
     }
@@ -268,12 +265,17 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     /** What is for no channel. The entity answers an introduction that it knows: then it has dealt with all before. */
     private void passOn(PeerCommand message) {
-        tellPeer(message);
+        if (!traffic.mayPassOn()) {
+            peer.close("nodes without a channel say too much");
+            return;
+        }
+        entities.peer(peer.nodeId()).tell(message);
         boolean asked = unanswered >= MAX_EARLY;
         unanswered += traffic.kilobytes();
         if (!asked && unanswered >= MAX_EARLY) {
             introductions = 0;
             introduce();
+            pauseIfFull();
         }
     }
 
@@ -391,9 +393,5 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         LOG.info("closing the connection to {}: {}", peer.nodeId(), reason);
         peer.send(new Warning(Bytes32.ZEROES, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII))));
         peer.close(reason);
-    }
-
-    private void tellPeer(PeerCommand message) {
-        entities.peer(peer.nodeId()).tell(message);
     }
 }

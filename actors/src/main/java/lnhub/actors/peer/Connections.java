@@ -35,6 +35,8 @@ public final class Connections {
     private final Predicate<PublicKey> hasOpenChannel;
     private final Executor later;
     private final AtomicLong borrowed = new AtomicLong();
+    /** Of all strangers together; a quarter of the queue to another process (cluster.conf). */
+    private final Allowance forNoChannel = new Allowance(32_768, 1_000);
     private final AtomicLong last = new AtomicLong();
     private final Map<PeerConnection, Long> numbers = new ConcurrentHashMap<>();
     private final Map<PublicKey, Integer> ofPeer = new ConcurrentHashMap<>();
@@ -74,7 +76,7 @@ public final class Connections {
 
     /** What counts the messages between a new connection and its channels. */
     ChannelTraffic traffic(PeerConnection connection) {
-        return new ChannelTraffic(() -> hasOpenChannel.test(connection.nodeId()), borrowed);
+        return new ChannelTraffic(() -> hasOpenChannel.test(connection.nodeId()), borrowed, forNoChannel);
     }
 
     /** @param ping from our ping to the peer's pong (BOLT 1) */

@@ -105,7 +105,7 @@ class CrowdBetweenProcessesTest {
     }
 
     @Test
-    void aChannelMissesNothingWhileStrangersSayWhatTheirCreditAllows() {
+    void aChannelMissesNothingWhileStrangersSayAllThatTheirMailboxesHold() {
         TestProbe<Void> probe = TestProbe.create(door);
         List.of(host, door).forEach(system -> Cluster.get(system).join(Cluster.get(host).selfAddress()));
         entities.channel(CHANNEL).tell(new ChannelCommand.Tick());
@@ -115,7 +115,7 @@ class CrowdBetweenProcessesTest {
 
         heard.set(0);
         for (ActorRef<ConnectionCommand> stranger : crowd) {
-            for (int i = 0; i < 64; i++) {
+            for (int i = 0; i < 400; i++) {
                 stranger.tell(new ConnectionCommand.Received(new ErrorMessage(Bytes32.ZEROES, Bytes.EMPTY), 0));
             }
             stranger.tell(new ConnectionCommand.Received(new Ping(1, 0), 0));

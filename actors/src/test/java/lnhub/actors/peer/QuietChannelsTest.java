@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class QuietChannelsTest {
     private static final ChannelRef REF = new ChannelRef(Hashes.sha256(new byte[] {1}));
 
-    private final ChannelTraffic traffic = new ChannelTraffic(() -> true, new AtomicLong());
+    private final ChannelTraffic traffic = new ChannelTraffic(() -> true, new AtomicLong(), new Allowance(1));
 
     @BeforeEach
     void reestablished() {
