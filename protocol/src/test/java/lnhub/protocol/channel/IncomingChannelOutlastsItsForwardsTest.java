@@ -1,0 +1,109 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A sender closes by force while his HTLC is forwarded, and goes away. The hub has its balance of that channel already
+ * when it stops for longer than the HTLC has. Nobody takes that back: it is still there for who has the preimage.
+ */
+class IncomingChannelOutlastsItsForwardsTest {
+
+    private static final int EXPIRY = TestNode.HEIGHT + 60;
+    private static final int UPSTREAM_EXPIRY = EXPIRY + 80;
+    private static final long HTLC_SAT = 2_000_000;
+    private static final long FEE_SAT = 1;
+
+    private final ChainedPair up = open();
+    private final ChainedPair down = open();
+    private final ChainEnd incoming = up.bob;
+    private final ChainEnd outgoing = down.alice;
+    private final ChainEnd payee = down.bob;
+
+    private static ChainedPair open() {
+        return ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(TestNode.HEIGHT),
+                new TestWallet(10, 1_000_000, true), ChannelPolicy.DEFAULT);
+    }
+
+    @Test
+    void whatThePayeeTookDuringAnOutageIsClaimed() {
+        outgoing.end.tell(new Command.OfferHtlc(forward()));
+        down.pair.exchange();
+        down.pair.disconnect();
+        closeAndStop();
+        long beforeSat = up.gainedSat(incoming);
+        payee.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        mine(UPSTREAM_EXPIRY + 6 - up.ledger.height());
+
+        incoming.startAfterOutage();
+        incoming.tell(new Command.PayDebts());
+        outgoing.startAfterOutage();
+        mine(12);
+
+        assertThat(outgoing.outcomes.values()).singleElement().matches(Settlement::isFulfilled);
+        assertThat(up.gainedSat(incoming) - beforeSat).as("what upstream has paid").isEqualTo(HTLC_SAT + FEE_SAT);
+        assertThat(incoming.end.state()).isInstanceOf(Closed.class);
+    }
+
+    @Test
+    void itEndsThoughItsOfferNeverArrived() {
+        forward();
+        down.pair.disconnect();
+        closeAndStop();
+        mine(UPSTREAM_EXPIRY + 6 - up.ledger.height());
+
+        outgoing.startAfterOutage();
+        incoming.startAfterOutage();
+        mine(1);
+
+        assertThat(outgoing.end.commitments().offered().htlcs()).isEmpty();
+        assertThat(incoming.end.state()).isInstanceOf(Closed.class);
+    }
+
+    private Offer forward() {
+        long msat = HTLC_SAT * 1000;
+        incoming.end.node.relay = TestNode.always(outgoing.end.ref);
+        up.pair.offer(up.pair.alice, 1, msat + FEE_SAT * 1000, UPSTREAM_EXPIRY, Onions.build(1, List.of(
+                Onions.between(incoming.end.node, down.pair.scid, msat, EXPIRY),
+                Onions.last(payee.end.node, msat, EXPIRY, 1))).onion());
+        up.pair.exchange();
+        up.pair.disconnect();
+        down.pair.hold = true;
+        Offer offer = incoming.end.last(Effect.OfferTo.class).orElseThrow().offer();
+        incoming.end.effects.clear();
+        return offer;
+    }
+
+    private void closeAndStop() {
+        up.alice.tell(new Command.ForceClose("test"));
+        up.alice.mute = true;
+        mine(12);
+        incoming.asleepUntil = Integer.MAX_VALUE;
+        outgoing.asleepUntil = Integer.MAX_VALUE;
+        incoming.listener = effect -> {
+            if (effect instanceof Effect.OfferTo to) {
+                outgoing.tell(new Command.OfferHtlc(to.offer()));
+            }
+        };
+        outgoing.listener = effect -> {
+            if (effect instanceof Effect.SettleUpstream settle && settle.origin() instanceof Origin.Forwarded htlc) {
+                incoming.tell(new Command.Settle(htlc.htlcId(), settle.settlement(), Optional.of(outgoing.end.ref)));
+            } else if (effect instanceof Effect.TellRefused no && no.origin() instanceof Origin.Forwarded htlc) {
+                incoming.tell(new Command.OfferRefused(htlc.htlcId(), outgoing.end.ref, no.failure()));
+            }
+        };
+    }
+
+    private void mine(int blocks) {
+        for (int i = 0; i < blocks; i++) {
+            down.mine(1);
+            up.mine(1);
+        }
+    }
+}
