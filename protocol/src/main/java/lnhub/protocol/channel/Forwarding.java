@@ -360,13 +360,14 @@ final class Forwarding {
      * taken before has its outcome told all the same. A delivery costs nothing, and a payee that was paid has answered
      * once: without the preimage the peer need only stay away until the HTLC has expired. When it is time
      * to claim one on chain its channel is asked for the same reason, by an offer that nobody takes: a failover may
-     * have lost a preimage that we had acknowledged.
+     * have lost a preimage that we had acknowledged. On chain also after that time: the channel ends with the answer.
      */
     private static void askAgain(Live state, DecisionDraft draft, Context context) {
         Funded funded = state.funded();
         for (Htlc.Received htlc : funded.commitments().received().htlcs()) {
             long left = htlc.cltvExpiry() - context.blockHeight();
-            boolean asks = draft.link().isUp() || left > 0 && left <= context.policy().fulfillSafetyBlocks();
+            boolean asks = draft.link().isUp()
+                    || (left > 0 || state instanceof OnChain) && left <= context.policy().fulfillSafetyBlocks();
             boolean open = htlc.isCommitted() && htlc.settlement().isEmpty()
                     && htlc.assignment().filter(to -> asks || to instanceof Assignment.ToPayee).isPresent()
                     && !draft.link().isRemoving(htlc.id()) && !draft.link().acks().taken().contains(htlc.id());

@@ -19,6 +19,8 @@ import lnhub.protocol.units.Bytes32;
 final class OnChainEnd {
     /** What cannot pay even the lowest fee rate that is relayed is left alone (BOLT 3, "Dust Limits"). */
     private static final long LOWEST_FEERATE_PER_KW = 253;
+    /** Blocks after its expiry for which a forward's outcome is waited for: with lost data there may never be one. */
+    private static final int LONGEST_WAIT = 2_016;
 
     private OnChainEnd() {
     }
@@ -54,12 +56,25 @@ final class OnChainEnd {
 
     /** An HTLC of the peer's that we cannot claim, or have claimed. */
     private static boolean isOver(ChainClaims.HtlcOutput output, OnChain state, int depth, int height) {
+        if (awaitsOutcome(output, state) && height < output.htlc().cltvExpiry() + LONGEST_WAIT) {
+            return false;
+        }
         ChainFacts.Taken taken = state.facts().taken().get(output.outPoint());
         boolean hopeless = preimage(output, state).isEmpty() && state.funded().commitments().received()
                 .get(output.htlc().id()).flatMap(Htlc.Received::settlement).isPresent();
         // BOLT 5: once it has expired, it is considered irrevocably resolved.
         return hopeless || OfferedOutcomes.isBuried(taken, depth, height)
                 || output.htlc().cltvExpiry() + depth <= height && preimage(output, state).isEmpty();
+    }
+
+    /**
+     * However long ago it has expired, a preimage claims it until the peer takes it back: after an outage the channel
+     * that carries it on may be about to find one. And that channel must hear of it when he does.
+     */
+    private static boolean awaitsOutcome(ChainClaims.HtlcOutput output, OnChain state) {
+        return state.funded().commitments().received().get(output.htlc().id())
+                .filter(htlc -> htlc.isCommitted() && htlc.settlement().isEmpty())
+                .flatMap(Htlc.Received::assignment).orElse(null) instanceof Assignment.ToChannel;
     }
 
     private static Optional<Bytes32> preimage(ChainClaims.HtlcOutput output, OnChain state) {
