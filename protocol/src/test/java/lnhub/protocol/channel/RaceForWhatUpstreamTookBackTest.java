@@ -65,6 +65,44 @@ class RaceForWhatUpstreamTookBackTest {
                 .as("what the peer has taken, and nobody pays for").isZero();
     }
 
+    /** Until then the hub has every reason to believe that upstream pays. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void alsoWhereHeHasShownThePreimageJustBefore(boolean restarted) {
+        forwardAndPart();
+        peer.mute = true;
+        outgoing.tell(new Command.ForceClose("test"));
+        mine(1);
+        fees(STORM_PER_KW);
+        while (!(incoming.end.state() instanceof OnChain closed && closed.spend().isPresent())) {
+            mine(1);
+        }
+        OutPoint output = timeout(outgoing);
+        peer.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        Bytes rival = down.rival(peer, List.of(output), HTLC_SAT, RIVAL_SAT);
+        assertThat(ledger.publish(List.of(rival))).isEmpty();
+        outgoing.tell(new Command.OutputSpentUnconfirmed(output, rival));
+        // The sender's transaction is with the miners, and pays more than the hub may.
+        incoming.mute = true;
+        incoming.tell(new Command.Settle(0, List.copyOf(outgoing.outcomes.values()).getFirst(),
+                Optional.of(outgoing.end.ref)));
+        mine(2);
+        assertThat(((OnChain) incoming.end.state()).facts().taken().get(timeout(up.alice)).preimage()).isFalse();
+        if (restarted) {
+            outgoing.restart();
+            outgoing.tell(new Command.OutputSpentUnconfirmed(output, rival));
+        }
+
+        fees(12_500);
+        mine(36);
+        fees(253);
+        ledger.fullBelowPerKw = 0;
+        mine(1);
+
+        assertThat(((OnChain) outgoing.end.state()).facts().taken().get(output).preimage() ? HTLC_SAT : 0)
+                .as("what the peer has taken, and nobody pays for").isZero();
+    }
+
     private void forwardAndPart() {
         long msat = HTLC_SAT * 1000;
         incoming.end.node.relay = TestNode.always(outgoing.end.ref);
