@@ -108,9 +108,9 @@ final class Enforcement {
 
     private void resolve(Map<Long, Settlement> outcomes) {
         if (!outcomes.isEmpty()) {
-            record(new Event.OfferedResolved(outcomes));
-            OfferedOutcomes.byOrigin(state.funded(), outcomes).forEach((origin, outcome) ->
+            OfferedOutcomes.byOrigin(state, outcomes).forEach((origin, outcome) ->
                     draft.effect(new Effect.SettleUpstream(origin, outcome)));
+            record(new Event.OfferedResolved(outcomes));
         }
     }
 

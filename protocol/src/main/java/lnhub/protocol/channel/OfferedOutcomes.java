@@ -27,11 +27,11 @@ final class OfferedOutcomes {
     private OfferedOutcomes() {
     }
 
-    /** By whom they are owed to. */
-    static Map<Origin, Settlement> byOrigin(Funded funded, Map<Long, Settlement> outcomes) {
+    /** By whom they are owed to. Who was told one outcome is owed no other. */
+    static Map<Origin, Settlement> byOrigin(OnChain state, Map<Long, Settlement> outcomes) {
         Map<Origin, Settlement> byOrigin = new LinkedHashMap<>();
-        outcomes.forEach((id, outcome) ->
-                byOrigin.put(funded.commitments().offered().get(id).orElseThrow().origin(), outcome));
+        outcomes.forEach((id, outcome) -> state.funded().commitments().offered().get(id)
+                .filter(htlc -> isOpen(state, htlc)).ifPresent(htlc -> byOrigin.put(htlc.origin(), outcome)));
         return byOrigin;
     }
 
@@ -121,10 +121,12 @@ final class OfferedOutcomes {
 
     /**
      * Upstream there is no more time (BOLT 5: "the incoming HTLC must be failed before its own timeout"). Whether the
-     * HTLC is dead or only stuck in a congested chain, waiting would cost the upstream channel too.
+     * HTLC is dead or only stuck in a congested chain, waiting would cost the upstream channel too. A preimage that
+     * was told stays owed, but may not be paid for.
      */
     static Map<Long, Settlement> givenUp(OnChain state, Origin origin) {
-        return open(state).stream().filter(htlc -> htlc.origin().equals(origin)).findFirst()
-                .map(htlc -> Map.of(htlc.id(), failure(htlc))).orElse(Map.of());
+        return state.funded().commitments().offered().htlcs().stream()
+                .filter(htlc -> htlc.origin().equals(origin) && !state.failed().contains(htlc.id())).findFirst()
+                .map(htlc -> Map.of(htlc.id(), isOpen(state, htlc) ? failure(htlc) : DEAD)).orElse(Map.of());
     }
 }

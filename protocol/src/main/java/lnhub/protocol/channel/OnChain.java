@@ -23,7 +23,7 @@ import lnhub.protocol.wire.UpdateFulfillHtlc;
  *     peer's commitment that a reorganisation has taken out of the chain
  * @param lost whether our own commitment may be revoked, so that it must never be published
  * @param resolved HTLCs of ours whose outcome on chain is owed to their origin, by id
- * @param failed those of them that were failed there: nobody pays us if the peer takes one after all
+ * @param failed those of them that were failed or taken back there: nobody pays us if the peer takes one after all
  * @param claims transactions of ours that are not known to have failed, in the order they were made
  * @param coins that claims have had of the wallet, the latest first: by them an {@link OldClaim} is known
  */
@@ -240,11 +240,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     private OnChain resolved(Event.OfferedResolved event) {
         List<Long> all = new ArrayList<>(resolved);
-        all.addAll(event.outcomes().keySet());
+        event.outcomes().keySet().stream().filter(id -> !resolved.contains(id)).forEach(all::add);
         List<Long> allFailed = new ArrayList<>(failed);
         event.outcomes().keySet().stream().filter(id -> !event.outcomes().get(id).isFulfilled())
                 .forEach(allFailed::add);
-        return new OnChain(funded.with(funded.debts().owing(OfferedOutcomes.byOrigin(funded, event.outcomes()))),
+        return new OnChain(funded.with(funded.debts().owing(OfferedOutcomes.byOrigin(this, event.outcomes()))),
                 transaction, reason, lost, facts, all, allFailed, claims, coins);
     }
 

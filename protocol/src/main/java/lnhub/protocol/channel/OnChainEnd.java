@@ -84,6 +84,7 @@ final class OnChainEnd {
     /**
      * Forwards that the peer has taken back on chain, since it was not there to have them failed. The channels that
      * carry them on must know that nobody pays for a preimage any more: else they leave them to whoever shows one.
+     * Also where one has come too late to win the race here.
      */
     static List<Effect.TellExpiring> takenBack(OnChain state, ChainClaims claims) {
         List<Effect.TellExpiring> effects = new ArrayList<>();
@@ -91,7 +92,8 @@ final class OnChainEnd {
             ChainClaims.HtlcOutput output = claims.htlcs().get(outPoint);
             if (output != null && !output.offeredByUs() && !taken.preimage()
                     && state.funded().commitments().received().get(output.htlc().id())
-                            .filter(htlc -> htlc.settlement().isEmpty() && htlc.cltvExpiry() <= taken.height())
+                            .filter(htlc -> htlc.settlement().isEmpty() || htlc.preimage().isPresent())
+                            .filter(htlc -> htlc.cltvExpiry() <= taken.height())
                             .flatMap(Htlc.Received::assignment).orElse(null) instanceof Assignment.ToChannel to) {
                 effects.add(new Effect.TellExpiring(to.outgoing(), output.htlc().id(), taken.height()));
             }
