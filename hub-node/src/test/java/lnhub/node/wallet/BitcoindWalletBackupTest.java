@@ -1,10 +1,12 @@
 package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.BitcoindRpc;
@@ -45,11 +47,7 @@ class BitcoindWalletBackupTest extends WalletFixture {
     @Test
     @Timeout(900)
     void aBackupFindsWhatIsPaidHoweverManyChannelsWereOpenedSince(@TempDir Path folder) throws Exception {
-        String backup = folder.resolve("wallet.dat").toString();
-        try (BitcoindRpc own = rpcOf(NAME)) {
-            own.call("keypoolrefill", KEYPOOL);
-            own.call("backupwallet", backup);
-        }
+        String backup = backUp(folder);
         for (int channel = 0; channel < KEYPOOL; channel++) {
             get(wallet.closingAddress());
         }
@@ -57,11 +55,55 @@ class BitcoindWalletBackupTest extends WalletFixture {
         pay(wallet.scriptOf(get(wallet.newAddress())), 700_000);
         mine(1, TestMoney.ADDRESS);
 
-        rpc.call("restorewallet", "restored", backup);
+        assertThat(restoredSat(backup)).isEqualTo(1_200_000);
+    }
 
+    /** A peer that agrees and then does not sign, and an operator who tries again. */
+    @Test
+    @Timeout(900)
+    void aBackupFindsWhatIsPaidAfterOpeningsThatCameToNothing(@TempDir Path folder) throws Exception {
+        deposit(20_000_000);
+        String backup = backUp(folder);
+        wallet.feeReserve(() -> 5_000_000);
+        for (int opening = 0; opening < 11; opening++) {
+            get(wallet.release(get(wallet.fund(FUNDING, 1_000_000, 1_000)).txid()));
+        }
+        Wallet.FundedTransaction funding = get(wallet.fund(FUNDING, 1_000_000, 1_000));
+        get(chain.publish(funding.signedTx()));
+        mine(1, TestMoney.ADDRESS);
+
+        assertThat(restoredSat(backup)).isEqualTo(19_000_000 - funding.feeSat());
+    }
+
+    @Test
+    @Timeout(900)
+    void aBackupFindsTheChangeAfterPaymentsThatTheReserveDidNotAllow(@TempDir Path folder) throws Exception {
+        deposit(20_000_000);
+        String backup = backUp(folder);
+        wallet.feeReserve(() -> 300_000);
+        for (int payment = 0; payment < KEYPOOL; payment++) {
+            assertThatThrownBy(() -> get(wallet.send(Wallet.UNNAMED, FUNDING, 19_900_000, 1_000)))
+                    .hasCauseInstanceOf(InsufficientFunds.class);
+        }
+        Wallet.FundedTransaction paid = get(wallet.send(Wallet.UNNAMED, FUNDING, 1_000_000, 1_000));
+        mine(1, TestMoney.ADDRESS);
+
+        assertThat(restoredSat(backup)).isEqualTo(19_000_000 - paid.feeSat());
+    }
+
+    private String backUp(Path folder) throws InterruptedException {
+        String backup = folder.resolve("wallet.dat").toString();
+        try (BitcoindRpc own = rpcOf(NAME)) {
+            own.call("keypoolrefill", KEYPOOL);
+            own.call("backupwallet", backup);
+        }
+        return backup;
+    }
+
+    private long restoredSat(String backup) throws InterruptedException {
+        rpc.call("restorewallet", "restored", backup);
         try (BitcoindRpc restored = rpcOf("restored")) {
-            assertThat(restored.call("getbalance").decimalValue().movePointRight(8).longValueExact())
-                    .isEqualTo(1_200_000);
+            return restored.call("getbalance").decimalValue().movePointRight(8).longValueExact();
         }
     }
 
