@@ -1,11 +1,13 @@
 package lnhub.node.wallet;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import lnhub.actors.chain.ChosenCoins;
 import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.RpcError;
@@ -26,11 +28,16 @@ final class BitcoindPayments {
     private final BitcoindWalletRpc rpc;
     private final BitcoindLocks locks;
     private final LongSupplier feeReserve;
+    private final Predicate<String> promised;
+    /** Addresses for change that are not known to have been paid. */
+    private final List<String> unpaid = new ArrayList<>();
 
-    BitcoindPayments(BitcoindWalletRpc rpc, BitcoindLocks locks, LongSupplier feeReserve) {
+    /** @param promised whether a transaction that the wallet keeps pays to an address */
+    BitcoindPayments(BitcoindWalletRpc rpc, BitcoindLocks locks, LongSupplier feeReserve, Predicate<String> promised) {
         this.rpc = rpc;
         this.locks = locks;
         this.feeReserve = feeReserve;
+        this.promised = promised;
     }
 
     /** @param address of the script */
@@ -92,9 +99,10 @@ final class BitcoindPayments {
         List<Listed> confirmed = rpc.unlocked(false).stream().filter(coin -> coin.confirmations() > 0).toList();
         List<Listed> payers = payers(order.coins, confirmed);
         long mostSat = sumSat(confirmed) - keptSat;
+        String change = changeAddress();
         long neededSat;
         try {
-            Made made = rpc.make(Map.of(order.address, order.amountSat), order.feeratePerKw, order.coins);
+            Made made = rpc.make(Map.of(order.address, order.amountSat), change, order.feeratePerKw, order.coins);
             neededSat = order.amountSat + made.feeSat();
             if (keptSat == 0) {
                 return made;
@@ -103,7 +111,7 @@ final class BitcoindPayments {
             mostSat -= sumSat(confirmed.stream().filter(coin -> !spent.contains(coin.outPoint())
                     && FeeCoins.isCrumb(coin.script(), coin.amountSat())).toList());
             if (neededSat <= mostSat) {
-                return split(made, confirmed, order);
+                return split(made, change, confirmed, order);
             }
         } catch (RpcError error) {
             if (SHORT.stream().noneMatch(error.getMessage()::contains)) {
@@ -114,7 +122,20 @@ final class BitcoindPayments {
         throw CoinSelection.lacking(neededSat, sumSat(payers), mostSat, keptSat);
     }
 
-    private Made split(Made whole, List<Listed> confirmed, Order order) throws InterruptedException {
+    /** That of a transaction that came to nothing is taken again: a backup looks past only so many unpaid ones. */
+    private String changeAddress() throws InterruptedException {
+        for (String address : List.copyOf(unpaid)) {
+            if (rpc.isPaid(address)) {
+                unpaid.remove(address);
+            } else if (!promised.test(address)) {
+                return address;
+            }
+        }
+        unpaid.add(rpc.newChangeAddress());
+        return unpaid.getLast();
+    }
+
+    private Made split(Made whole, String change, List<Listed> confirmed, Order order) throws InterruptedException {
         Set<OutPoint> spent = spent(whole);
         long changeSat = sumSat(confirmed.stream().filter(coin -> spent.contains(coin.outPoint())).toList())
                 - order.amountSat - whole.feeSat();
@@ -125,9 +146,9 @@ final class BitcoindPayments {
             return whole;
         }
         Map<String, Long> outputs = new LinkedHashMap<>(Map.of(order.address, order.amountSat));
-        for (long partSat : partsSat) {
-            outputs.put(rpc.newAddress(), partSat);
-        }
-        return rpc.make(outputs, order.feeratePerKw, order.coins);
+        // With new ones, ten openings that come to nothing would leave a gap that no backup looks past.
+        List<String> addresses = new ArrayList<>(rpc.closingAddresses(partsSat.size()));
+        partsSat.forEach(partSat -> outputs.putIfAbsent(addresses.removeLast(), partSat));
+        return rpc.make(outputs, change, order.feeratePerKw, order.coins);
     }
 }

@@ -60,7 +60,8 @@ public final class BitcoindWallet implements Wallet {
         this.addresses = new Addresses(config.network());
         this.reservedCoins = new ReservedCoins(state, state.take(), () -> WalletState.Own.NEW);
         this.locks = new BitcoindLocks(reservedCoins, rpc);
-        this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong());
+        this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong(),
+                address -> reservedCoins.scripts().anyMatch(addresses.script(address)::equals));
         this.stuck = new StuckCoins(chain, this::signFeeInputs);
         this.spends = new BitcoindSpends(rpc, reservedCoins);
         this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, stuck, spends);

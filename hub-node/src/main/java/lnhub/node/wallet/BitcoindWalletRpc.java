@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -136,9 +137,19 @@ final class BitcoindWalletRpc implements AutoCloseable {
 
     /** Most channels never use theirs: with a new one for each, a backup would miss all that is paid after them. */
     String closingAddress() throws InterruptedException {
-        List<String> known = closingAddresses();
-        return known.size() < CLOSING_ADDRESSES ? call("getnewaddress", CLOSING_LABEL, "bech32").asText()
-                : known.get(ThreadLocalRandom.current().nextInt(known.size()));
+        return closingAddresses(1).getFirst();
+    }
+
+    /** So many different ones of them, for whatever else may never be paid. */
+    List<String> closingAddresses(int count) throws InterruptedException {
+        List<String> known = new ArrayList<>(closingAddresses());
+        Collections.shuffle(known);
+        List<String> some = new ArrayList<>();
+        while (some.size() < count && known.size() + some.size() < CLOSING_ADDRESSES) {
+            some.add(call("getnewaddress", CLOSING_LABEL, "bech32").asText());
+        }
+        some.addAll(known.subList(0, count - some.size()));
+        return some;
     }
 
     private List<String> closingAddresses() throws InterruptedException {
@@ -152,14 +163,24 @@ final class BitcoindWalletRpc implements AutoCloseable {
         }
     }
 
+    String newChangeAddress() throws InterruptedException {
+        return call("getrawchangeaddress", "bech32").asText();
+    }
+
+    /** By what a mempool or a block has had. */
+    boolean isPaid(String address) throws InterruptedException {
+        return sat(call("getreceivedbyaddress", address, 0)) > 0;
+    }
+
     /** In a wallet that only we use, called by one thread at a time, what it chose is free until we lock it. */
-    Made make(Map<String, Long> payments, int feeratePerKw, CoinChoice coins) throws InterruptedException {
+    Made make(Map<String, Long> payments, String change, int feeratePerKw, CoinChoice coins)
+            throws InterruptedException {
         ArrayNode outputs = JSON.arrayNode();
         payments.forEach((address, amountSat) -> outputs.addObject().put(address, bitcoin(amountSat)));
         ObjectNode options = JSON.objectNode()
                 .put("fee_rate", BigDecimal.valueOf(feeratePerKw * 4L, 3))
                 .put("minconf", coins.leastConfirmations()).put("add_inputs", coins.coins().isEmpty())
-                .put("include_unsafe", false).put("replaceable", true).put("change_type", "bech32");
+                .put("include_unsafe", false).put("replaceable", true).put("change_address", change);
         JsonNode made = call("walletcreatefundedpsbt", json(coins.coins()), outputs, 0, options);
         String signed = call("walletprocesspsbt", made.path("psbt").asText()).path("psbt").asText();
         JsonNode whole = call("finalizepsbt", signed);
