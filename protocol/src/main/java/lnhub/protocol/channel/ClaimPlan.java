@@ -225,9 +225,9 @@ final class ClaimPlan {
                     all.claims().size() < published.outputs().size());
         } else {
             // The wallet knows whether somebody has spent a coin that pays for it, and whether there are more.
-            boolean waited = isUpToDate() && context.blocksWaited(published.height()) > 0;
-            askForCoins(wanted, Math.max(waited ? rate : published.feeratePerKw(), context.feerates().mempoolMinimum()),
-                    waited ? published.feeSat() : 0);
+            boolean isOld = published.height() < context.blockHeight();
+            askForCoins(wanted, Math.max(isOld ? rate : published.feeratePerKw(), context.feerates().mempoolMinimum()),
+                    isOld ? published.feeSat() : 0);
         }
         if (!replaced.contains(published.txid()) && hasItsCoins(published)) {
             draft.effect(new Effect.PublishClaimAgain(new Publication(published.transaction(), wanted.parent(),
