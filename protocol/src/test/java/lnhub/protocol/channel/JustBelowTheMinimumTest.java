@@ -1,0 +1,50 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A full bitcoind asks for 1 sat/vB more than what it has thrown out last, and keeps what pays a rate between the two.
+ * Such is the claim of the hub, Bob, for many HTLCs on the peer's commitment, when they become due.
+ */
+class JustBelowTheMinimumTest {
+    private static final int EXPIRY = TestNode.HEIGHT + 60;
+    private static final int HTLCS = 40;
+    private static final long HTLC_SAT = 60_000;
+    private static final int CALM_PER_KW = 2_500;
+    private static final int SPIKE_PER_KW = 7_500;
+
+    private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
+    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger);
+    private final ChainEnd hub = chained.bob;
+
+    @ParameterizedTest
+    @ValueSource(ints = {CALM_PER_KW - 100, CALM_PER_KW + 100})
+    void htlcsDoNotPartFromAClaimThatNoneOfThemCanOutbid(int minimumPerKw) {
+        chained.payAndPart(HTLCS, HTLC_SAT * 1000, EXPIRY);
+        for (int id = 0; id < HTLCS; id++) {
+            hub.tell(new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty()));
+        }
+        chained.mine(EXPIRY - 25 - ledger.height());
+        hub.end.node.feeratePerKw = CALM_PER_KW;
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.alice.mute = true;
+        chained.mine(1);
+        ledger.fullBelowPerKw = SPIKE_PER_KW;
+        chained.mine(5);
+
+        ledger.spike(minimumPerKw);
+        hub.end.node.mempoolMinimum = minimumPerKw;
+        hub.end.node.feeratePerKw = SPIKE_PER_KW;
+        chained.mine(EXPIRY - ledger.height());
+
+        long saved = !(hub.end.state() instanceof OnChain state) ? HTLCS
+                : state.facts().taken().values().stream().filter(ChainFacts.Taken::preimage).count();
+        assertThat((HTLCS - saved) * HTLC_SAT).as("what the peer can take back").isZero();
+    }
+}
