@@ -138,7 +138,7 @@ final class ClaimPlan {
         ClaimBatch first = ClaimBatch.of(parts.getFirst(), nextHeight);
         long rate = Math.max(first.rate(0, script, context), raised(published, first, 0));
         List<Bytes32> replaces = List.of(published.txid());
-        boolean mayBeGone = rivals().hasAny(published.outputs()) || isThrownOut(published);
+        boolean mayBeGone = rivals().hasAny(published.outputs());
         boolean fits = first.canOutbid(published.feeSat());
         Optional<Parting> calm = Parting.afterRival(published, first.claims(), context);
         if (calm.isPresent()
