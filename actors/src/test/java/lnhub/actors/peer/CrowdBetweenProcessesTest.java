@@ -34,9 +34,11 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Init;
+import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
 import lnhub.protocol.wire.TlvStream;
+import lnhub.protocol.wire.UpdateFee;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +51,9 @@ import org.junit.jupiter.api.Timeout;
 class CrowdBetweenProcessesTest {
     private static final Duration SOON = Duration.ofSeconds(45);
     private static final ChannelRef CHANNEL = new ChannelRef(Hashes.sha256(new byte[] {1}));
+    /** Anybody gets a channel for an open_channel. */
+    private static final Bytes32 BEGUN_ID = Hashes.sha256(new byte[] {2});
+    private static final ChannelRef BEGUN = new ChannelRef(BEGUN_ID);
     private static final int STRANGERS = 1_000;
 
     private final AtomicInteger heard = new AtomicInteger();
@@ -68,12 +73,14 @@ class CrowdBetweenProcessesTest {
                 AkkaKryoSerializer.setup(NodeRegistry.create())));
         ClusterSharding.get(system).init(Entity.of(Entities.PEER, entity -> Behaviors.receive((own, message) -> {
             if (message instanceof PeerCommand.Connected connected) {
-                connected.connection().tell(new ConnectionCommand.Attach(Map.of(), own.getSelf()));
+                connected.connection().tell(new ConnectionCommand.Attach(Map.of(BEGUN_ID, BEGUN), own.getSelf()));
             }
             return Behaviors.same();
         })).withRole("host"));
         ClusterSharding.get(system).init(Entity.of(Entities.CHANNEL, entity -> Behaviors.receiveMessage(message -> {
-            heard.incrementAndGet();
+            if (message instanceof ChannelCommand.Tick) {
+                heard.incrementAndGet();
+            }
             return Behaviors.same();
         })).withRole("host"));
         return system;
@@ -106,17 +113,27 @@ class CrowdBetweenProcessesTest {
 
     @Test
     void aChannelMissesNothingWhileStrangersSayAllThatTheirMailboxesHold() {
+        missesNothingWhileEachSays(400, new ErrorMessage(Bytes32.ZEROES, Bytes.EMPTY));
+    }
+
+    @Test
+    void norWhileTheySayItToChannelsThatTheyHaveOnlyBegun() {
+        missesNothingWhileEachSays(320, new UpdateFee(BEGUN_ID, 1_000, TlvStream.EMPTY));
+    }
+
+    private void missesNothingWhileEachSays(int times, Message message) {
         TestProbe<Void> probe = TestProbe.create(door);
         List.of(host, door).forEach(system -> Cluster.get(system).join(Cluster.get(host).selfAddress()));
         entities.channel(CHANNEL).tell(new ChannelCommand.Tick());
-        probe.awaitAssert(SOON, () -> assertThat(heard).hasValue(1));
+        entities.channel(BEGUN).tell(new ChannelCommand.Tick());
+        probe.awaitAssert(SOON, () -> assertThat(heard).hasValue(2));
         List<ActorRef<ConnectionCommand>> crowd = IntStream.range(0, STRANGERS).mapToObj(this::stranger).toList();
         probe.awaitAssert(SOON, () -> assertThat(introduced).hasValue(STRANGERS));
 
         heard.set(0);
         for (ActorRef<ConnectionCommand> stranger : crowd) {
-            for (int i = 0; i < 400; i++) {
-                stranger.tell(new ConnectionCommand.Received(new ErrorMessage(Bytes32.ZEROES, Bytes.EMPTY), 0));
+            for (int i = 0; i < times; i++) {
+                stranger.tell(new ConnectionCommand.Received(message, 0));
             }
             stranger.tell(new ConnectionCommand.Received(new Ping(1, 0), 0));
         }
