@@ -97,7 +97,10 @@ final class ChannelTraffic {
         return bytes;
     }
 
-    /** Whether the peer's entity may be told of one more: the queue to its process is that of all channels too. */
+    /**
+     * Whether one more may go on that is for no channel, or beyond the credit: a whole mailbox may be read before a
+     * pause begins, and the queue to another process is that of all channels too.
+     */
     boolean mayPassOn() {
         return !isStranger() || own.take() || ofStrangers.take();
     }

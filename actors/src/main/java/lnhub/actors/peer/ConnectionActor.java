@@ -253,7 +253,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void route(ChannelMessage message) {
         ChannelRef ref = routes.get(message.channelId());
-        if (ref != null) {
+        if (ref != null && traffic.isFull() && !traffic.mayPassOn()) {
+            traffic.send(ref); // its number is missing, so the channel hears nothing that comes behind it
+            peer.close("nodes without a channel say too much");
+        } else if (ref != null) {
             entities.channel(ref).tell(
                     new ChannelCommand.FromPeer(getContext().getSelf(), traffic.send(ref), message));
         } else if (message instanceof OpenChannel open) {
