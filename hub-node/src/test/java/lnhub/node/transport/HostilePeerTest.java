@@ -15,6 +15,7 @@ import java.util.Random;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.protocol.crypto.NoiseHandshake;
 import lnhub.protocol.wire.Ping;
+import lnhub.protocol.wire.Pong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -210,6 +211,28 @@ class HostilePeerTest {
                 assertThat(next(bob.messages)).isEqualTo(new Ping(2, 2));
             }
             assertThat(first.isClosed()).isTrue();
+        }
+    }
+
+    /** Who is turned away can leave our last words unread, and come again under another name meanwhile. */
+    @Test
+    void whoWasTurnedAwayAndDoesNotReadMakesRoom() throws Exception {
+        InetSocketAddress address = listen(new TransportSettings(
+                Duration.ofMinutes(5), Duration.ofMinutes(5), 256, 256, 1, 32 << 20, 32 << 20, 1));
+        try (RawPeer deaf = new RawPeer(address)) {
+            deaf.out.write(deaf.actThree(secret(4), bob.nodeId()));
+            deaf.out.write(deaf.frame(new Ping(1, 1)));
+            assertThat(next(bob.messages)).isEqualTo(new Ping(1, 1));
+            PeerConnection refused = next(bob.opened);
+            for (int i = 0; i < 200; i++) {
+                refused.send(new Pong(65_000));
+            }
+            refused.close("others need the room");
+            try (RawPeer honest = new RawPeer(address)) {
+                honest.out.write(honest.actThree(secret(7), bob.nodeId()));
+                honest.out.write(honest.frame(new Ping(2, 2)));
+                assertThat(next(bob.messages)).isEqualTo(new Ping(2, 2));
+            }
         }
     }
 
