@@ -64,7 +64,7 @@ public final class LightningTransport implements Transport {
     /** Of those who are no strangers: as much again, and all that one of them may leave unread. */
     private final StrangersMemory othersMemory;
     private final AtomicInteger incoming = new AtomicInteger();
-    /** Incoming connections over which no message has come, half-open ones too; the oldest first. */
+    /** Incoming connections over which no message has come, half-open ones too, or none will; the oldest first. */
     private final Set<Channel> silent = Collections.synchronizedSet(new LinkedHashSet<>());
     private final MultiThreadIoEventLoopGroup threads;
     private final boolean ownThreads;
@@ -238,8 +238,17 @@ public final class LightningTransport implements Transport {
         NoiseConnection connection = new NoiseConnection(context.channel(), established, incoming, settings);
         // First in the pipeline, then shown around: whoever sees it must be able to close it.
         context.pipeline().addLast(connection);
+        if (incoming) {
+            connection.whenClosing(() -> silentAgain(context.channel()));
+        }
         connection.deliverTo(acceptor.opened(connection), () -> silent.remove(context.channel()), memory, othersMemory);
         return connection;
+    }
+
+    /** Who was turned away must not keep a place by leaving our last words unread. */
+    private void silentAgain(Channel channel) {
+        silent.add(channel);
+        channel.closeFuture().addListener(_ -> silent.remove(channel));
     }
 
     /** What the connections of strangers hold now, together. */

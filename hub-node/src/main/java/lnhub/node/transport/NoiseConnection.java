@@ -70,6 +70,7 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     private volatile StrangersMemory.Share shareWithChannel;
     private volatile long keptBytes;
     private Runnable spoken;
+    private volatile Runnable closing = () -> { };
     private volatile boolean paused;
     /** Written by the connection's thread alone. */
     private volatile long receivedBytes;
@@ -104,6 +105,11 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
             shareWithChannel.release();
         });
         share = opened;
+    }
+
+    /** @param then run, in any thread, when only our last words are left to be read */
+    void whenClosing(Runnable then) {
+        closing = then;
     }
 
     private long heldBytes() {
@@ -182,6 +188,7 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     @Override
     public void close(String why) {
         if (closeReason.compareAndSet(null, why)) {
+            closing.run();
             channel.eventLoop().execute(this::closeGently);
         }
     }
