@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.messages.ConnectionCommand;
@@ -73,6 +74,31 @@ class PlacesForOpeningsTest extends PeerFixture {
 
         kit.stop(next.entity(), SOON);
         assertThat(wantsAChannel().answer()).isPresent();
+    }
+
+    /** The channel answers nothing, as while the database is away: open_channel waits for it in memory. */
+    @Test
+    void aStrangerWhoLeavesFreesNoPlaceWhileHisChannelHasNotHeardOfIt() {
+        Stranger gone = wantsAChannel();
+        ChannelRef begun = gone.answer().orElseThrow();
+        gone.entity().tell(new PeerCommand.Disconnected(gone.connection().ref(), "closed by the peer"));
+        gone.entity().tell(new PeerCommand.Reconnect());
+        gone.await(kit.createTestProbe());
+        if (hasAskedToEnd(gone)) {
+            kit.stop(gone.entity(), SOON);
+        }
+
+        assertThat(wantsAChannel().answer()).as("a channel beyond the last place").isEmpty();
+
+        gone.entity().tell(new PeerCommand.Ended(begun));
+        passivated.awaitAssert(SOON, () -> assertThat(hasAskedToEnd(gone)).isTrue());
+    }
+
+    private boolean hasAskedToEnd(Stranger stranger) {
+        ActorRef<PeerCommand> last = kit.system().ignoreRef();
+        passivated.ref().tell(last);
+        return Stream.generate(() -> passivated.receiveMessage(SOON)).takeWhile(entity -> !entity.equals(last))
+                .toList().contains(stranger.entity());
     }
 
     @Test
