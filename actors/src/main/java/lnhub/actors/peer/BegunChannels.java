@@ -49,6 +49,10 @@ final class BegunChannels {
         timers.cancel(ref);
     }
 
+    boolean isEmpty() {
+        return begun.isEmpty();
+    }
+
     /** The peer's entity ends, and with its connection do these. */
     void end() {
         begun.forEach(openings::settled);

@@ -115,8 +115,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.instance(), state -> dialler.lost())
                 .onSignal(PreRestart.class, (state, signal) -> dropConnection())
-                .onSignal(PostStop.class, (state, signal) -> dropConnection())
-                .build();
+                .onSignal(PostStop.class, (state, signal) -> dropConnection()).build();
     }
 
     @Override
@@ -168,8 +167,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     // --- connections ---
 
     private Effect<PeerEvent, PeerState> connected(PeerState state, PeerCommand.Connected connected) {
-        if (isCurrent(connected.connection())) {
-            // It has not heard the answer yet.
+        if (isCurrent(connected.connection())) { // it has not heard the answer yet
             connected.connection().tell(new ConnectionCommand.Attach(state.routes(), context.getSelf()));
             return Effect().none();
         }
@@ -205,13 +203,15 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     /** Anybody can connect with any number of keys: of who has left, and has no channel, nothing is kept in memory. */
     private void reconnect(PeerState state) {
         dialler.reconnect(state, current.isPresent());
-        if (current.isEmpty() && state.channels().isEmpty() && !dialler.isDialling()) {
+        if (current.isEmpty() && state.channels().isEmpty() && !dialler.isDialling() && unrecorded.isEmpty()) {
             passivate.accept(context.getSelf());
+        } else if (current.isEmpty() && !unrecorded.isEmpty()) {
+            dialler.lost(); // later: what it has begun may still wait for the journal, and keeps its place so long
         }
     }
 
     private void disconnected(PeerState state, PeerCommand.Disconnected gone) {
-        if (current.isEmpty() || !current.get().connection().equals(gone.connection())) {
+        if (!isCurrent(gone.connection())) {
             return;
         }
         context.unwatch(gone.connection());
