@@ -121,9 +121,13 @@ abstract class PeerFixture {
             public void close() {
             }
         };
-        return kit.spawn(PeerEntity.create(nodeId, new PeerServices(nowhere, wallet, node -> announced, () -> UNKNOWN,
+        return kit.spawn(PeerEntity.create(nodeId, new PeerServices(nowhere, wallet, node -> announced, this::random,
                 openings, 8, 100, clock, awakeWithin, () -> allAwake, presence::add),
                 new Entities(ClusterSharding.get(system)), passivated.ref()::tell));
+    }
+
+    Bytes32 random() {
+        return UNKNOWN;
     }
 
     void connected() {
