@@ -49,6 +49,11 @@ final class BegunChannels {
         timers.cancel(ref);
     }
 
+    /** Also those that the peer has withdrawn, or begun over another connection: their order may still wait. */
+    int size() {
+        return begun.size();
+    }
+
     boolean isEmpty() {
         return begun.isEmpty();
     }

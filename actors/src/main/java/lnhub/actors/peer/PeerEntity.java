@@ -308,7 +308,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
 
     private void opening(PeerState state, PeerCommand.Opening request) {
         if (isCurrent(request.connection())) {
-            int begun = opening.size() + preparing + services.openings().unconfirmed(nodeId);
+            int begun = unrecorded.size() + preparing + services.openings().unconfirmed(nodeId);
             if (begun >= services.maxOpening() || state.channels().size() >= services.maxChannels()) {
                 refuse(request.message().temporaryChannelId(), "you have begun " + begun + " channels lately and "
                         + state.channels().size() + " are open; allowed are " + services.maxOpening() + " and "
