@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.InsufficientFunds;
@@ -106,6 +107,31 @@ abstract class WalletContract extends StuckCoinsContract {
         balance(0, changeSat, 0);
         get(wallet.release(funded.txid()));
         balance(0, changeSat, 0);
+    }
+
+    /** Its channel has lost its data, and the peer was told to end it: nobody could take back what it pays. */
+    @Test
+    void publishesNoFundingThatIsReleasedWhileTheMempoolHasNoRoomForIt() throws Exception {
+        deposit(500_000);
+        FundedTransaction funding = get(wallet.fund(FUNDING, 400_000, 253));
+        get(wallet.adopt(funding.txid()));
+        get(wallet.release(funding.txid()));
+        wallet.close();
+        List<Bytes> handedOver = new CopyOnWriteArrayList<>();
+        wallet = open((Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("publish")) {
+                        handedOver.add((Bytes) arguments[0]);
+                    }
+                    return method.invoke(chain, arguments);
+                }), kept);
+        get(wallet.balance());
+        for (Bytes transaction : handedOver) {
+            get(chain.publish(transaction));
+        }
+        mine(1, TestMoney.ADDRESS);
+        assertThat(get(chain.unspentOutput(new OutPoint(funding.txid(), funding.outputIndex())))).isEmpty();
+        balance(500_000, 0, 0);
     }
 
     @Test
