@@ -57,8 +57,9 @@ public interface Wallet extends AutoCloseable {
     }
 
     /**
-     * Gives back the coins of a funded transaction that will never be published. Not after it was: then its channel
-     * could lose its funding to a double spend. An unknown txid is ignored.
+     * Gives back the coins of a funded transaction that no channel will publish, nor does the wallet any more. Not
+     * while the mempool or a block has it: its channel could lose its funding to a double spend. An unknown txid is
+     * ignored.
      */
     CompletionStage<Void> release(Bytes32 txid);
 

@@ -155,13 +155,6 @@ final class BitcoindLocks {
         }
     }
 
-    /** Not when a mempool or a block was seen to have it. */
-    void removeUnseen(Bytes32 txid) throws InterruptedException {
-        if (reservedCoins.funded(txid).isPresent() && rpc.confirmations(txid).isEmpty()) {
-            remove(txid);
-        }
-    }
-
     void remove(Bytes32 txid) throws InterruptedException {
         if (reservedCoins.remove(txid).isPresent()) {
             known = false;

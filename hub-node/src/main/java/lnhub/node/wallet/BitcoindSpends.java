@@ -123,12 +123,13 @@ final class BitcoindSpends {
         expected.values().removeIf(spendsAny);
     }
 
-    /** Its coins are whole again, unless the mempool or a block has it. */
-    private void abandon(Bytes32 txid) throws InterruptedException {
+    /** Its coins are whole again, unless the mempool or a block has it. @return whether they are */
+    boolean abandon(Bytes32 txid) throws InterruptedException {
         if (rpc.abandon(txid)) {
             abandoned.add(txid);
         } else {
             abandoned.remove(txid);
         }
+        return abandoned.contains(txid);
     }
 }

@@ -260,7 +260,12 @@ public final class BitcoindWallet implements Wallet {
 
     @Override
     public CompletionStage<Void> release(Bytes32 txid) {
-        return turn.step(() -> locks.removeUnseen(txid));
+        return turn.step(() -> {
+            // What its mempool has dropped bitcoind publishes again, until it is abandoned.
+            if (reservedCoins.funded(txid).isPresent() && (rpc.confirmations(txid).isEmpty() || spends.abandon(txid))) {
+                locks.remove(txid);
+            }
+        });
     }
 
     @Override

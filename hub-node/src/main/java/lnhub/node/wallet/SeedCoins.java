@@ -319,10 +319,9 @@ final class SeedCoins {
         ledger.forget(txid);
     }
 
-    synchronized void release(Bytes32 txid) {
-        if (!ledger.has(txid)) {
-            forget(txid);
-        }
+    /** A transaction that a mempool or a block has had, or that the wallet publishes. */
+    synchronized Optional<ChainTransaction> seen(Bytes32 txid) {
+        return ledger.raw(txid).map(ChainTransaction::parse);
     }
 
     synchronized List<FundedTransaction> unseen() {

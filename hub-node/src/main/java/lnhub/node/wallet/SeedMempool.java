@@ -2,6 +2,7 @@ package lnhub.node.wallet;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -66,6 +67,18 @@ final class SeedMempool {
             throw new IllegalArgumentException("nothing was paid, the network refuses: " + rejected.reason());
         }
         return payment;
+    }
+
+    /** Forgets a funding, unless the mempool or a block has it now: then its coins are spent. */
+    CompletionStage<Void> release(Bytes32 txid) {
+        CompletionStage<Boolean> nowhere = coins.seen(txid)
+                .map(tx -> chain.spendableOutput(tx.inputs().getFirst().outPoint()).thenApply(Optional::isPresent))
+                .orElseGet(() -> CompletableFuture.completedFuture(true));
+        return nowhere.thenAccept(so -> {
+            if (so) {
+                coins.forget(txid);
+            }
+        });
     }
 
     /** No child may bring such a payment into a mempool either. */

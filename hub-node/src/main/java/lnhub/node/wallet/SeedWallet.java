@@ -254,7 +254,7 @@ public final class SeedWallet implements Wallet {
 
     @Override
     public CompletionStage<Void> release(Bytes32 txid) {
-        return ready.thenAccept(synced -> coins.release(txid));
+        return ready.thenCompose(synced -> mempool.release(txid));
     }
 
     @Override
