@@ -298,7 +298,7 @@ final class Enforcement {
         }
         int depth = context.policy().buriedDepth();
         resolve(OfferedOutcomes.dead(state, claims, depth, told.getAsInt()));
-        return OnChainEnd.isReached(state, claims, depth, told.getAsInt());
+        return OnChainEnd.isReached(state, claims, told.getAsInt(), context);
     }
 
     private void awaitSpend() {

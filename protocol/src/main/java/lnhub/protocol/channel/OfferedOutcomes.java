@@ -101,8 +101,8 @@ final class OfferedOutcomes {
             boolean dead = claims.outputs(htlc).map(outputs -> outputs.stream().allMatch(output ->
                             isBuried(state.facts().taken().get(output), depth, height)
                                     || late && worthless.contains(output)))
-                    // Where they are not known we take none back: only a preimage pays us, as long as upstream waits.
-                    .orElse(htlc.origin() instanceof Origin.Forwarded ? late : height >= htlc.cltvExpiry() + depth);
+                    // Where they are not known we take none back, and the peer may take one at any time.
+                    .orElse(late);
             if (dead) {
                 outcomes.put(htlc.id(), failure(htlc));
             }

@@ -26,7 +26,8 @@ final class OnChainEnd {
     }
 
     /** Every output that matters is spent and buried, or worth nothing to us, and every origin knows its outcome. */
-    static boolean isReached(OnChain state, ChainClaims claims, int depth, int height) {
+    static boolean isReached(OnChain state, ChainClaims claims, int height, Context context) {
+        int depth = context.policy().buriedDepth();
         ChainFacts.Spend spend = state.facts().spend().orElseThrow();
         Set<OutPoint> worthless = worthless(state, claims);
         return ChainFacts.isBuried(spend.height(), height, depth)
@@ -35,7 +36,7 @@ final class OnChainEnd {
                 && claims.all().stream().map(Claim::outPoint).allMatch(output -> worthless.contains(output)
                         || OfferedOutcomes.isBuried(state.facts().taken().get(output), depth, height))
                 && claims.htlcs().values().stream().allMatch(htlc -> htlc.offeredByUs()
-                        || worthless.contains(htlc.outPoint()) || isOver(htlc, state, depth, height));
+                        || worthless.contains(htlc.outPoint()) || isOver(htlc, state, height, context));
     }
 
     /** Outputs that nobody has taken, and that even together with all they may go with never pay for being taken. */
@@ -55,10 +56,11 @@ final class OnChainEnd {
     }
 
     /** An HTLC of the peer's that we cannot claim, or have claimed. */
-    private static boolean isOver(ChainClaims.HtlcOutput output, OnChain state, int depth, int height) {
-        if (awaitsOutcome(output, state) && height < output.htlc().cltvExpiry() + LONGEST_WAIT) {
+    private static boolean isOver(ChainClaims.HtlcOutput output, OnChain state, int height, Context context) {
+        if (awaitsOutcome(output, state, context) && height < output.htlc().cltvExpiry() + LONGEST_WAIT) {
             return false;
         }
+        int depth = context.policy().buriedDepth();
         ChainFacts.Taken taken = state.facts().taken().get(output.outPoint());
         boolean hopeless = preimage(output, state).isEmpty() && state.funded().commitments().received()
                 .get(output.htlc().id()).flatMap(Htlc.Received::settlement).isPresent();
@@ -69,12 +71,14 @@ final class OnChainEnd {
 
     /**
      * However long ago it has expired, a preimage claims it until the peer takes it back: after an outage the channel
-     * that carries it on may be about to find one. And that channel must hear of it when he does.
+     * that carries it on may be about to find one. And that channel must hear of it when he does. An invoice
+     * may have been paid by it just before: that has a block's time to say so again.
      */
-    private static boolean awaitsOutcome(ChainClaims.HtlcOutput output, OnChain state) {
+    private static boolean awaitsOutcome(ChainClaims.HtlcOutput output, OnChain state, Context context) {
         return state.funded().commitments().received().get(output.htlc().id())
                 .filter(htlc -> htlc.isCommitted() && htlc.settlement().isEmpty())
-                .flatMap(Htlc.Received::assignment).orElse(null) instanceof Assignment.ToChannel;
+                .flatMap(Htlc.Received::assignment)
+                .filter(to -> to instanceof Assignment.ToChannel || context.blocksWaited(0) == 0).isPresent();
     }
 
     private static Optional<Bytes32> preimage(ChainClaims.HtlcOutput output, OnChain state) {

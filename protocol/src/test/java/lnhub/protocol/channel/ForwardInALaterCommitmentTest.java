@@ -8,7 +8,6 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,8 +27,7 @@ class ForwardInALaterCommitmentTest {
     private final ChainEnd peer = chained.bob;
     private final Origin origin = new Origin.Forwarded(hub.end.node.ref(7), 0);
 
-    @BeforeEach
-    void forwardAndForget() {
+    private void offerAndForget(Origin origin) {
         chained.pair.hold = true;
         hub.end.tell(new Command.OfferHtlc(new Offer(origin, 0, HTLC_MSAT, Onions.hash(1), EXPIRY,
                 Onions.build(1, List.of(Onions.last(peer.end.node, HTLC_MSAT, EXPIRY, 1))).onion())));
@@ -47,6 +45,17 @@ class ForwardInALaterCommitmentTest {
 
     @Test
     void aPreimageThatComesInTimeForUpstreamIsPassedOn() {
+        thePreimageIsPassedOn(origin);
+    }
+
+    /** Who was told that it has failed would pay again. */
+    @Test
+    void aPaymentOfOursIsNotCalledFailedWhileThePeerCanTakeIt() {
+        thePreimageIsPassedOn(new Origin.Local(Onions.hash(1), 1));
+    }
+
+    private void thePreimageIsPassedOn(Origin origin) {
+        offerAndForget(origin);
         chained.mine(EXPIRY + 20 - ledger.height());
 
         peer.tell(new Command.Settle(0, PAID, Optional.empty()));
@@ -58,6 +67,7 @@ class ForwardInALaterCommitmentTest {
 
     @Test
     void withoutOneItIsFailedWhenUpstreamAsksAndTheChannelEnds() {
+        offerAndForget(origin);
         chained.mine(ASKED_AT - ledger.height());
 
         hub.tell(new Command.UpstreamExpiring(origin, ASKED_AT));

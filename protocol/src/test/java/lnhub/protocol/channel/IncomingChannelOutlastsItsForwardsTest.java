@@ -66,6 +66,20 @@ class IncomingChannelOutlastsItsForwardsTest {
         assertThat(incoming.end.state()).isInstanceOf(Closed.class);
     }
 
+    /** The invoice counts as paid, and its answer was lost with the process. */
+    @Test
+    void whatHasPaidAnInvoiceJustBeforeTheOutageIsClaimed() {
+        up.payAndPart(1, HTLC_SAT * 1000, UPSTREAM_EXPIRY);
+        closeAndStop();
+        long beforeSat = up.gainedSat(incoming);
+        mine(UPSTREAM_EXPIRY + 6 - up.ledger.height());
+        incoming.startAfterOutage();
+        incoming.tell(new Command.PayDebts());
+        incoming.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        mine(12);
+        assertThat(up.gainedSat(incoming) - beforeSat).as("what the payer has paid").isEqualTo(HTLC_SAT);
+    }
+
     private Offer forward() {
         long msat = HTLC_SAT * 1000;
         incoming.end.node.relay = TestNode.always(outgoing.end.ref);
