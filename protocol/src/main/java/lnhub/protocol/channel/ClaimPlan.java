@@ -286,11 +286,12 @@ final class ClaimPlan {
 
     /** By a mempool that asks for more, or by somebody else: what takes its place need not pay for it. */
     private boolean isThrownOut(PublishedClaim published) {
-        return published.feeratePerKw() < context.feerates().mempoolMinimum() || isDisplaced(published);
+        return published.isEvictedAt(context.feerates().mempoolMinimum()) || isDisplaced(published);
     }
 
     private boolean raises(PublishedClaim published, long rate) {
-        return isThrownOut(published) || published.isWellBelow(rate);
+        return published.feeratePerKw() < context.feerates().mempoolMinimum() || isDisplaced(published)
+                || published.isWellBelow(rate);
     }
 
     /** All that were to be in a transaction, also those that were left out of it. */

@@ -51,6 +51,11 @@ public record PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> out
         return Math.ceilDiv(feeSat * ClaimTransaction.INCREMENTAL_FEERATE_PER_KW, Math.max(1, feeratePerKw));
     }
 
+    /** A full mempool asks for the cost of relay above what it has thrown out, and keeps what pays in between. */
+    boolean isEvictedAt(long minimumPerKw) {
+        return feeratePerKw + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW <= minimumPerKw;
+    }
+
     /** Whether this rate is worth a replacement. */
     boolean isWellBelow(long otherPerKw) {
         return otherPerKw * 100 >= feeratePerKw * (100 + LEAST_RAISE_PERCENT);
