@@ -225,9 +225,10 @@ final class ClaimPlan {
                     all.claims().size() < published.outputs().size());
         } else {
             // The wallet knows whether somebody has spent a coin that pays for it, and whether there are more.
-            boolean isOld = published.height() < context.blockHeight();
-            askForCoins(wanted, Math.max(isOld ? rate : published.feeratePerKw(), context.feerates().mempoolMinimum()),
-                    isOld ? published.feeSat() : 0);
+            boolean rises = published.height() < context.blockHeight()
+                    || !hasTime && all.blocksLeft() > 0 && published.isWellBelow(rate);
+            askForCoins(wanted, Math.max(rises ? rate : published.feeratePerKw(), context.feerates().mempoolMinimum()),
+                    rises ? published.feeSat() : 0);
         }
         if (!replaced.contains(published.txid()) && hasItsCoins(published)) {
             draft.effect(new Effect.PublishClaimAgain(new Publication(published.transaction(), wanted.parent(),
