@@ -16,6 +16,7 @@ import akka.cluster.sharding.typed.javadsl.Entity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,6 +30,7 @@ import lnhub.actors.node.NodeRegistry;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -55,6 +57,7 @@ class CrowdBetweenProcessesTest {
     private static final Bytes32 BEGUN_ID = Hashes.sha256(new byte[] {2});
     private static final ChannelRef BEGUN = new ChannelRef(BEGUN_ID);
     private static final int STRANGERS = 1_000;
+    private static final int WITH_CHANNEL = -1;
 
     private final AtomicInteger heard = new AtomicInteger();
     private final AtomicInteger introduced = new AtomicInteger();
@@ -62,10 +65,17 @@ class CrowdBetweenProcessesTest {
     private final ActorSystem<Void> door = process("door");
     private final Entities entities = new Entities(ClusterSharding.get(door));
     private final ConnectionServices services = new ConnectionServices(InitMessages.OURS, Bytes32.ZEROES,
-            door.ignoreRef(), Duration.ofHours(1), new Connections(anybody -> false), (peer, introduce) -> {
+            door.ignoreRef(), Duration.ofHours(1), new Connections(name(WITH_CHANNEL)::equals),
+            (peer, introduce) -> {
                 introduce.run();
                 return introduced::incrementAndGet;
             });
+
+    private int connections;
+
+    private static PublicKey name(int number) {
+        return PrivateKey.wrap(Hashes.sha256(Integer.toString(number).getBytes()).toArray()).publicKey();
+    }
 
     private ActorSystem<Void> process(String role) {
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "hub", ActorSystemSetup.create(
@@ -74,6 +84,8 @@ class CrowdBetweenProcessesTest {
         ClusterSharding.get(system).init(Entity.of(Entities.PEER, entity -> Behaviors.receive((own, message) -> {
             if (message instanceof PeerCommand.Connected connected) {
                 connected.connection().tell(new ConnectionCommand.Attach(Map.of(BEGUN_ID, BEGUN), own.getSelf()));
+            } else if (message instanceof PeerCommand.Query query) {
+                query.replyTo().tell(PeerCommand.Status.of(Optional.empty(), 0, 0));
             }
             return Behaviors.same();
         })).withRole("host"));
@@ -103,10 +115,9 @@ class CrowdBetweenProcessesTest {
                 return true;
             }
         };
-        PrivateKey key = PrivateKey.wrap(Hashes.sha256(Integer.toString(name).getBytes()).toArray());
         ActorRef<ConnectionCommand> connection = door.systemActorOf(ConnectionActor.create(
-                new FakeSocket(key.publicKey(), socket, () -> 0), services, entities),
-                "connection-" + name, Props.empty());
+                new FakeSocket(name(name), socket, () -> 0), services, entities),
+                "connection-" + connections++, Props.empty());
         connection.tell(new ConnectionCommand.Received(new Init(InitMessages.OURS, List.of(), TlvStream.EMPTY), 0));
         return connection;
     }
@@ -121,12 +132,44 @@ class CrowdBetweenProcessesTest {
         missesNothingWhileEachSays(320, new UpdateFee(BEGUN_ID, 1_000, TlvStream.EMPTY));
     }
 
-    private void missesNothingWhileEachSays(int times, Message message) {
+    /** He waits for no answer, so neither the credit of a connection nor his entity slows him. */
+    @Test
+    void norWhileOnePeerWithAChannelComesSaysAllThatAndGoes() {
+        TestProbe<Void> probe = joined();
+        heard.set(0);
+        int rounds = 250;
+        for (int round = 0; round < rounds; round++) {
+            List<ActorRef<ConnectionCommand>> few = IntStream.range(0, 8).mapToObj(i -> stranger(WITH_CHANNEL))
+                    .toList();
+            for (ActorRef<ConnectionCommand> connection : few) {
+                for (int i = 0; i < 320; i++) {
+                    connection.tell(new ConnectionCommand.Received(new ErrorMessage(BEGUN_ID, Bytes.EMPTY), 0));
+                }
+                connection.tell(new ConnectionCommand.Closed("closed by the peer"));
+            }
+            few.forEach(connection -> probe.expectTerminated(connection, SOON));
+            entities.channel(CHANNEL).tell(new ChannelCommand.Tick());
+        }
+
+        probe.awaitAssert(SOON, () -> assertThat(heard).as("messages that the channel has heard").hasValue(rounds));
+        introduced.set(0);
+        probe.awaitAssert(SOON, () -> {
+            stranger(WITH_CHANNEL).tell(new ConnectionCommand.Closed("closed by the peer"));
+            return assertThat(introduced).as("connections that were let in afterwards").hasPositiveValue();
+        });
+    }
+
+    private TestProbe<Void> joined() {
         TestProbe<Void> probe = TestProbe.create(door);
         List.of(host, door).forEach(system -> Cluster.get(system).join(Cluster.get(host).selfAddress()));
         entities.channel(CHANNEL).tell(new ChannelCommand.Tick());
         entities.channel(BEGUN).tell(new ChannelCommand.Tick());
         probe.awaitAssert(SOON, () -> assertThat(heard).hasValue(2));
+        return probe;
+    }
+
+    private void missesNothingWhileEachSays(int times, Message message) {
+        TestProbe<Void> probe = joined();
         List<ActorRef<ConnectionCommand>> crowd = IntStream.range(0, STRANGERS).mapToObj(this::stranger).toList();
         probe.awaitAssert(SOON, () -> assertThat(introduced).hasValue(STRANGERS));
 
