@@ -152,7 +152,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         services.connections().closed(peer, traffic);
         if (initialised) {
             entities.peer(peer.nodeId()).tell(new PeerCommand.Disconnected(getContext().getSelf(), why));
-            services.connections().left(peer.nodeId(), entities);
+            services.connections().left(peer.nodeId(), entities, unanswered > 0);
         }
         return this;
     }

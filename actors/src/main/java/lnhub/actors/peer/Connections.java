@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import lnhub.actors.messages.Entities;
@@ -70,7 +71,7 @@ public final class Connections {
     void opened(PeerConnection connection) {
         long number = last.incrementAndGet();
         numbers.put(connection, number);
-        ofPeer.merge(connection.nodeId(), 1, Integer::sum);
+        count(connection.nodeId(), 1);
         open.put(number, new Open(number, connection, Duration.ZERO));
     }
 
@@ -115,13 +116,27 @@ public final class Connections {
         }
     }
 
-    /** Its entity is read all the same, and handshakes can be faster than that: it counts until it has answered. */
-    void left(PublicKey peer, Entities entities) {
+    /**
+     * Its entity is read and told all the same, and handshakes can be faster: it counts until that has answered.
+     *
+     * @param unanswered whether something that the peer has said may still be on the way to its entity
+     */
+    void left(PublicKey peer, Entities entities, boolean unanswered) {
         if (!hasOpenChannel.test(peer)) {
-            leftBehind.incrementAndGet();
-            entities.peer(peer).<PeerCommand.Status>ask(PeerCommand.Query::new, READ_WITHIN)
-                    .whenComplete((status, failure) -> leftBehind.decrementAndGet());
+            untilAnswered(peer, entities, leftBehind::addAndGet);
+        } else if (unanswered) {
+            untilAnswered(peer, entities, more -> count(peer, more));
         }
+    }
+
+    private static void untilAnswered(PublicKey peer, Entities entities, IntConsumer count) {
+        count.accept(1);
+        entities.peer(peer).<PeerCommand.Status>ask(PeerCommand.Query::new, READ_WITHIN)
+                .whenComplete((status, failure) -> count.accept(-1));
+    }
+
+    private void count(PublicKey peer, int more) {
+        ofPeer.merge(peer, more, (before, added) -> before + added == 0 ? null : before + added);
     }
 
     /** Whether it came by itself, and has no open channel. */
@@ -158,7 +173,7 @@ public final class Connections {
         }
         Long number = numbers.remove(connection);
         if (number != null) {
-            ofPeer.computeIfPresent(connection.nodeId(), (peer, count) -> count == 1 ? null : count - 1);
+            count(connection.nodeId(), -1);
             open.remove(number);
         }
     }
