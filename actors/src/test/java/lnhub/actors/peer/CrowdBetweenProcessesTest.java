@@ -21,13 +21,16 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import lnhub.actors.PeerMessage;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.news.Feed;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -40,6 +43,7 @@ import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
 import lnhub.protocol.wire.TlvStream;
+import lnhub.protocol.wire.UnknownMessage;
 import lnhub.protocol.wire.UpdateFee;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +161,34 @@ class CrowdBetweenProcessesTest {
             stranger(WITH_CHANNEL).tell(new ConnectionCommand.Closed("closed by the peer"));
             return assertThat(introduced).as("connections that were let in afterwards").hasPositiveValue();
         });
+    }
+
+    @Test
+    void norWhileStrangersSpeakToAProgramThatListensInTheOtherProcess() {
+        TestProbe<Void> probe = joined();
+        KryoCodec codec = new KryoCodec(NodeRegistry.create());
+        Feed.shared(host, "messages", PeerMessage.class, codec).listen(message -> { });
+        Feed<PeerMessage> feed = Feed.shared(door, "messages", PeerMessage.class, codec);
+        probe.awaitAssert(SOON, () -> assertThat(feed.isWanted()).isTrue());
+        // From the feed, or the channel would be told before the queue has filled.
+        PeerMessage mark = new PeerMessage(name(WITH_CHANNEL), 40_003, Bytes.EMPTY);
+        feed.listen(message -> {
+            if (message == mark) {
+                entities.channel(CHANNEL).tell(new ChannelCommand.Tick());
+            }
+        });
+        PeerMessages messages = new PeerMessages(services.connections(), feed::tell, () -> 0);
+
+        heard.set(0);
+        for (int stranger = 0; stranger < STRANGERS; stranger++) {
+            PublicKey name = name(stranger);
+            for (int i = 0; i < 600; i++) {
+                messages.heard(name, new UnknownMessage(40_001, Bytes.EMPTY));
+            }
+            feed.tell(mark);
+        }
+
+        probe.awaitAssert(SOON, () -> assertThat(heard).as("messages that the channel has heard").hasValue(STRANGERS));
     }
 
     private TestProbe<Void> joined() {

@@ -7,8 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import lnhub.actors.PeerMessage;
 import lnhub.actors.api.TestStates;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.UnknownMessage;
@@ -61,5 +64,23 @@ class PeerMessagesTest {
             messages.heard(PEER, new UnknownMessage(40_000, Bytes.EMPTY));
         }
         assertThat(heard.size()).isLessThanOrEqualTo(1_024);
+    }
+
+    /** Hanging up on them would not free it, and they have as many names as they like. */
+    @Test
+    void strangersSayOnlySoMuchTogetherAndDrownNoPeerWithAChannel() {
+        PeerMessages crowded = new PeerMessages(new Connections(PEER::equals), heard::add, nanos::get);
+        UnknownMessage message = new UnknownMessage(40_001, Bytes.wrap(new byte[65_000]));
+        for (int i = 0; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+            PublicKey stranger = PrivateKey.wrap(Hashes.sha256(Integer.toString(i).getBytes()).toArray()).publicKey();
+            IntStream.range(0, 4).forEach(again -> crowded.heard(stranger, message));
+        }
+        assertThat(heard.size() * 65_000L).as("bytes on their way to programs").isLessThan(8 << 20);
+
+        heard.clear();
+        crowded.heard(PEER, message);
+        nanos.addAndGet(31_000_000_000L);
+        crowded.heard(OTHER, message);
+        assertThat(heard).extracting(PeerMessage::peer).containsExactly(PEER, OTHER);
     }
 }
