@@ -139,6 +139,10 @@ public final class Connections {
         ofPeer.merge(peer, more, (before, added) -> before + added == 0 ? null : before + added);
     }
 
+    boolean hasOpenChannel(PublicKey peer) {
+        return hasOpenChannel.test(peer);
+    }
+
     /** Whether it came by itself, and has no open channel. */
     boolean isStranger(PeerConnection peer) {
         return peer.incoming() && !hasOpenChannel.test(peer.nodeId());

@@ -17,6 +17,8 @@ public final class PeerMessages {
     static final long MAX_UNREAD_BYTES = 1 << 18;
     /** What one peer may say in a while: it must not drown what others say. */
     static final long MAX_HEARD_BYTES = 1 << 18;
+    /** The same of all without an open channel: it waits in memory, and in the queue that channels use too. */
+    private static final long MAX_OF_STRANGERS = 4 << 20;
     /** What a message counts however short it is. */
     private static final long LEAST_BYTES = 256;
     private static final long WHILE_NANOS = 30_000_000_000L;
@@ -25,6 +27,7 @@ public final class PeerMessages {
     private final Consumer<PeerMessage> programs;
     private final LongSupplier nanoTime;
     private final Map<PublicKey, Long> heardBytes = new HashMap<>();
+    private long ofStrangers;
     private long since;
 
     PeerMessages(Connections connections, Consumer<PeerMessage> programs, LongSupplier nanoTime) {
@@ -51,9 +54,12 @@ public final class PeerMessages {
     private synchronized boolean mayBeHeard(PublicKey peer, int bytes) {
         if (nanoTime.getAsLong() - since > WHILE_NANOS) {
             heardBytes.clear();
+            ofStrangers = 0;
             since = nanoTime.getAsLong();
         }
-        return heardBytes.merge(peer, Math.max(bytes, LEAST_BYTES), Long::sum) <= MAX_HEARD_BYTES;
+        long counted = Math.max(bytes, LEAST_BYTES);
+        return heardBytes.merge(peer, counted, Long::sum) <= MAX_HEARD_BYTES
+                && (connections.hasOpenChannel(peer) || (ofStrangers += counted) <= MAX_OF_STRANGERS);
     }
 
     /** Nothing, when the peer is connected to another process. */
