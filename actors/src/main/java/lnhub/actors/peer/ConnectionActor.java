@@ -37,6 +37,7 @@ import lnhub.protocol.wire.UnknownMessage;
 import lnhub.protocol.wire.Warning;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * One connection, from init to its end (BOLT 1). Lives where the TCP connection is. It lets only so many messages of
@@ -53,7 +54,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** How often the peer's entity is told of the connection until it answers. */
     private static final Duration INTRODUCE_AGAIN = Duration.ofSeconds(1);
     private static final int MAX_INTRODUCTIONS = 30;
-    /** Warnings that are logged between two heartbeats: nobody may fill our disk with them. */
+    /** Warnings and refusals that are logged between two heartbeats: nobody may fill our disk with them. */
     private static final int MAX_LOGGED = 10;
     private static final String HEARTBEAT = "heartbeat";
     private static final String STOCK = "stock";
@@ -285,9 +286,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** The channel that it is about may have a better proposal. */
     private void warned(Warning warning) {
         String text = PeerText.of(warning.data());
-        if (warnings++ < MAX_LOGGED) {
-            LOG.info("peer {} warns: {}", peer.nodeId(), text);
-        }
+        LOG.atLevel(warnings++ < MAX_LOGGED ? Level.INFO : Level.DEBUG).log("peer {} warns: {}", peer.nodeId(), text);
         ChannelRef ref = routes.get(warning.channelId());
         if (ref != null && traffic.warn(ref)) {
             entities.channel(ref).tell(new ChannelCommand.Tell(new Command.PeerWarning(text)));
@@ -393,7 +392,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private void refuse(String reason) {
-        LOG.info("closing the connection to {}: {}", peer.nodeId(), reason);
+        LOG.atLevel(warnings++ < MAX_LOGGED ? Level.INFO : Level.DEBUG)
+                .log("closing the connection to {}: {}", peer.nodeId(), reason);
         peer.send(new Warning(Bytes32.ZEROES, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII))));
         peer.close(reason);
     }

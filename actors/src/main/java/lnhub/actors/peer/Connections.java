@@ -98,6 +98,9 @@ public final class Connections {
         Optional<PeerConnection> leaving = Optional.empty();
         synchronized (strangers) {
             if (size() > room) {
+                while (!strangers.isEmpty() && !isStranger(strangers.getFirst())) {
+                    strangers.removeFirst(); // it has opened a channel since
+                }
                 if (strangers.isEmpty()) {
                     return false;
                 }

@@ -45,6 +45,12 @@ class ConnectionsTest {
     }
 
     @Test
+    void whoCameAsAStrangerAndHasOpenedAChannelDoesNotMakeRoom() {
+        assertThat(connections.admits(connection(1).openIn(connections), 1)).isTrue();
+        assertThat(connections.admits(connection(2).openIn(connections), 1)).isFalse();
+    }
+
+    @Test
     void aPingIsKeptWhileTheConnectionIsOpen() {
         TestConnection first = connection(1).openIn(connections);
         TestConnection second = connection(2).openIn(connections);
