@@ -116,6 +116,29 @@ abstract class WalletContract extends StuckCoinsContract {
         FundedTransaction funding = get(wallet.fund(FUNDING, 400_000, 253));
         get(wallet.adopt(funding.txid()));
         get(wallet.release(funding.txid()));
+        restartWithRoomInTheMempool();
+        mine(1, TestMoney.ADDRESS);
+        assertThat(get(chain.unspentOutput(new OutPoint(funding.txid(), funding.outputIndex())))).isEmpty();
+        balance(500_000, 0, 0);
+    }
+
+    /** A database is restored while the node is stopped, so the wallet starts before such a channel can release it. */
+    @Test
+    void leavesItToTheChannelToPublishAFundingThatTheMempoolHadNoRoomFor() throws Exception {
+        deposit(500_000);
+        FundedTransaction funding = get(wallet.fund(FUNDING, 400_000, 253));
+        get(wallet.adopt(funding.txid()));
+        restartWithRoomInTheMempool();
+        mine(1, TestMoney.ADDRESS);
+        assertThat(get(chain.unspentOutput(new OutPoint(funding.txid(), funding.outputIndex())))).isEmpty();
+        balance(0, 100_000 - funding.feeSat(), 0);
+
+        get(wallet.release(funding.txid()));
+        balance(500_000, 0, 0);
+    }
+
+    /** Afterwards the mempool has all that the wallet has published at its start. */
+    private void restartWithRoomInTheMempool() throws Exception {
         wallet.close();
         List<Bytes> handedOver = new CopyOnWriteArrayList<>();
         wallet = open((Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class},
@@ -129,9 +152,6 @@ abstract class WalletContract extends StuckCoinsContract {
         for (Bytes transaction : handedOver) {
             get(chain.publish(transaction));
         }
-        mine(1, TestMoney.ADDRESS);
-        assertThat(get(chain.unspentOutput(new OutPoint(funding.txid(), funding.outputIndex())))).isEmpty();
-        balance(500_000, 0, 0);
     }
 
     @Test
