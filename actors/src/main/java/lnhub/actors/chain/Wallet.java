@@ -64,9 +64,9 @@ public interface Wallet extends AutoCloseable {
     CompletionStage<Void> release(Bytes32 txid);
 
     /**
-     * A funded transaction may be published now, and the mempool has no room for it. From now on it is what
-     * {@link #send} has made: its change is unconfirmed, and is paid for when a claim lacks it. An unknown txid is
-     * ignored.
+     * A funded transaction may be published now, and the mempool has no room for it. From now on it counts as
+     * published: its change is unconfirmed, and is paid for when a claim lacks it. To publish it again stays the
+     * caller's. An unknown txid is ignored.
      */
     CompletionStage<Void> adopt(Bytes32 txid);
 

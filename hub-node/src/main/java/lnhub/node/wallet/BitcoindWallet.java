@@ -127,7 +127,7 @@ public final class BitcoindWallet implements Wallet {
         for (WalletState.Funded entry : reservedCoins.funded()) {
             int confirmations = rpc.confirmations(entry.tx().txid()).orElse(0);
             // bitcoind's wallet still has what the mempool has thrown out, and tries that only once a day or so.
-            if (confirmations == 0 && entry.publish()) {
+            if (confirmations == 0 && entry.isPublishedByWallet()) {
                 lost.add(entry);
             } else if (Math.abs(confirmations) >= ReservedCoins.BURIED) {
                 // Or, when negative, something else that spends its coins is that deep.

@@ -181,7 +181,8 @@ final class ReservedCoins {
     void put(Funded entry) {
         Bytes32 txid = entry.tx().txid();
         Funded before = funded.put(txid, entry);
-        Optional<Bytes32> request = entry.payment().filter(name -> !name.equals(Wallet.UNNAMED));
+        Optional<Bytes32> request = entry.payment()
+                .filter(name -> entry.isPublishedByWallet() && !name.equals(Wallet.UNNAMED));
         request.ifPresent(name -> {
             ChainTransaction.Output output = entry.tx().outputs().get(entry.funded().outputIndex());
             paid.put(PaymentName.id(name), new Paid(name, output.scriptPubkey(), OptionalLong.of(output.amountSat()),
@@ -199,10 +200,10 @@ final class ReservedCoins {
         }
     }
 
-    /** From now on the wallet publishes it. @return the transaction, where that is new */
+    /** From now on it counts as published. @return the transaction, where that is new */
     Optional<ChainTransaction> adopt(Bytes32 txid) {
         Optional<Funded> known = funded(txid).filter(entry -> !entry.publish());
-        known.ifPresent(entry -> put(new Funded(entry.funded(), entry.tx(), Optional.of(Wallet.UNNAMED))));
+        known.ifPresent(entry -> put(new Funded(entry.funded(), entry.tx(), Optional.of(Funded.ADOPTED))));
         return known.map(Funded::tx);
     }
 

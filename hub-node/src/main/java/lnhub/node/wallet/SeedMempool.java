@@ -89,9 +89,11 @@ final class SeedMempool {
     void publishAgain() {
         for (WalletState.Funded entry : coins.toPublish(unanswered)) {
             coins.see(entry.tx());
-            chain.publish(entry.tx().raw()).whenComplete((published, failure) ->
-                    LOG.info("published {} again: {}", entry.tx().txid().reversed(),
-                            failure == null ? published : failure.getMessage()));
+            if (entry.isPublishedByWallet()) {
+                chain.publish(entry.tx().raw()).whenComplete((published, failure) ->
+                        LOG.info("published {} again: {}", entry.tx().txid().reversed(),
+                                failure == null ? published : failure.getMessage()));
+            }
         }
     }
 

@@ -43,8 +43,17 @@ final class WalletState {
 
     /** @param payment the request that it answers; empty when whoever asked for it publishes it, and not the wallet */
     record Funded(FundedTransaction funded, ChainTransaction tx, Optional<Bytes32> payment) {
+        /** In the place of a request, for a funding that waits for room in the mempool. */
+        static final Bytes32 ADOPTED = Bytes32.fromHex("ff".repeat(Bytes32.SIZE));
+
+        /** Whether it counts as published. */
         boolean publish() {
             return payment.isPresent();
+        }
+
+        /** Never a funding: only its channel knows whether what it pays could still be taken back. */
+        boolean isPublishedByWallet() {
+            return payment.filter(request -> !request.equals(ADOPTED)).isPresent();
         }
     }
 
