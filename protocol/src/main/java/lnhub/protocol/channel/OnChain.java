@@ -202,16 +202,17 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         Link rivalled = news ? link.rivalled(ChainClaims.takenBy(transaction, spent.output(), this, context.signer()),
                 transaction.txid()) : link;
         DecisionDraft draft = new DecisionDraft(rivalled);
-        if (news) {
-            OldClaim.takenUp(transaction, this, context).ifPresent(draft::event);
-        }
+        // A known rival may have been our claim once, and be none any more. Each of its inputs is told: one will do.
+        Optional<Event.ClaimPublished> old = news || transaction.inputs().getFirst().outPoint().equals(spent.output())
+                ? OldClaim.takenUp(transaction, this, context) : Optional.empty();
+        old.ifPresent(draft::event);
         OnChain now = (OnChain) draft.applyTo(this);
         Enforcement enforcement = new Enforcement(now, draft, context);
         // Coins are kept in the name of the first output, and those of the old claim's stay.
         enforcement.releaseFormer(claims.stream().filter(former -> now.claims.stream()
                 .noneMatch(claim -> claim.outputs().getFirst().equals(former.outputs().getFirst()))).toList());
         enforcement.seen(spent.transaction());
-        return news ? enforcement.advance() : enforcement.decision();
+        return news || old.isPresent() ? enforcement.advance() : enforcement.decision();
     }
 
     @Override
