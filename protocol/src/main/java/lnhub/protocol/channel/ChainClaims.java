@@ -236,7 +236,9 @@ final class ChainClaims {
                     Bytes.wrap(Hashes.ripemd160(htlc.paymentHash().unsafeArray())), List.of()));
             case FundingSpend.Ours lost when lost.age() != FundingSpend.Age.CURRENT -> Optional.empty();
             case FundingSpend.PeersFuture lost -> Optional.empty();
-            case FundingSpend.Unknown lost -> Optional.empty();
+            // A close that we have forgotten has no output that could be an HTLC.
+            case FundingSpend.Unknown lost -> transaction.outputs().stream().anyMatch(ChainTransaction.Output::mayBeP2wsh)
+                    ? Optional.empty() : Optional.of(List.of());
             case FundingSpend.Ours ours -> Optional.of(offered.getOrDefault(htlc.id(), List.of()));
             case FundingSpend.Peers peers -> Optional.of(offered.getOrDefault(htlc.id(), List.of()));
             case FundingSpend.MutualClose close -> Optional.of(List.of());

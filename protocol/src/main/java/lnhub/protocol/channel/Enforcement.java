@@ -27,9 +27,6 @@ import lnhub.protocol.units.Bytes32;
  * of its own.
  */
 final class Enforcement {
-    /** An output of a commitment or HTLC transaction is a P2WSH: OP_0 and 32 bytes. */
-    private static final int P2WSH_SIZE = 34;
-
     private OnChain state;
     private final DecisionDraft draft;
     private final Context context;
@@ -86,7 +83,7 @@ final class Enforcement {
             return Optional.empty();
         }
         ChainTransaction.Output output = transaction.outputs().get(index);
-        return output.scriptPubkey().length() != P2WSH_SIZE ? Optional.empty()
+        return !output.mayBeP2wsh() ? Optional.empty()
                 : Optional.of(new ChainFacts.Created(index, output.amountSat(), output.scriptPubkey()));
     }
 

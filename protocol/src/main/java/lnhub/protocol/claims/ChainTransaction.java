@@ -34,6 +34,13 @@ public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, Li
 
     /** What is paid. */
     public record Output(long amountSat, Bytes scriptPubkey) {
+        /** OP_0 and 32 bytes. */
+        private static final int P2WSH_SIZE = 34;
+
+        /** As each HTLC output is, and what an HTLC transaction pays to (BOLT 3). */
+        public boolean mayBeP2wsh() {
+            return scriptPubkey.length() == P2WSH_SIZE;
+        }
     }
 
     public ChainTransaction {
