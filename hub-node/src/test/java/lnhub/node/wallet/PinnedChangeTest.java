@@ -81,6 +81,7 @@ class PinnedChangeTest extends WalletFixture {
     }
 
     @Test
+    @Tag("found")
     void changeIsPaidForBesideAPayeeWithTwoOutputs() throws Exception {
         ChainTransaction payment = payment(2);
         spendInARow(payment.outPoint(0), MOST_DESCENDANTS);
