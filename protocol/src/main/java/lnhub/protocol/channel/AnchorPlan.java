@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
@@ -210,7 +211,8 @@ final class AnchorPlan {
         int within = chain.haste().isPresent() && blocksLeft >= RELAXED_BLOCKS ? FeePolicy.RELAXED_TARGET : 1;
         long patientSat = (weight + CHILD_WEIGHT) * context.feerateWithin().applyAsInt(within) / 1000;
         // So can the balance, always: an HTLC of a few satoshi that is due must not have it spent on haste.
-        long balanceSat = commitments.localMsat() / BALANCE_SHARE / 1000 + waiting.penaltySat() / 2;
+        long balanceSat = commitments.localMsat() / BALANCE_SHARE / 1000 + waiting.penaltySat() / 2
+                + overpaidSat(commitments) / 2;
         long dueSat = htlcBudgetSat(commitments);
         long budgetSat = Math.max(blocksLeft < RELAXED_BLOCKS ? dueSat + Math.min(balanceSat, patientSat)
                         : Math.min(dueSat + balanceSat, patientSat),
@@ -288,8 +290,7 @@ final class AnchorPlan {
         return new Deadlines(Stream.concat(Stream.of(new Deadlines.Due(RELAXED_BLOCKS, 0, true)),
                 carried(commitments).map(htlc -> new Deadlines.Due(
                         Math.clamp(deadline(htlc) - nextHeight, 0, RELAXED_BLOCKS),
-                        htlc instanceof Htlc.Offered offered && OfferedOutcomes.isFulfilled(offered) ? 0
-                                : htlc.amountMsat() / 1000, htlc instanceof Htlc.Offered))).toList());
+                        atStakeMsat(htlc) / 1000, htlc instanceof Htlc.Offered))).toList());
     }
 
     static int blocksLeft(Commitments commitments, int nextHeight) {
@@ -298,16 +299,28 @@ final class AnchorPlan {
 
     /**
      * Nothing hangs on an HTLC of ours that the peer has fulfilled. If it took all we had, his commitment without it
-     * may lack our anchor: he could pin that at no risk, and have the wallet spent on outbidding it.
+     * may lack our anchor: he could pin that at no risk, and have the wallet spent on outbidding it. Nor may the haste
+     * for a forward cost more than was paid on: its sender can show the preimage of a crumb when his HTLC has expired,
+     * and take that back whatever the commitment pays.
      */
+    private static long atStakeMsat(Htlc htlc) {
+        return switch (htlc) {
+            case Htlc.Offered offered -> OfferedOutcomes.isFulfilled(offered) ? 0 : offered.amountMsat();
+            case Htlc.Received received when received.preimage().isEmpty() -> 0;
+            case Htlc.Received received -> received.assignment().orElse(null) instanceof Assignment.ToChannel to
+                    ? Math.min(received.amountMsat(), 2 * to.amountOutMsat()) : received.amountMsat();
+        };
+    }
+
+    /** What we can claim beyond what is at stake: it is worth what the next block costs, as our balance is. */
+    private static long overpaidSat(Commitments commitments) {
+        return commitments.received().htlcs().stream().filter(htlc -> htlc.preimage().isPresent())
+                .mapToLong(htlc -> htlc.amountMsat() - atStakeMsat(htlc)).sum() / 1000;
+    }
+
     private static long htlcBudgetSat(Commitments commitments) {
-        long msat = 0;
-        for (Htlc.Offered htlc : commitments.offered().htlcs()) {
-            msat += OfferedOutcomes.isFulfilled(htlc) ? 0 : htlc.amountMsat() / 2;
-        }
-        for (Htlc.Received htlc : commitments.received().htlcs()) {
-            msat += htlc.preimage().isPresent() ? htlc.amountMsat() / 2 : 0;
-        }
+        long msat = Stream.<Htlc>concat(commitments.offered().htlcs().stream(), commitments.received().htlcs().stream())
+                .mapToLong(htlc -> atStakeMsat(htlc) / 2).sum();
         // Whoever opens and ends small channels would have all coins of the wallet pay for them.
         return msat == 0 ? 0 : Math.max(LEAST_BUDGET_SAT, msat / 1000);
     }
