@@ -8,6 +8,8 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A sender closes by force while his HTLC is forwarded, and goes away. The hub has its balance of that channel already
@@ -17,6 +19,7 @@ class IncomingChannelOutlastsItsForwardsTest {
 
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int UPSTREAM_EXPIRY = EXPIRY + 80;
+    private static final int TWO_WEEKS = 2_016;
     private static final long HTLC_SAT = 2_000_000;
     private static final long FEE_SAT = 1;
 
@@ -31,18 +34,21 @@ class IncomingChannelOutlastsItsForwardsTest {
                 new TestWallet(10, 1_000_000, true), ChannelPolicy.DEFAULT);
     }
 
-    @Test
-    void whatThePayeeTookDuringAnOutageIsClaimed() {
+    @ParameterizedTest
+    @ValueSource(ints = {6, TWO_WEEKS})
+    void whatThePayeeTookDuringAnOutageIsClaimed(int blocksAfterExpiry) {
         outgoing.end.tell(new Command.OfferHtlc(forward()));
         down.pair.exchange();
         down.pair.disconnect();
         closeAndStop();
         long beforeSat = up.gainedSat(incoming);
         payee.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
-        mine(UPSTREAM_EXPIRY + 6 - up.ledger.height());
+        mine(UPSTREAM_EXPIRY + blocksAfterExpiry - up.ledger.height());
 
         incoming.startAfterOutage();
         incoming.tell(new Command.PayDebts());
+        // The other channel has many blocks to search.
+        mine(2);
         outgoing.startAfterOutage();
         mine(12);
 
@@ -64,6 +70,16 @@ class IncomingChannelOutlastsItsForwardsTest {
 
         assertThat(outgoing.end.commitments().offered().htlcs()).isEmpty();
         assertThat(incoming.end.state()).isInstanceOf(Closed.class);
+    }
+
+    @Test
+    void itEndsThoughNobodyEverAnswers() {
+        forward();
+        closeAndStop();
+        incoming.listener = effect -> { };
+        mine(UPSTREAM_EXPIRY + TWO_WEEKS - up.ledger.height());
+        incoming.startAfterOutage();
+        up.mineUntilClosed(incoming, 200);
     }
 
     /** The invoice counts as paid, and its answer was lost with the process. */
