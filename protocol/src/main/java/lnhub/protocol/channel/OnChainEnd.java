@@ -21,6 +21,8 @@ final class OnChainEnd {
     private static final long LOWEST_FEERATE_PER_KW = 253;
     /** Blocks after its expiry for which a forward's outcome is waited for: with lost data there may never be one. */
     private static final int LONGEST_WAIT = 2_016;
+    /** But so many after an outage, however long that was: the other channel has all its blocks to search. */
+    private static final int SHORTEST_WAIT = 36;
 
     private OnChainEnd() {
     }
@@ -57,7 +59,8 @@ final class OnChainEnd {
 
     /** An HTLC of the peer's that we cannot claim, or have claimed. */
     private static boolean isOver(ChainClaims.HtlcOutput output, OnChain state, int height, Context context) {
-        if (awaitsOutcome(output, state, context) && height < output.htlc().cltvExpiry() + LONGEST_WAIT) {
+        boolean patient = height < output.htlc().cltvExpiry() + LONGEST_WAIT || context.blocksWaited(0) < SHORTEST_WAIT;
+        if (awaitsOutcome(output, state, context) && patient) {
             return false;
         }
         int depth = context.policy().buriedDepth();
