@@ -1,0 +1,198 @@
+package lnhub.actors.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Down;
+import akka.persistence.typed.PersistenceId;
+import akka.persistence.typed.javadsl.CommandHandler;
+import akka.persistence.typed.javadsl.EventHandler;
+import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import akka.remote.testkit.Blackhole;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.zaxxer.hikari.HikariDataSource;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import lnhub.actors.api.FakeWallet;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.ChainView;
+import lnhub.actors.chain.FeeRates;
+import lnhub.actors.chain.Subscription;
+import lnhub.actors.chain.Tip;
+import lnhub.actors.channel.ChannelEntity;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.Entities;
+import lnhub.actors.node.NodeActors;
+import lnhub.actors.node.NodeRegistry;
+import lnhub.actors.node.NodeSettings;
+import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.persistence.tables.Schema;
+import lnhub.protocol.channel.ChannelPolicy;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.invoice.InvoiceNetwork;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.routing.forward.ForwardLimits;
+import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A channel is let go for a move that comes to nothing. Its peer stays away, so nobody speaks to it: it has to come
+ * back by itself, or nobody watches its funding.
+ */
+@Timeout(120)
+class FailedMoveTest extends ProcessesFixture {
+    private static final ChannelRef REF = ChannelRef.with(TestStates.PEER.toArray(), TestStates.bytes32(1));
+    private static final int SHARDS = 64;
+    private static final String SHARD = String.valueOf(Integer.parseInt(REF.toHex().substring(60), 16) % SHARDS);
+    /** On two processes, see ops/guide/when-a-process-dies.md. Only then is the channel asked to stop. */
+    private static final Duration GIVEN_UP_AFTER = Duration.ofSeconds(7);
+    private static final Duration BACK_WITHIN = Duration.ofSeconds(30);
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final NodeSettings SETTINGS = new NodeSettings("hub", 0, List.of(), TestStates.bytes32(1),
+            InvoiceNetwork.REGTEST, ChannelPolicy.DEFAULT, new RelayPolicy(0, 0, 40, 1, 1_000_000),
+            new ForwardLimits(18, ForwardLimits.MAX_HTLC_CLTV), false, Duration.ofMillis(500), Duration.ZERO, MINUTE,
+            MINUTE, Clock.systemUTC());
+    private static final Config AKKA = WITH_LINKS.withFallback(ConfigFactory.parseString("""
+            akka.loglevel = WARNING
+            akka.coordinated-shutdown.run-by-actor-system-terminate = off
+            akka.persistence.journal.plugin = "akka.persistence.journal.inmem"
+            akka.persistence.snapshot-store.plugin = "akka.persistence.no-snapshot-store"
+            """));
+
+    @TempDir
+    private Path folder;
+    private HikariDataSource database;
+
+    @BeforeEach
+    void openTables() throws SQLException {
+        database = JournalConfig.dataSource(JournalConfig.h2(folder), 4);
+        Schema.migrate(database);
+    }
+
+    @AfterEach
+    void closeTables() {
+        database.close();
+    }
+
+    /** What is left of such a move at its worst: the shard has ended, and counts as being where it was. */
+    @Test
+    void aChannelWhoseShardWasLetGoForNobodyComesBack() throws Exception {
+        ActorSystem<Void> system = undecided();
+        NodeActors node = withChannel(system);
+        CompletableFuture<Void> again = recovery(node);
+
+        akka.cluster.sharding.ClusterSharding.get(system).shardRegion(Entities.CHANNEL.name())
+                .tell(Class.forName("akka.cluster.sharding.ShardCoordinator$Internal$HandOff")
+                        .getConstructor(String.class).newInstance(SHARD), akka.actor.ActorRef.noSender());
+
+        assertThat(again).as("the channel is read from the journal again").succeedsWithin(BACK_WITHIN);
+    }
+
+    /** The shard is given back to where it was. Whether it has quite ended there by then is a matter of chance. */
+    @Tag("proof")
+    @Test
+    void aChannelComesBackWhenTheProcessThatItWasToMoveToIsLost() throws Exception {
+        Map<String, ActorSystem<Void>> both = Stream.of(undecided(), undecided())
+                .collect(Collectors.toMap(system -> address(system).toString(), system -> system));
+        ActorSystem<Void> newcomer = both.remove(Placement.of(both.keySet(), SHARDS).host(Integer.parseInt(SHARD)));
+        ActorSystem<Void> stays = both.values().iterator().next();
+        NodeActors node = withChannel(stays);
+        started(newcomer, stays);
+        Settled.in(newcomer).after(Duration.ofSeconds(3));
+        TestClusters.await(() -> Settled.in(stays).addresses().size() == 1);
+        CompletableFuture<Void> again = recovery(node);
+
+        link(stays, newcomer, Blackhole.getInstance());
+        Settled.in(stays).after(Duration.ZERO);
+        stays.scheduler().scheduleOnce(GIVEN_UP_AFTER,
+                () -> Cluster.get(stays).manager().tell(new Down(address(newcomer))), stays.executionContext());
+
+        assertThat(again).as("the channel is read from the journal again").succeedsWithin(BACK_WITHIN);
+    }
+
+    /** The test says when a process is given up. */
+    private ActorSystem<Void> undecided() {
+        systems.add(ActorSystem.create(Behaviors.empty(), "hub", ActorSystemSetup.create(
+                BootstrapSetup.create(AKKA.withFallback(TestClusters.config(""))),
+                AkkaKryoSerializer.setup(NodeRegistry.create()))));
+        return systems.getLast();
+    }
+
+    private NodeActors withChannel(ActorSystem<Void> system) throws Exception {
+        record(system);
+        NodeActors node = started(system, system);
+        node.entities().channel(REF).tell(new ChannelCommand.Tick());
+        TestClusters.await(() -> new ChannelDirectory(database).get(REF.toHex()).isPresent());
+        return node;
+    }
+
+    private static CompletableFuture<Void> recovery(NodeActors node) {
+        CompletableFuture<Void> again = new CompletableFuture<>();
+        node.directory().stateChanges().listen(recovered -> again.complete(null));
+        return again;
+    }
+
+    private NodeActors started(ActorSystem<Void> system, ActorSystem<Void> eldest) throws SQLException {
+        Chain silent = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> method.getReturnType() == Subscription.class
+                        ? (Subscription) () -> { } : new CompletableFuture<>());
+        ChainView view = new ChainView(new Tip(600, Bytes32.ZEROES), new FeeRates(new TreeMap<>(Map.of(6, 1_000)), 253),
+                InstantSource.system(), Duration.ofHours(1));
+        NodeActors actors = new NodeActors(system, SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()),
+                new NodeActors.Outside(silent, view, new FakeWallet(), null, database, new SecureRandom(),
+                        ref -> false, blind -> { }));
+        join(system, address(eldest)).join();
+        return actors;
+    }
+
+    private static void record(ActorSystem<Void> system) {
+        TestProbe<Boolean> recorded = TestProbe.create(system);
+        system.systemActorOf(new EventSourcedBehavior<Boolean, Event.Recorded, Boolean>(
+                PersistenceId.ofUniqueId(ChannelEntity.persistenceId(REF))) {
+            @Override
+            public Boolean emptyState() {
+                return false;
+            }
+
+            @Override
+            public CommandHandler<Boolean, Event.Recorded, Boolean> commandHandler() {
+                return (state, command) -> Effect().persist(new Event.Recorded(TestStates.normalEvents(1)))
+                        .thenRun(after -> recorded.ref().tell(true)).thenStop();
+            }
+
+            @Override
+            public EventHandler<Boolean, Event.Recorded> eventHandler() {
+                return (state, event) -> true;
+            }
+        }, "writer", Props.empty()).tell(true);
+        recorded.expectMessage(MINUTE, true);
+    }
+}
