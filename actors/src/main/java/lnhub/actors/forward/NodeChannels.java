@@ -360,6 +360,11 @@ public final class NodeChannels {
 
     // --- the picture ---
 
+    /** Whether it is awake in any process, in whatever state. */
+    public boolean isHosted(ChannelRef ref) {
+        return seen.containsKey(ref) || remote.get(ref).isPresent();
+    }
+
     public Optional<NodeChannel> get(ChannelRef ref) {
         return index.get(ref);
     }

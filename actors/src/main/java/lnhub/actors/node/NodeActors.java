@@ -25,6 +25,7 @@ import lnhub.actors.api.ClosingListeners;
 import lnhub.actors.api.DirectoryLog;
 import lnhub.actors.api.HubApi;
 import lnhub.actors.api.InterruptedOpenings;
+import lnhub.actors.api.MissingChannels;
 import lnhub.actors.api.NodeFacts;
 import lnhub.actors.api.Tables;
 import lnhub.actors.backup.ChannelSeal;
@@ -109,6 +110,7 @@ public final class NodeActors {
     private static final Duration LAST_AWAKE = Duration.ofSeconds(5);
     private static final Duration COUNT_AGAIN = Duration.ofSeconds(10);
     private static final int BLOCKS_AT_REST = 6;
+    private static final int TICKS_UNTIL_MISSED = 12;
     private static final Duration BUSY_AGAIN = Duration.ofMinutes(5);
     private static final Duration DIRECTORY_RETRY = Duration.ofSeconds(5);
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("hub-blocking-dispatcher");
@@ -231,11 +233,11 @@ public final class NodeActors {
     }
 
     private void startDirectoryLog() {
+        Consumer<ChannelRef> wake = ref -> entities.channel(ref).tell(new ChannelCommand.Tick());
         ActorRef<DirectoryLog.Message> log = system.systemActorOf(DirectoryLog.create(tables, outside.chain(),
-                outside.view(), closingListeners, this::signer,
-                ref -> entities.channel(ref).tell(new ChannelCommand.Tick()), DIRECTORY_RETRY), "directory-log",
-                BLOCKING);
+                outside.view(), closingListeners, this::signer, wake, DIRECTORY_RETRY), "directory-log", BLOCKING);
         directory.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
+        MissingChannels.wake(system, tables, directory, wake, settings.tick().multipliedBy(TICKS_UNTIL_MISSED));
     }
 
     private ActorRef<ChainWatcher.Message> chainWatcher() {

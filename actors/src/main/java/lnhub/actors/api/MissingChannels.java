@@ -1,0 +1,63 @@
+package lnhub.actors.api;
+
+import akka.actor.typed.ActorSystem;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import lnhub.actors.StageFailure;
+import lnhub.actors.forward.NodeChannels;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Wakes channels that have not ended, and that no process has. A shard that was let go for a move may count as being
+ * where it was: when it is given back before it has quite ended there, or the move is given up. Sharding starts it
+ * again only for a message, and a peer that cheats sends none.
+ */
+public final class MissingChannels {
+    private static final Logger LOG = LoggerFactory.getLogger(MissingChannels.class);
+
+    private final ActorSystem<?> system;
+    private final Tables tables;
+    private final NodeChannels channels;
+    private final Consumer<ChannelRef> wake;
+    private final Duration pause;
+
+    private MissingChannels(ActorSystem<?> system, Tables tables, NodeChannels channels, Consumer<ChannelRef> wake,
+            Duration pause) {
+        this.system = system;
+        this.tables = tables;
+        this.channels = channels;
+        this.wake = wake;
+        this.pause = pause;
+    }
+
+    /**
+     * Looks again and again, as long as the system lives.
+     *
+     * @param wake  does no harm to a channel that is awake, or waits for its turn
+     * @param pause between two looks
+     */
+    public static void wake(ActorSystem<?> system, Tables tables, NodeChannels channels, Consumer<ChannelRef> wake,
+            Duration pause) {
+        new MissingChannels(system, tables, channels, wake, pause).lookLater();
+    }
+
+    private void lookLater() {
+        system.scheduler().scheduleOnce(pause, () -> tables.ask(this::missing).thenAccept(all -> all.forEach(wake))
+                .exceptionally(failure -> {
+                    LOG.debug("whether channels are missing is not known now: {}",
+                            StageFailure.cause(failure).getMessage());
+                    return null;
+                }).thenRun(this::lookLater), system.executionContext());
+    }
+
+    private List<ChannelRef> missing() throws SQLException {
+        return DirectoryLog.open(tables.directory()).stream()
+                .map(row -> new ChannelRef(Bytes32.fromHex(row.entityId())))
+                .filter(ref -> !channels.isHosted(ref)).toList();
+    }
+}
