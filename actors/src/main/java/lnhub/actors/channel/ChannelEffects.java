@@ -134,14 +134,6 @@ final class ChannelEffects {
                 channel.usable() && !disabled, channel.policy(), peer.connection()));
     }
 
-    /** Whoever hosts it next speaks for it in gossip. */
-    void left(ChannelState state) {
-        if (state instanceof Live live) {
-            live.funded().shortChannelId().ifPresent(id ->
-                    services.node().gossip().tell(new GossipCommand.LocalChannelLeft(id)));
-        }
-    }
-
     private void register(Live live, Bytes32 channelId) {
         entities.peer(live.funded().params().remoteNodeId()).tell(new PeerCommand.Register(ref, channelId));
     }

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import lnhub.actors.chain.ChainView;
-import lnhub.actors.chain.ChainWatcher;
 import lnhub.actors.entity.Backlog;
 import lnhub.actors.forward.ChannelRecords;
 import lnhub.actors.messages.ChannelCommand;
@@ -86,7 +85,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                         ChannelCommand.class, context, new ChannelCommand.Next(), backlog ->
                         new ChannelEntity(ref, services, entities, context, timers, passivate, backlog)))))
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.2));
-        return SleepingChannel.create(ref, services.node().localEntities().waking(), awake);
+        WakingOrder order = services.node().localEntities().waking();
+        return Departure.after(SleepingChannel.create(ref, order, awake), ref, services);
     }
 
     private ChannelEntity(ChannelRef ref, ChannelServices services, Entities entities,
@@ -357,17 +357,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                     dropConnection();
                     services.node().channels().restarting(ref).ifPresent(effects::tellGossip);
                 })
-                .onSignal(PostStop.class, (state, signal) -> stopped(state))
+                .onSignal(PostStop.class, (state, signal) -> dropConnection())
                 .build();
-    }
-
-    /** It may live on in another member: what this one knows of it must not be told it any more. */
-    private void stopped(ChannelState state) {
-        dropConnection();
-        effects.left(state);
-        services.node().localEntities().left(ref, context.getSelf());
-        services.node().channels().left(ref);
-        services.chain().watcher().tell(new ChainWatcher.Forget(ref));
     }
 
     /** Nothing was sent since the process died: say who we are, and repeat what is owed. */

@@ -2,7 +2,6 @@ package lnhub.actors.channel;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.StashBuffer;
 import lnhub.actors.messages.ChannelCommand;
@@ -37,10 +36,6 @@ final class SleepingChannel {
                     if (waitedFor || told.size() >= ENOUGH) {
                         order.hurry(ref);
                     }
-                    return Behaviors.same();
-                })
-                .onSignal(PostStop.class, signal -> {
-                    order.done(ref);
                     return Behaviors.same();
                 })
                 .build();

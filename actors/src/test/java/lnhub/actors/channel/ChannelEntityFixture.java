@@ -66,6 +66,7 @@ abstract class ChannelEntityFixture {
     TestProbe<ActorRef<ChannelCommand>> passivated;
     /** What the entities of peers are told. */
     TestProbe<PeerCommand> peers;
+    TestProbe<GossipCommand> gossip;
     Entities entities;
     final LocalChannelEntities localEntities = new LocalChannelEntities();
     final NodeChannels directory = new NodeChannels(new RelayPolicy(0, 0, 40, 1, 1_000_000));
@@ -98,6 +99,7 @@ abstract class ChannelEntityFixture {
         chain = kit.createTestProbe();
         passivated = kit.createTestProbe();
         peers = kit.createTestProbe();
+        gossip = kit.createTestProbe();
         entities = new Entities(ClusterSharding.get(system));
         ClusterSharding.get(system).init(Entity.of(Entities.PEER, entity -> Behaviors.receiveMessage(message -> {
             peers.ref().tell(message);
@@ -171,7 +173,7 @@ abstract class ChannelEntityFixture {
                         () -> Instant.now().plus(later), OPEN_WITHIN),
                 new ChannelServices.ChainAccess(view, chain.ref(), publisher, new FakeWallet()),
                 new ChannelServices.Surroundings(relay, nobody, directory, localEntities,
-                        kit.<GossipCommand>createTestProbe().ref(), forward -> { }),
+                        gossip.ref(), forward -> { }),
                 new ChannelServices.Tables(kit.<ForwardLog.Store>createTestProbe().ref(),
                         kit.<RevokedLog.Message>createTestProbe().ref(), ref -> false));
     }
