@@ -72,7 +72,7 @@ public final class ForwardLog {
             history.insert(waiting.stream().flatMap(store -> store.forwards().stream()).map(ForwardLog::row).toList());
             waiting.forEach(store -> stored.accept(store.channel(),
                     store.forwards().stream().map(ForwardRecord::htlcId).toList()));
-        } catch (SQLException failed) {
+        } catch (SQLException | RuntimeException failed) {
             LOG.warn("the forwards of {} channels could not be stored; these will ask again", waiting.size(), failed);
         }
         waiting.clear();

@@ -62,6 +62,24 @@ class GossipActorTest extends GossipFixture {
         assertThat(gossip(silent.settled())).isEmpty();
     }
 
+    @Test
+    void aMistakeAboutOneMessageEndsNeitherGossipNorTheGraph() {
+        TestNode node = node(US);
+        RawPeer sender = peer(node, A);
+        RawPeer asking = peer(node, B);
+        asking.wants(0);
+        tellsOfAb(sender);
+        sender.settled();
+        flushed(asking);
+
+        // The actor throws for it.
+        node.gossip.tell(new GossipCommand.LocalChannelUpdate(null, null, null, null, 0, true, true, null, null));
+        sender.sends(A.announcesItself(NOW));
+        sender.settled();
+        assertKnown(node, ID);
+        assertThat(flushed(asking)).containsExactly(A.announcesItself(NOW));
+    }
+
     /** Whoever names a channel of others in an onion for us is told that it is none of ours. */
     @Test
     void whatOthersSayOfTheirChannelsIsNotTakenForOurs() {
