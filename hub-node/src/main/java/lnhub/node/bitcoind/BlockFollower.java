@@ -41,6 +41,8 @@ final class BlockFollower implements Subscription {
     /** Of what was told of the mempool, the last one to spend each output. */
     private final Map<OutPoint, Bytes32> spenders = new HashMap<>();
     private Optional<Tip> last;
+    /** The listener may have taken half of it: it comes again, also where the chain has gone another way since. */
+    private Optional<Step> untaken = Optional.empty();
     private Set<Bytes32> mempool = new HashSet<>();
     private Duration pause = FIRST_PAUSE;
     private long mempoolAskedNanos = System.nanoTime();
@@ -49,6 +51,10 @@ final class BlockFollower implements Subscription {
     private boolean waitedInVain;
     private boolean saidOutdated;
     private boolean closed;
+
+    /** A block on or back. @param to where the listener is once it has taken that */
+    private record Step(Supplier<CompletionStage<?>> call, Tip to) {
+    }
 
     /**
      * @param firstHeight blocks below it are not the listener's, even when the chain is reorganised there
@@ -101,6 +107,10 @@ final class BlockFollower implements Subscription {
 
     /** One block on or back, or a wait for news. */
     private void advance() throws InterruptedException, ExecutionException {
+        if (untaken.isPresent()) {
+            deliver(untaken.get());
+            return;
+        }
         if (last.isEmpty()) {
             begin();
             return;
@@ -168,8 +178,7 @@ final class BlockFollower implements Subscription {
         if (last.isPresent() && !block.previousHash().equals(last.get().hash())) {
             return; // reorganised between two questions: ask again
         }
-        deliver(() -> listener.connected(block));
-        last = Optional.of(block.tip());
+        deliver(new Step(() -> listener.connected(block), block.tip()));
     }
 
     private void back(Tip at) throws InterruptedException, ExecutionException {
@@ -178,8 +187,7 @@ final class BlockFollower implements Subscription {
             return;
         }
         Block block = node.block(at);
-        deliver(() -> listener.disconnected(block));
-        last = Optional.of(block.parent());
+        deliver(new Step(() -> listener.disconnected(block), block.parent()));
     }
 
     /** Tells of the mempool meanwhile. Returns too when there is nothing new after a while. */
@@ -230,17 +238,20 @@ final class BlockFollower implements Subscription {
         unlessClosed(() -> listener.unconfirmed(transaction));
     }
 
-    private void deliver(Supplier<CompletionStage<?>> call) throws InterruptedException, ExecutionException {
+    private void deliver(Step step) throws InterruptedException, ExecutionException {
+        untaken = Optional.of(step);
         CompletionStage<?> taken;
         synchronized (this) {
             requireOpen();
             try {
-                taken = call.get();
+                taken = step.call().get();
             } catch (RuntimeException byListener) {
                 throw new ExecutionException(byListener);
             }
         }
         taken.toCompletableFuture().get();
+        untaken = Optional.empty();
+        last = Optional.of(step.to());
     }
 
     /** For what needs no answer: a listener that throws is heard of in the log only. */
