@@ -73,7 +73,7 @@ final class ReservedCoins {
     /** Since when nobody has asked for what is kept for a purpose; a restart counts again. */
     private final Map<Bytes32, Idle> idleSince = new HashMap<>();
     private final InstantSource clock;
-    private boolean signedIsStored = true;
+    private boolean isStored = true;
 
     private record Idle(int height, Instant at) {
     }
@@ -114,9 +114,10 @@ final class ReservedCoins {
     }
 
     void save() {
+        isStored = false;
         state.write(new WalletState.Content(own.get(), List.copyOf(funded.values()),
                 Collections.unmodifiableMap(fees), List.copyOf(paid.values()), leased.all(), List.copyOf(signed)));
-        signedIsStored = true;
+        isStored = true;
     }
 
     /** @throws lnhub.actors.chain.WalletTakenOver when another process has taken the wallet over */
@@ -208,11 +209,14 @@ final class ReservedCoins {
     }
 
     /**
-     * What was paid for this request, if anything was.
+     * What was paid for this request, if anything was. A write that failed may have kept it: the next one decides.
      *
      * @throws IllegalArgumentException when its id was used for another payment
      */
     Optional<FundedTransaction> paid(Bytes32 request, Bytes script, Addresses addresses) {
+        if (!isStored && !paid.containsKey(PaymentName.id(request))) {
+            save();
+        }
         return Optional.ofNullable(paid.get(PaymentName.id(request))).map(first -> {
             if (!first.script().equals(script) || first.amountSat().isPresent() && !first.request().equals(request)) {
                 throw new IllegalArgumentException("nothing more was paid: this request id was used for another"
@@ -281,7 +285,7 @@ final class ReservedCoins {
             signed.removeFirst();
         }
         if (!known) {
-            signedIsStored = false;
+            isStored = false;
             storeSigned();
         }
     }
@@ -289,7 +293,7 @@ final class ReservedCoins {
     /** To be called with each block. */
     void storeSigned() {
         try {
-            if (!signedIsStored) {
+            if (!isStored) {
                 save();
             }
         } catch (UncheckedIOException away) {

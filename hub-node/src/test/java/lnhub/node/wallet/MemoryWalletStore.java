@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import lnhub.actors.chain.WalletTakenOver;
 import lnhub.protocol.units.Bytes;
 
@@ -12,6 +13,7 @@ final class MemoryWalletStore {
     private Bytes content;
     private WalletStore holder;
     private boolean refusing;
+    private Predicate<String> silent = text -> false;
 
     /** @param takenOver run when a write finds that another has taken it */
     WalletStore store(Runnable takenOver) {
@@ -42,6 +44,9 @@ final class MemoryWalletStore {
                         throw new UncheckedIOException(new IOException("nothing is kept"));
                     }
                     content = next;
+                    if (silent.test(text())) {
+                        throw new UncheckedIOException(new IOException("it is not said that it is kept"));
+                    }
                 }
             }
 
@@ -64,6 +69,11 @@ final class MemoryWalletStore {
     /** From now on no write succeeds, or every one again. */
     synchronized void refuse(boolean all) {
         refusing = all;
+    }
+
+    /** From now on such writes are kept and fail, as when the answer of the database is lost. */
+    synchronized void loseAnswers(Predicate<String> written) {
+        silent = written;
     }
 
     synchronized String text() {
