@@ -1,0 +1,81 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.AnchorClaim;
+import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.ClaimTransaction;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.FeePolicy;
+import lnhub.protocol.claims.TestChain;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The commitment of the hub, Bob, has waited for hours with nothing due, and has offered less than the next block
+ * costs. Then the preimage of a large HTLC comes, in its last blocks, and the peer's commitment takes the place of the
+ * hub's. Estimates are right all the time: no block has passed over what the hub offers for something that is due.
+ */
+class CommitmentOfALatePreimageTest {
+    private static final int HEIGHT = 1_000;
+    private static final int EXPIRY = HEIGHT + 40;
+    private static final int CALM_PER_KW = 1_500;
+    private static final int NEXT_BLOCK_PER_KW = 3_000;
+    private static final long HTLC_SAT = 4_000_000;
+    private static final long PEERS_CHILD_SAT = 12_000;
+    private static final long FAIR_SAT = 30_000;
+
+    private final SimLedger ledger = new SimLedger(HEIGHT);
+    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
+            new TestWallet(10, 300_000, true), ChannelPolicy.DEFAULT);
+    private final ChainEnd hub = chained.bob;
+    private final ChainEnd peer = chained.alice;
+
+    @ParameterizedTest
+    @CsvSource({"false, 5", "true, 5", "true, 3"})
+    void blocksInWhichNothingWasDueCostNothing(boolean isSwapped, int blocksLeft) {
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        peer.mute = true;
+        chained.mine(EXPIRY - blocksLeft - 2 * FeePolicy.PATIENCE - ledger.height());
+        hub.end.node.feeratePerKw = CALM_PER_KW;
+        hub.end.node.soonPerKw = NEXT_BLOCK_PER_KW;
+        ledger.fullBelowPerKw = NEXT_BLOCK_PER_KW * 9 / 10;
+        hub.tell(new Command.ForceClose("the peer has asked for it"));
+        chained.mine(2 * FeePolicy.PATIENCE);
+        assertThat(chained.spender()).isEmpty();
+        hub.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        if (isSwapped) {
+            swap();
+        }
+        chained.mine(blocksLeft);
+        assertThat(((OnChain) hub.end.state()).facts().taken().values()).anyMatch(ChainFacts.Taken::preimage);
+        assertThat(chained.book.feesSat(hub.end.node)).as("the hub's fees").isLessThan(FAIR_SAT);
+    }
+
+    private void swap() {
+        Rogue rogue = new Rogue(peer.end.node, peer.end.ref);
+        rogue.keep(peer.end.ref, peer.end.state());
+        Rogue.Kept his = List.copyOf(rogue.kept()).getLast();
+        assertThat(ledger.publish(List.of(his.transaction(), child(his)))).isEmpty();
+        hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, his.transaction()));
+    }
+
+    private Bytes child(Rogue.Kept his) {
+        TestNode node = peer.end.node;
+        long coinSat = 2 * PEERS_CHILD_SAT;
+        OutPoint coin = ledger.pay(node.coinScript(), coinSat, 1).getFirst();
+        chained.book.paid(coin, coinSat, node.coinScript());
+        ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(
+                List.of(AnchorClaim.of(ChainClaims.channel(peer.end.commitments().params()), his.commitment(), true)
+                        .orElseThrow()),
+                List.of(new FeeInput(coin, coinSat, FeeInput.P2WPKH_WITNESS_SIZE)), node.coinScript(), 253,
+                Long.MAX_VALUE, PEERS_CHILD_SAT, ClaimRequest.Unconfirmed.NONE));
+        return TestChain.signCoins(child.signed(node.signer(peer.end.ref)::signClaim), node.key, chained.book::paidSat);
+    }
+}
