@@ -105,6 +105,21 @@ final class AnchorPlan {
                 && isLeftBelow(batch.estimatePerKw(context), batch.unconfirmed(), state.claims(), context));
     }
 
+    /**
+     * Where a late preimage brings most of what is due, blocks have passed over only what was offered for far less. A
+     * commitment that takes the place of the one that waited would make up for all of them at once.
+     */
+    static Link waitingAnewIfDue(OnChain before, OnChain after, Link link, Context context) {
+        return dueMsat(after, context) > 2 * dueMsat(before, context) ? link.closing(context.blockHeight(), true)
+                : link;
+    }
+
+    private static long dueMsat(OnChain state, Context context) {
+        return carried(state.funded().commitments())
+                .filter(htlc -> deadline(htlc) - context.blockHeight() <= FeePolicy.SECURITY_DELAY)
+                .mapToLong(AnchorPlan::atStakeMsat).sum();
+    }
+
     /** Whether only a child on this anchor offers the estimate: else the commitment has waited without one too. */
     static boolean dependsOnChild(OutPoint anchor, OnChain state, Hearsay chain, Context context) {
         return wanted(state, chain, context).stream().anyMatch(batch -> batch.claims().getFirst().outPoint()

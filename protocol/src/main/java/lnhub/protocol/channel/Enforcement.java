@@ -248,7 +248,9 @@ final class Enforcement {
 
     Decision settled(Command.Settle settle) {
         Forwarding.settle(state, settle, draft);
+        OnChain before = state;
         state = (OnChain) draft.applyTo(state);
+        draft.link(AnchorPlan.waitingAnewIfDue(before, state, draft.link(), context));
         return advance();
     }
 
