@@ -8,8 +8,7 @@ import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * The hub, Alice, has opened the channel, and has raised its rate while mempools were full. They are empty again when
@@ -30,10 +29,18 @@ class FunderOfAFilledCommitmentTest {
             Records.with(ChannelPolicy.DEFAULT, "maxAcceptedHtlcs", SLOTS));
     private final Pair pair = chained.pair;
 
+    @Test
+    void withoutThemItPaysLittle() {
+        paysNoMoreThanItWouldPropose(0);
+    }
+
+    @Test
     @Tag("found")
-    @ParameterizedTest
-    @ValueSource(ints = {0, SLOTS})
-    void paysNoMoreThanItWouldPropose(int tiny) {
+    void withThemToo() {
+        paysNoMoreThanItWouldPropose(SLOTS);
+    }
+
+    private void paysNoMoreThanItWouldPropose(int tiny) {
         TestNode hub = pair.alice.node;
         estimate(hub, STORM_MINIMUM_PER_KW, STORM_WEEK_PER_KW);
         pair.alice.tell(CommitmentFeerate.due(pair.alice.state(), hub.context(pair.alice.ref)).orElseThrow());
