@@ -156,8 +156,8 @@ final class BitcoindLocks {
     }
 
     void remove(Bytes32 txid) throws InterruptedException {
+        known = false;
         if (reservedCoins.remove(txid).isPresent()) {
-            known = false;
             set();
         }
     }

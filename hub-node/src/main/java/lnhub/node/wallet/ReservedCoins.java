@@ -228,15 +228,14 @@ final class ReservedCoins {
         });
     }
 
-    /** @return what was known of it */
+    /** A write that fails may have taken a payment's name, so it is not made later. @return what was known of it */
     Optional<Funded> remove(Bytes32 txid) {
         Funded entry = funded.remove(txid);
-        if (entry != null) {
-            Optional<Paid> payment = entry.payment().map(PaymentName::id).map(paid::remove);
-            saveOr(() -> {
-                funded.put(txid, entry);
-                payment.ifPresent(made -> paid.put(PaymentName.id(made.request()), made));
-            });
+        if (entry != null && entry.isPublishedByWallet()) {
+            entry.payment().map(PaymentName::id).ifPresent(paid::remove);
+            save();
+        } else if (entry != null) {
+            saveOr(() -> funded.put(txid, entry));
         }
         return Optional.ofNullable(entry);
     }
