@@ -41,6 +41,23 @@ class CommitmentOfALatePreimageTest {
     @CsvSource({"false, 5", "true, 5", "true, 3"})
     void blocksInWhichNothingWasDueCostNothing(boolean isSwapped, int blocksLeft) {
         chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        waitAndSettle(isSwapped, blocksLeft);
+    }
+
+    /** The late preimage then does not bring most of what is due, though nothing was due until this block. */
+    @ParameterizedTest
+    @CsvSource({"false, 5", "false, 3", "true, 5", "true, 3"})
+    void norBesideAnHtlcThatHasJustBecomeDue(boolean isSwapped, int blocksLeft) {
+        chained.pair.hold = true;
+        chained.pair.pay(peer.end, 1, HTLC_SAT / 2 * 1000, EXPIRY);
+        chained.pair.pay(peer.end, 2, HTLC_SAT / 2 * 1000, EXPIRY - blocksLeft + FeePolicy.SECURITY_DELAY);
+        chained.pair.exchange();
+        chained.pair.disconnect();
+        hub.tell(new Command.Settle(1, new Settlement.Fulfilled(Onions.preimage(2)), Optional.empty()));
+        waitAndSettle(isSwapped, blocksLeft);
+    }
+
+    private void waitAndSettle(boolean isSwapped, int blocksLeft) {
         peer.mute = true;
         chained.mine(EXPIRY - blocksLeft - 2 * FeePolicy.PATIENCE - ledger.height());
         hub.end.node.feeratePerKw = CALM_PER_KW;
