@@ -30,6 +30,8 @@ class CommitmentOfALatePreimageTest {
     private static final long HTLC_SAT = 4_000_000;
     private static final long PEERS_CHILD_SAT = 12_000;
     private static final long FAIR_SAT = 30_000;
+    /** Where one block passes over what is due. */
+    private static final long ONE_STEP_SAT = 150_000;
 
     private final SimLedger ledger = new SimLedger(HEIGHT);
     private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
@@ -57,6 +59,21 @@ class CommitmentOfALatePreimageTest {
         waitAndSettle(isSwapped, blocksLeft);
     }
 
+    /** Nobody swaps. The child offers a little less than the next block costs, and has had no reason to offer more. */
+    @ParameterizedTest
+    @CsvSource({"0, 5", "5, 5", "5, 3"})
+    void norDoesTheChildThatHasWaitedMakeUpForThem(int blocksWaited, int blocksLeft) {
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        peer.mute = true;
+        chained.mine(EXPIRY - blocksLeft - blocksWaited - ledger.height());
+        hub.end.node.feeratePerKw = NEXT_BLOCK_PER_KW * 92 / 100;
+        hub.end.node.soonPerKw = NEXT_BLOCK_PER_KW;
+        ledger.fullBelowPerKw = NEXT_BLOCK_PER_KW * 98 / 100;
+        hub.tell(new Command.ForceClose("the peer has asked for it"));
+        chained.mine(blocksWaited);
+        settle(false, blocksLeft, ONE_STEP_SAT);
+    }
+
     private void waitAndSettle(boolean isSwapped, int blocksLeft) {
         peer.mute = true;
         chained.mine(EXPIRY - blocksLeft - 2 * FeePolicy.PATIENCE - ledger.height());
@@ -65,6 +82,10 @@ class CommitmentOfALatePreimageTest {
         ledger.fullBelowPerKw = NEXT_BLOCK_PER_KW * 9 / 10;
         hub.tell(new Command.ForceClose("the peer has asked for it"));
         chained.mine(2 * FeePolicy.PATIENCE);
+        settle(isSwapped, blocksLeft, FAIR_SAT);
+    }
+
+    private void settle(boolean isSwapped, int blocksLeft, long mostSat) {
         assertThat(chained.spender()).isEmpty();
         hub.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         if (isSwapped) {
@@ -72,7 +93,7 @@ class CommitmentOfALatePreimageTest {
         }
         chained.mine(blocksLeft);
         assertThat(((OnChain) hub.end.state()).facts().taken().values()).anyMatch(ChainFacts.Taken::preimage);
-        assertThat(chained.book.feesSat(hub.end.node)).as("the hub's fees").isLessThan(FAIR_SAT);
+        assertThat(chained.book.feesSat(hub.end.node)).as("the hub's fees").isLessThan(mostSat);
     }
 
     private void swap() {
