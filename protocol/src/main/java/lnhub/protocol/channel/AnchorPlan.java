@@ -106,12 +106,12 @@ final class AnchorPlan {
     }
 
     /**
-     * Where a late preimage brings most of what is due, blocks have passed over only what was offered for far less. A
-     * commitment that takes the place of the one that waited would make up for all of them at once.
+     * Where a late preimage brings most of what is due, blocks have passed over only what was offered for far less. Its
+     * child, or a commitment that takes the place of the one that waited, would make up for all of them at once.
      */
     static Link waitingAnewIfDue(OnChain before, OnChain after, Link link, Context context) {
-        return dueMsat(after, context) > 2 * dueMsat(before, context) ? link.closing(context.blockHeight(), true)
-                : link;
+        return after.facts().spend().isEmpty() && dueMsat(after, context) > 2 * dueMsat(before, context)
+                ? link.with(link.chain().waitingAnew(after.claims(), context.blockHeight())) : link;
     }
 
     private static long dueMsat(OnChain state, Context context) {
@@ -236,15 +236,25 @@ final class AnchorPlan {
         int waited = waited(waiting, commitments, chain, context);
         Deadlines deadlines = deadlines(commitments, context.blockHeight() + 1);
         long firstPerKw = FeePolicy.feeratePerKw(blocksLeft, context.feerateWithin(), highest);
-        long dueNowPerKw = deadlines.raisedPerKw(firstPerKw, Math.max(firstPerKw, ownPerKw(waiting.feeSat(), weight)),
-                waited, highest);
+        long refusedPerKw = Math.max(firstPerKw, ownPerKw(waiting.feeSat(), weight));
+        long dueNowPerKw = Math.min(deadlines.raisedPerKw(firstPerKw, refusedPerKw, waited, highest),
+                Math.max(firstPerKw, goingOnPerKw(waiting, deadlines, highest, state, chain, context)));
         long hastePerKw = chain.haste().map(haste -> Math.min(haste.feeratePerKw(), highest)).orElse(0L);
         long wantedPerKw = Math.max(dueNowPerKw, hastePerKw);
         boolean paysEnough = ownPerKw(waiting.feeSat(), weight) >= wantedPerKw;
         return paysEnough ? Optional.empty() : waiting.anchor().map(anchor -> new ClaimBatch(List.of(anchor),
                 blocksLeft, deadlines, budgetSat, new ClaimRequest.Unconfirmed(weight, waiting.feeSat()),
-                Optional.of(waiting.transaction()), isClimbing(anchor, state, context) ? hastePerKw : wantedPerKw,
+                Optional.of(waiting.transaction()),
+                Math.max(isClimbing(anchor, state, context) ? hastePerKw : wantedPerKw,
+                        blocksLeft < FeePolicy.SECURITY_DELAY ? catchingUpPerKw(anchor, firstPerKw, state) : 0),
                 promisedSat(waiting, state, chain, context)));
+    }
+
+    /** A child just below the estimate would not be worth a replacement, and leap once a block has passed over it. */
+    private static long catchingUpPerKw(Claim anchor, long estimatePerKw, OnChain state) {
+        return state.claims().stream()
+                .filter(child -> child.spends(anchor.outPoint()) && child.feeratePerKw() < estimatePerKw)
+                .mapToLong(child -> ClaimBatch.leastStep(child.feeratePerKw())).max().orElse(0);
     }
 
     /**
@@ -270,6 +280,21 @@ final class AnchorPlan {
     private static boolean isClimbing(Claim anchor, OnChain state, Context context) {
         return state.claims().stream().anyMatch(child -> child.spends(anchor.outPoint())
                 && context.blockHeight() - child.height() <= 1);
+    }
+
+    /**
+     * So does a commitment that takes the place of the one with that child: the peer chooses when, and could wait until
+     * the estimate has risen or more is due.
+     */
+    private static long goingOnPerKw(Waiting waiting, Deadlines deadlines, long highest, OnChain state, Hearsay chain,
+            Context context) {
+        boolean isSeen = chain.spend().filter(seen -> seen.transaction().equals(waiting.transaction())).isPresent();
+        if (!isSeen || waiting.anchor().filter(anchor -> isClimbing(anchor, state, context)).isPresent()) {
+            return highest;
+        }
+        return state.claims().stream().filter(child -> context.blockHeight() - child.height() <= 1)
+                .mapToLong(child -> deadlines.raisedPerKw(child.feeratePerKw(), child.feeratePerKw(),
+                        chain.waited(child, context), highest)).max().orElse(highest);
     }
 
     /**

@@ -376,7 +376,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return Math.min(mostPerKw, Math.max(neededPerKw, ratePaidWith(coinsSat - promisedSat, coins)));
     }
 
-    private static long leastStep(long feeratePerKw) {
+    static long leastStep(long feeratePerKw) {
         return feeratePerKw + feeratePerKw / 10 + 1;
     }
 

@@ -27,7 +27,8 @@ import lnhub.protocol.units.Bytes32;
  * @param closing the height at which a commitment began to wait for a block, as far as this process knows
  * @param refused the first outputs of claims that have had coins in vain, in the order of their turns
  * @param tooDear the first outputs of claims that gave their coins back, each with the rate that its budget paid
- * @param belowMinimum claims by txid, each with the last height at which it paid less than the mempool asked for
+ * @param belowMinimum claims by txid, each with the last height at which it paid less than the mempool asked for, or
+ *     waited for far less than is due now
  */
 public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded, Map<Origin, Integer> expiring,
         Rivals rivals, Optional<Command.Hasten> haste, OptionalInt closing, List<OutPoint> refused,
@@ -63,6 +64,14 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
     Hearsay closing(int since) {
         return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since), refused, tooDear,
                 belowMinimum);
+    }
+
+    /** The blocks up to this height count neither for a commitment nor for its children. */
+    Hearsay waitingAnew(List<PublishedClaim> children, int since) {
+        Map<Bytes32, Integer> more = new HashMap<>(belowMinimum);
+        children.forEach(child -> more.merge(child.txid(), since - 1, Math::max));
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, OptionalInt.of(since), refused, tooDear,
+                Map.copyOf(more));
     }
 
     /** A commitment whose child has room in the mempool again waits anew. @param claims all that are published */
