@@ -69,7 +69,8 @@ class ConnectionActorTest {
     private final TestProbe<ChannelCommand> channel = kit.createTestProbe();
     private final TestProbe<PeerCommand> peer = kit.createTestProbe();
     private final BlockingQueue<Object> socket = new LinkedBlockingQueue<>();
-    private final Connections connections = new Connections(anybody -> true);
+    private volatile boolean hasChannel = true;
+    private final Connections connections = new Connections(anybody -> hasChannel);
     private final AtomicInteger turnsOver = new AtomicInteger();
     private volatile long bytesSent;
     private ActorRef<ConnectionCommand> connection;
@@ -305,6 +306,7 @@ class ConnectionActorTest {
     /** Whoever keeps thousands of connections and says nothing more would keep all new peers out. */
     @Test
     void whoHasBeenHereForLongestWithoutAChannelMakesRoomForTheNext() throws Exception {
+        hasChannel = false;
         ActorRef<PeerCommand> entity = kit.spawn(Behaviors.<PeerCommand>ignore());
         connection.tell(new ConnectionCommand.Attach(Map.of(), entity));
         connection.tell(new ConnectionCommand.Heartbeat());
