@@ -11,6 +11,8 @@ import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -92,9 +94,14 @@ abstract class ChannelEntityFixture {
         }
     };
 
+    /** For a journal that is not in memory. */
+    Config database() throws Exception {
+        return ConfigFactory.empty();
+    }
+
     @BeforeEach
     void startSystem() throws Exception {
-        system = TestClusters.ofOne();
+        system = TestClusters.ofOne(database());
         kit = ActorTestKit.create(system);
         chain = kit.createTestProbe();
         passivated = kit.createTestProbe();

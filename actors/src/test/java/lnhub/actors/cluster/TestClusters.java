@@ -41,7 +41,12 @@ public final class TestClusters {
 
     /** A process that is its own cluster, with a journal in memory that writes bytes. It is up when this returns. */
     public static ActorSystem<Void> ofOne() throws Exception {
-        Config config = ConfigFactory.parseString("""
+        return ofOne(ConfigFactory.empty());
+    }
+
+    /** @param journal settings for another one */
+    public static ActorSystem<Void> ofOne(Config journal) throws Exception {
+        Config config = journal.withFallback(ConfigFactory.parseString("""
                 akka.loglevel = WARNING
                 akka.actor.provider = cluster
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
@@ -51,7 +56,7 @@ public final class TestClusters {
                 akka.cluster.jmx.enabled = off
                 akka.coordinated-shutdown.run-by-actor-system-terminate = off
                 akka.actor.allow-java-serialization = off
-                """).withFallback(ConfigFactory.load());
+                """)).withFallback(ConfigFactory.load());
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "hub", ActorSystemSetup.create(
                 BootstrapSetup.create(config), AkkaKryoSerializer.setup(NodeRegistry.create())));
         CompletableFuture<Void> up = new CompletableFuture<>();
