@@ -363,6 +363,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     /** Nothing was sent since the process died: say who we are, and repeat what is owed. */
     private void recovered(ChannelState state) {
+        backlog.recovered();
         link = Link.DOWN;
         services.node().localEntities().arrived(ref, context.getSelf(), !(state instanceof Unfunded));
         caughtUp = !(state instanceof Live live && live.mayForwardLater());

@@ -75,6 +75,14 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
         close();
     }
 
+    /**
+     * For an entity that is restarted. What the journal has answered to its former incarnation may lie in Akka's stash
+     * before {@link #next}: Akka hands on nothing behind that until another command comes.
+     */
+    public void recovered() {
+        close();
+    }
+
     /** Akka keeps {@link #next}, and only it, until the write is done or the recovery is over. */
     private void close() {
         closed = true;

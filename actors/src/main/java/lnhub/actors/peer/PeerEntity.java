@@ -38,10 +38,7 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.OpenChannel;
 
-/**
- * One peer: its current connection, the channels with it, and where to dial it. Durable are the channels, awake or
- * not, and the address.
- */
+/** One peer: its connection, its channels, and where to dial it. The address is durable, and all channels are. */
 public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEvent, PeerState> {
     private static final int EVENTS_PER_SNAPSHOT = 20;
     /** The last type of a message of one channel that an unknown channel is answered to. */
@@ -112,9 +109,10 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
 
     @Override
     public SignalHandler<PeerState> signalHandler() {
-        return newSignalHandlerBuilder()
-                .onSignal(RecoveryCompleted.instance(), state -> dialler.lost())
-                .onSignal(PreRestart.class, (state, signal) -> dropConnection())
+        return newSignalHandlerBuilder().onSignal(RecoveryCompleted.instance(), state -> {
+            backlog.recovered();
+            dialler.lost();
+        }).onSignal(PreRestart.class, (state, signal) -> dropConnection())
                 .onSignal(PostStop.class, (state, signal) -> dropConnection()).build();
     }
 
