@@ -365,6 +365,11 @@ public final class NodeChannels {
         return seen.containsKey(ref) || remote.get(ref).isPresent();
     }
 
+    /** Whether one with anchors has lately moved, or failed to write, and is not awake again. */
+    public boolean missesOne() {
+        return remote.between(seen::containsKey) > 0;
+    }
+
     public Optional<NodeChannel> get(ChannelRef ref) {
         return index.get(ref);
     }

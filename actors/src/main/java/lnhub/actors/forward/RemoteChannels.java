@@ -206,7 +206,8 @@ public final class RemoteChannels {
         return (int) (hosted + between(here));
     }
 
-    private long between(Predicate<ChannelRef> here) {
+    /** How many of them nobody hosts. */
+    long between(Predicate<ChannelRef> here) {
         long now = nanoTime.getAsLong();
         return moving.entrySet().stream().filter(entry -> !here.test(entry.getKey())
                 && !claims.containsKey(entry.getKey())

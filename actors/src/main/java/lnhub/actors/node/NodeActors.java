@@ -306,7 +306,7 @@ public final class NodeActors {
 
     private boolean isAwake() {
         return !settings.clock().instant().isBefore(awakeBy) && localEntities.areAllHere(LAST_AWAKE)
-                && members.areTheSameFor(AWAKE_WITHIN);
+                && members.areTheSameFor(AWAKE_WITHIN) && !directory.missesOne();
     }
 
     private void startChannels(ChannelServices services) {
