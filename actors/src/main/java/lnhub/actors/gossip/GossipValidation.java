@@ -81,7 +81,11 @@ final class GossipValidation {
         turn = List.of();
         view = over.view();
         for (int i = 0; i < tasks.size(); i++) {
-            tasks.get(i).then().accept(over.outcomes().get(i));
+            try {
+                tasks.get(i).then().accept(over.outcomes().get(i));
+            } catch (RuntimeException mistake) {
+                LOG.error("gossip that was judged could not be acted on; the rest of its turn is", mistake);
+            }
         }
     }
 

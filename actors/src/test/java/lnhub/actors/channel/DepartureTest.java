@@ -16,7 +16,7 @@ import lnhub.protocol.channel.Live;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A channel that fails, as all do while the database is away, is moved while it waits to be started again. */
+/** A channel that has thrown an exception is moved while it waits to be started again. */
 @Timeout(300)
 class DepartureTest extends ChannelEntityFixture {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
