@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.FeeRates;
@@ -185,13 +186,54 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         askUntilReplaced(child);
         balance(0, coinSat - 1_098, 0);
         Transaction back = TestMoney.of(get(chain.unconfirmedSpends(Set.of(coin.outPoint()))).getFirst());
+        restartAt(10_000);
+        askUntilReplaced(back);
+        balance(0, coinSat - 4_390, 0);
+    }
+
+    private void restartAt(int feeratePerKw) throws Exception {
         wallet.close();
-        FeeRates dearer = new FeeRates(new TreeMap<>(Map.of(1, 10_000)), FeeRates.FLOOR_PER_KW);
+        FeeRates dearer = new FeeRates(new TreeMap<>(Map.of(1, feeratePerKw)), FeeRates.FLOOR_PER_KW);
         wallet = open((Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
                 (proxy, method, arguments) -> method.getName().equals("feeRates")
                         ? CompletableFuture.completedFuture(dearer) : method.invoke(chain, arguments)), kept);
-        askUntilReplaced(back);
-        balance(0, coinSat - 4_390, 0);
+    }
+
+    /** A program makes one coin of thirty at 1 sat/vB. At 200, to spend them all once more would cost 416,000 sat. */
+    @Test
+    void spendsNoMoreCoinsThanItTakesToBringAllBack() throws Exception {
+        assertThat(costInAStorm(joinThirtyCoins())).isLessThan(25_000);
+    }
+
+    Transaction joinThirtyCoins() throws Exception {
+        deposit(LongStream.generate(() -> 100_000).limit(30).toArray());
+        return toItself(get(wallet.utxos()).stream().map(coin -> coin.output().outPoint()).toList(), 2_997_500);
+    }
+
+    Transaction toItself(List<OutPoint> coins, long restSat) throws Exception {
+        Transaction tx = new Transaction(2, coins.stream().map(TestMoney::input).toList(),
+                List.of(TestMoney.pay(restSat, get(wallet.closingScript()))), 0);
+        assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(tx), Optional.empty()))))
+                .isInstanceOf(Published.Accepted.class);
+        balance(0, restSat, 0);
+        return tx;
+    }
+
+    /** @return what it costs that all coins are back with the next block */
+    long costInAStorm(Transaction stuck) throws Exception {
+        restartAt(50_000);
+        Await.until("a replacement", Duration.ofSeconds(30), () -> {
+            Await.get(wallet.reserveForFees(PURPOSE, 20_000, 50_000).exceptionally(none -> List.of()));
+            return Await.get(chain.unmined(TestMoney.txid(stuck))).isEmpty();
+        });
+        ChainTransaction back = get(chain.unconfirmedSpends(Set.copyOf(ChainTransaction.parse(TestMoney.raw(stuck))
+                .inputs().stream().map(ChainTransaction.Input::outPoint).toList()))).getFirst();
+        long feeSat = get(chain.unmined(back.txid())).orElseThrow().alone().feeSat();
+        mine(1, TestMoney.ADDRESS);
+        Await.until("all coins", Duration.ofSeconds(30), () -> Await.get(wallet.utxos()).stream()
+                .filter(coin -> coin.output().confirmations() > 0)
+                .mapToLong(coin -> coin.output().amountSat()).sum() == 3_000_000 - feeSat);
+        return feeSat;
     }
 
     /** A program has added a coin of the wallet to what it takes from a swap, and its lease is over. */
