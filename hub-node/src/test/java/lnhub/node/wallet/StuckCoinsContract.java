@@ -207,7 +207,10 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
 
     Transaction joinThirtyCoins() throws Exception {
         deposit(LongStream.generate(() -> 100_000).limit(30).toArray());
-        return toItself(get(wallet.utxos()).stream().map(coin -> coin.output().outPoint()).toList(), 2_997_500);
+        List<OutPoint> coins = get(wallet.utxos()).stream().map(coin -> coin.output().outPoint()).toList();
+        Transaction joined = toItself(coins, 2_997_500);
+        balance(0, 2_997_500, 0);
+        return joined;
     }
 
     Transaction toItself(List<OutPoint> coins, long restSat) throws Exception {
@@ -215,7 +218,6 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
                 List.of(TestMoney.pay(restSat, get(wallet.closingScript()))), 0);
         assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(tx), Optional.empty()))))
                 .isInstanceOf(Published.Accepted.class);
-        balance(0, restSat, 0);
         return tx;
     }
 
