@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
@@ -122,15 +123,15 @@ final class StuckCoins {
 
     private CompletionStage<Boolean> replace(ChainTransaction stuck, boolean givenUp) {
         // Not under our lock: to sign takes the wallet's, and who holds that may wait for ours.
-        return replacement(stuck, givenUp).thenComposeAsync(better -> better.map(bare -> publish(stuck, bare))
-                .orElse(CompletableFuture.completedStage(false)));
+        return replacements(stuck, givenUp).thenComposeAsync(better -> better.isEmpty()
+                ? CompletableFuture.completedStage(false) : publish(stuck, better));
     }
 
     /**
      * Unless it is given up, none while it still pays for something: for an input that is in no block yet. Nor where
      * more than an anchor would be left behind: that is a program's transaction, and brings money in.
      */
-    private CompletionStage<Optional<Bytes>> replacement(ChainTransaction stuck, boolean givenUp) {
+    private CompletionStage<List<Bytes>> replacements(ChainTransaction stuck, boolean givenUp) {
         List<CompletableFuture<Optional<Unspent>>> inputs = stuck.inputs().stream()
                 .map(input -> chain.unspentOutput(input.outPoint()).toCompletableFuture()).toList();
         return CompletableFuture.allOf(inputs.toArray(CompletableFuture<?>[]::new)).thenCompose(all -> {
@@ -139,14 +140,24 @@ final class StuckCoins {
             List<Unspent> own = inputs.stream().skip(givenUp ? 1 : 0).flatMap(input -> input.join().stream())
                     .filter(input -> FeeCoins.isP2wpkh(input.scriptPubkey())).toList();
             List<FeeInput> coins = own.stream().map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat()))
-                    .toList();
+                    .sorted(Comparator.comparingLong(FeeInput::amountSat).reversed()).toList();
             boolean isIdle = confirmed.size() == inputs.size() && confirmed.stream().allMatch(input ->
                     FeeCoins.isP2wpkh(input.scriptPubkey()) || input.amountSat() <= Trimming.ANCHOR_SAT);
             return chain.unmined(stuck.txid()).thenCombine(chain.feeRates(), (waiting, rates) -> waiting
                     .filter(paid -> !own.isEmpty() && (isIdle || givenUp) && isBehind(paid, rates.within(1)))
-                    .flatMap(paid -> ReturnTransaction.of(coins, paid.alone().feeSat(), own.getFirst().scriptPubkey(),
-                            rates.within(1))));
+                    .map(paid -> cheapestFirst(coins, paid.alone().feeSat(), own.getFirst().scriptPubkey(),
+                            rates.within(1))).orElse(List.of()));
         });
+    }
+
+    /**
+     * One coin replaces the transaction, and then its others are free for nothing. More are spent only where that one
+     * cannot pay, or where descendants are to be outbid too.
+     */
+    private static List<Bytes> cheapestFirst(List<FeeInput> coins, long replacedFeeSat, Bytes script, int perKw) {
+        return IntStream.iterate(1, count -> count < 2 * coins.size(), count -> 2 * count)
+                .mapToObj(count -> coins.subList(0, Math.min(count, coins.size())))
+                .flatMap(some -> ReturnTransaction.of(some, replacedFeeSat, script, perKw).stream()).toList();
     }
 
     private static boolean isBehind(Unmined waiting, int feeratePerKw) {
@@ -154,16 +165,19 @@ final class StuckCoins {
         return paid.feeSat() * 1000 < feeratePerKw * paid.weight();
     }
 
-    private CompletionStage<Boolean> publish(ChainTransaction stuck, Bytes replacement) {
-        return sign.apply(replacement, Optional.empty()).thenCompose(chain::publish).thenApply(answer -> {
+    private CompletionStage<Boolean> publish(ChainTransaction stuck, List<Bytes> better) {
+        return sign.apply(better.getFirst(), Optional.empty()).thenCompose(chain::publish).thenComposeAsync(answer -> {
             if (answer instanceof Published.Rejected rejected) {
+                if (rejected.cause() == Published.Cause.FEE_TOO_LOW && better.size() > 1) {
+                    return publish(stuck, better.subList(1, better.size()));
+                }
                 LOG.warn("a claim lacks coins that wait in transaction {}, and its replacement is refused: {}",
                         stuck.txid().reversed(), rejected.reason());
             } else {
                 LOG.info("a claim lacks coins that waited in transaction {}: that was replaced",
                         stuck.txid().reversed());
             }
-            return !(answer instanceof Published.Rejected);
+            return CompletableFuture.completedStage(!(answer instanceof Published.Rejected));
         });
     }
 }
