@@ -162,6 +162,12 @@ final class BitcoindLocks {
         }
     }
 
+    /** The same without a call that could fail: its coins are unlocked before any are chosen or shown. */
+    void forget(Bytes32 txid) {
+        known = false;
+        reservedCoins.remove(txid);
+    }
+
     void keep(Bytes32 purpose, List<FeeInput> coins) throws InterruptedException {
         if (!coins.isEmpty()) {
             reservedCoins.requireHeld();

@@ -315,7 +315,7 @@ public final class BitcoindWallet implements Wallet {
     private FundedTransaction published(FundedTransaction payment) throws InterruptedException {
         try {
             if (await(chain.publish(payment.signedTx())) instanceof Published.Rejected rejected) {
-                locks.remove(payment.txid());
+                locks.forget(payment.txid());
                 throw new IllegalArgumentException("nothing was paid, the network refuses: " + rejected.reason());
             }
         } catch (ChainException silence) {
