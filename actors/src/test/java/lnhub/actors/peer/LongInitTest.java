@@ -1,0 +1,95 @@
+package lnhub.actors.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import lnhub.actors.cluster.TestClusters;
+import lnhub.actors.messages.ConnectionCommand;
+import lnhub.actors.messages.Entities;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.node.NodeRegistry;
+import lnhub.persistence.kryo.KryoCodec;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.Init;
+import lnhub.protocol.wire.MessageCodec;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A connection introduces itself once a second until the peer's entity answers. One that waits for the journal keeps
+ * all that, and in another process each is a copy.
+ */
+@Timeout(300)
+class LongInitTest {
+    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final int INTRODUCTIONS = 30;
+    /** What the guide says that an entity which waits for the database may hold for a stranger. */
+    private static final int PROMISED_BYTES = 200 * 1024;
+
+    private ActorSystem<Void> system;
+    private ActorTestKit kit;
+    private TestProbe<PeerCommand> entity;
+
+    @BeforeEach
+    void start() throws Exception {
+        system = TestClusters.ofOne();
+        kit = ActorTestKit.create(system);
+        entity = kit.createTestProbe();
+        ClusterSharding.get(system).init(Entity.of(Entities.PEER, peer -> Behaviors.receiveMessage(message -> {
+            entity.ref().tell(message);
+            return Behaviors.same();
+        })));
+    }
+
+    @AfterEach
+    void stop() {
+        ActorTestKit.shutdown(system);
+    }
+
+    private List<Features> introducedWith(Features features) throws Exception {
+        ConnectionServices services = new ConnectionServices(InitMessages.OURS, Bytes32.ZEROES, system.ignoreRef(),
+                Duration.ofHours(1), new Connections(peer -> false), (peer, introduce) -> {
+                    introduce.run();
+                    return () -> { };
+                });
+        ActorRef<ConnectionCommand> connection = kit.spawn(ConnectionActor.create(
+                new FakeSocket(PeerFixture.PEER, new LinkedBlockingQueue<>(), () -> 0), services,
+                new Entities(ClusterSharding.get(system))));
+        byte[] init = MessageCodec.encode(new Init(features, List.of(), TlvStream.EMPTY));
+        connection.tell(new ConnectionCommand.Received(MessageCodec.decode(init, 0, init.length), init.length));
+        for (int second = 1; second < INTRODUCTIONS; second++) {
+            connection.tell(new ConnectionCommand.Introduce());
+        }
+        return entity.receiveSeveralMessages(INTRODUCTIONS, SOON).stream()
+                .map(message -> ((PeerCommand.Connected) message).features()).toList();
+    }
+
+    @Test
+    void theLongestInitDoesNotPileUpWhereTheEntityWaits() throws Exception {
+        KryoCodec codec = new KryoCodec(NodeRegistry.create());
+        List<Features> told = introducedWith(InitMessages.OURS.or(Features.of(65_000 * 8 - 1)));
+        assertThat(told.stream().mapToInt(features -> codec.encode(features).length).sum())
+                .as("bytes that wait for one stranger").isLessThan(PROMISED_BYTES);
+        assertThat(told).allMatch(features -> features.supports(Features.ANCHORS));
+    }
+
+    /** The highest that lnd knows. */
+    @Test
+    void allThatRealNodesOfferIsTold() throws Exception {
+        Features features = InitMessages.OURS.or(Features.of(2_025));
+        assertThat(introducedWith(features)).containsOnly(features);
+    }
+}
