@@ -61,15 +61,19 @@ final class MissedChannels {
         return Optional.ofNullable(said.remove(id));
     }
 
-    /** Who says so over the current connection. */
-    UnknownChannels unknown(PersistenceId peer, ActorContext<?> context, ActorRef<ConnectionCommand> connection) {
-        unknown = unknown.or(() -> Optional.of(new UnknownChannels(peer, context, connection)));
-        return unknown.get();
+    /**
+     * Who says so over the current connection. Nobody while the journal is still to be read for an earlier one:
+     * handshakes can be faster than that, and the peer asks again over its next connection.
+     */
+    Optional<UnknownChannels> unknown(PersistenceId peer, ActorContext<?> context,
+            ActorRef<ConnectionCommand> connection) {
+        unknown = unknown.filter(last -> last.isFor(connection) || !last.isRead())
+                .or(() -> Optional.of(new UnknownChannels(peer, context, connection)));
+        return unknown.filter(last -> last.isFor(connection));
     }
 
     /** A new connection has come. */
     void clear() {
         said.clear();
-        unknown = Optional.empty();
     }
 }

@@ -356,8 +356,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     }
 
     private void unknown(Bytes32 channelId) {
-        current.ifPresent(over -> missed.unknown(persistenceId(), context, over.connection())
-                .tell(channelId, lastSequenceNumber(context)));
+        current.flatMap(over -> missed.unknown(persistenceId(), context, over.connection()))
+                .ifPresent(unknown -> unknown.tell(channelId, lastSequenceNumber(context)));
     }
 
     /** Said right before the connection ended, it may be heard after that: the peer means its channels all the same. */

@@ -40,6 +40,14 @@ final class UnknownChannels {
         reader.tell(new Reader.Stop());
     }
 
+    boolean isFor(ActorRef<ConnectionCommand> other) {
+        return connection.equals(other);
+    }
+
+    boolean isRead() {
+        return read.isDone();
+    }
+
     /** @param events how many the peer's entity knows of, which does not know the channel */
     void tell(Bytes32 channelId, long events) {
         if (read.isDone() || waiting++ < MOST_WAITING) {
