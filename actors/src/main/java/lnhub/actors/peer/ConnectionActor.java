@@ -191,7 +191,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         initialised = true;
         timers.startTimerWithFixedDelay(HEARTBEAT, new ConnectionCommand.Heartbeat(), services.heartbeat());
         services.connections().opened(peer);
-        connected = new PeerCommand.Connected(getContext().getSelf(), init.features(),
+        connected = new PeerCommand.Connected(getContext().getSelf(), InitMessages.kept(init.features()),
                 InitMessages.channelFeatures(init.features(), services.features()),
                 PeerCommand.Address.of(peer.remote()), peer.incoming());
         introduced = services.turn(peer, () -> getContext().getSelf().tell(new ConnectionCommand.Introduce()));

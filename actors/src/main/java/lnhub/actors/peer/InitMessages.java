@@ -21,6 +21,9 @@ public final class InitMessages {
             Features.PAYMENT_SECRET, Features.BASIC_MPP + 1, Features.LARGE_CHANNELS + 1, Features.ANCHORS + 1,
             Features.SHUTDOWN_ANYSEGWIT + 1, Features.CHANNEL_TYPE, Features.PAYMENT_METADATA + 1);
 
+    /** Four times as far as any feature of a real node lies. */
+    private static final int KEPT_BYTES = 1_024;
+
     private InitMessages() {
     }
 
@@ -36,6 +39,12 @@ public final class InitMessages {
         }
         boolean sameChain = theirs.networks().isEmpty() || theirs.networks().contains(ours.chainHash());
         return sameChain ? Optional.empty() : Optional.of("no chain in common: we follow " + ours.chainHash());
+    }
+
+    /** What the peer's entity is told, again and again while it waits for the journal: an init may have 64 KB. */
+    static Features kept(Features theirs) {
+        int length = theirs.bits().length();
+        return length <= KEPT_BYTES ? theirs : new Features(theirs.bits().slice(length - KEPT_BYTES, length));
     }
 
     static Command.PeerFeatures channelFeatures(Features theirs, Features ours) {
