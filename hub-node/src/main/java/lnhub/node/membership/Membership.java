@@ -144,9 +144,10 @@ public final class Membership implements AutoCloseable {
             }
             awaitShortly(up);
         }
-        stage = Stage.MEMBER;
-        processes.heard(id, stage);
+        // Not beside a heartbeat, which would say once more that it starts.
         synchronized (this) {
+            stage = Stage.MEMBER;
+            processes.heard(id, stage);
             joined = Optional.of(system);
         }
     }
