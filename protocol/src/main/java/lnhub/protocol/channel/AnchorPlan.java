@@ -236,7 +236,8 @@ final class AnchorPlan {
         int waited = waited(waiting, commitments, chain, context);
         Deadlines deadlines = deadlines(commitments, context.blockHeight() + 1);
         long firstPerKw = FeePolicy.feeratePerKw(blocksLeft, context.feerateWithin(), highest);
-        long refusedPerKw = Math.max(firstPerKw, ownPerKw(waiting.feeSat(), weight));
+        long refusedPerKw = state.claims().stream().mapToLong(PublishedClaim::feeratePerKw)
+                .reduce(Math.max(firstPerKw, ownPerKw(waiting.feeSat(), weight)), Math::max);
         long dueNowPerKw = Math.min(deadlines.raisedPerKw(firstPerKw, refusedPerKw, waited, highest),
                 Math.max(firstPerKw, goingOnPerKw(waiting, deadlines, highest, state, chain, context)));
         long hastePerKw = chain.haste().map(haste -> Math.min(haste.feeratePerKw(), highest)).orElse(0L);

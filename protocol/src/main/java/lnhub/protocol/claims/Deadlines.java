@@ -24,7 +24,8 @@ public record Deadlines(List<Due> all) {
     }
 
     /**
-     * For a transaction that has waited in the mempool: the most that any deadline asks for.
+     * For a transaction that has waited in the mempool: the most that any deadline asks for. Steps that it has missed,
+     * for want of coins or of a budget, are not taken at once: blocks have passed over none of them.
      *
      * @param feeratePerKw from which its steps are counted
      * @param refusedPerKw the highest rate that it has waited with
@@ -34,7 +35,8 @@ public record Deadlines(List<Due> all) {
         double allSat = Math.max(1, all.stream().mapToLong(Due::amountSat).sum());
         return all.stream().mapToInt(Due::blocksLeft).distinct().mapToLong(blocksLeft -> Math.min(
                         FeePolicy.raisedPerKw(feeratePerKw, blocksWaited, blocksLeft, highest),
-                        Math.max(STEP * refusedPerKw, (long) (highest * (lostSat(blocksLeft) / allSat)))))
+                        Math.max(STEP * refusedPerKw, Math.min((long) (highest * (lostSat(blocksLeft) / allSat)),
+                                FeePolicy.raisedPerKw(refusedPerKw, 1, blocksLeft, highest)))))
                 .max().orElseThrow();
     }
 
