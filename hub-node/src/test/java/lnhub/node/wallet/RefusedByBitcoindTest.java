@@ -62,7 +62,7 @@ class RefusedByBitcoindTest extends WalletFixture {
     @Test
     void itsPayerIsToldSo() throws Exception {
         isRefused();
-        balance(500_000, 0, 0);
+        assertThat(get(wallet.balance())).isEqualTo(new Wallet.Balance(500_000, 0, 0, 0));
     }
 
     @Test

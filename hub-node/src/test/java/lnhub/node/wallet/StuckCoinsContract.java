@@ -124,7 +124,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
     }
 
     /** In the mempool; its first output is for anybody to take. */
-    private Transaction parent(long outputSat) throws Exception {
+    Transaction parent(long outputSat) throws Exception {
         Transaction own = reward();
         Transaction parent = TestMoney.spend(own, TestMoney.pay(outputSat, FUNDING),
                 TestMoney.pay(own.txOut.getFirst().amount.toLong() - outputSat - 5_000));
@@ -133,7 +133,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
     }
 
     /** In the mempool, with a fee of 400 sat. */
-    private Transaction child(Transaction parent, FeeInput coin) throws Exception {
+    Transaction child(Transaction parent, FeeInput coin) throws Exception {
         Transaction child = new Transaction(2, List.of(TestMoney.input(parent), TestMoney.input(coin.outPoint())),
                 List.of(TestMoney.pay(parent.txOut.getFirst().amount.toLong() + coin.amountSat() - 400,
                         get(wallet.closingScript()))), 0)

@@ -3,7 +3,9 @@ package lnhub.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import fr.acinq.bitcoin.Transaction;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.Wallet.Lease;
+import lnhub.node.Await;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
@@ -171,5 +174,43 @@ abstract class WalletLeasesContract extends WalletContract {
         assertThatThrownBy(() -> get(wallet.fund(FUNDING, 900_000, 253, large))).cause()
                 .isInstanceOf(InsufficientFunds.class).hasMessageContaining("600000 sat are kept as the fee reserve");
         assertThat(inputs(get(wallet.fund(FUNDING, 600_000, 253, large)))).containsExactlyElementsOf(large.coins());
+    }
+
+    /** Somebody pays us by a transaction to which a program has added a larger coin of the wallet. */
+    @Test
+    void leavesAloneWhatBringsInACoinThatLooksLikeItsOwn() throws Exception {
+        bringsBackAnotherCoinBesideAPaymentOf(400_000);
+    }
+
+    @Test
+    void bringsBackOtherCoinsBesideWhatItCannotReplace() throws Exception {
+        bringsBackAnotherCoinBesideAPaymentOf(700_000);
+    }
+
+    private void bringsBackAnotherCoinBesideAPaymentOf(long sat) throws Exception {
+        deposit(500_000, 100_000);
+        Transaction own = reward();
+        Transaction theirs = TestMoney.spend(own, TestMoney.pay(sat),
+                TestMoney.pay(own.txOut.getFirst().amount.toLong() - sat - 5_000));
+        assertThat(publish(TestMoney.raw(theirs))).isInstanceOf(Published.Accepted.class);
+        mine(1, TestMoney.ADDRESS);
+        Transaction commitment = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        var coins = reserve(PURPOSE, 550_000);
+        Transaction payment = TestMoney.sign(new Transaction(2,
+                List.of(TestMoney.input(theirs), TestMoney.input(coins.getFirst().outPoint())),
+                List.of(TestMoney.pay(sat + 500_000 - 400, get(wallet.closingScript()))), 0), theirs);
+        assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(payment), Optional.empty()))))
+                .isInstanceOf(Published.Accepted.class);
+        Transaction child = child(commitment, coins.getLast());
+        balance(0, sat + 600_330 - 2 * 400, 0);
+        get(wallet.releaseFees(PURPOSE));
+        Await.until("a replacement", Duration.ofSeconds(15), () -> {
+            assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+            assertThat(Await.get(chain.unmined(TestMoney.txid(payment)))).as("what pays us").isPresent();
+            return Await.get(chain.unmined(TestMoney.txid(child))).isEmpty();
+        });
+        mine(1, TestMoney.ADDRESS);
+        balance(sat + 600_000 - 400 - 1_098, 0, 0);
     }
 }
