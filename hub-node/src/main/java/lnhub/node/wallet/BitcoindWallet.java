@@ -62,7 +62,7 @@ public final class BitcoindWallet implements Wallet {
         this.locks = new BitcoindLocks(reservedCoins, rpc);
         this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong(),
                 address -> reservedCoins.scripts().anyMatch(addresses.script(address)::equals));
-        this.stuck = new StuckCoins(chain, this::signFeeInputs);
+        this.stuck = new StuckCoins(chain, this::signFeeInputs, coins -> turn.run(() -> rpc.areOwn(coins)));
         this.spends = new BitcoindSpends(rpc, reservedCoins);
         this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, stuck, spends);
     }
@@ -169,12 +169,12 @@ public final class BitcoindWallet implements Wallet {
     @Override
     public CompletionStage<Balance> balance() {
         return turn.run(() -> {
+            List<Coin> coins = coins();
             Set<OutPoint> mature = new HashSet<>();
             rpc.unlocked(false).forEach(coin -> mature.add(coin.outPoint()));
             long confirmedSat = 0;
             long unconfirmedSat = 0;
             long lockedSat = 0;
-            List<Coin> coins = coins();
             // A payment is made once it is kept: as locked, its coins would be promised to HTLCs.
             for (ChainTransaction payment : fees.unseenPayments()) {
                 coins.removeIf(coin -> payment.inputSpending(coin.output().outPoint()).isPresent());

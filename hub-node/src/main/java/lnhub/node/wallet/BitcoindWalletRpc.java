@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainException.Kind;
+import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.node.bitcoind.RpcError;
@@ -299,6 +300,15 @@ final class BitcoindWalletRpc implements AutoCloseable {
     boolean isOwn(Bytes script) throws InterruptedException {
         Optional<String> address = new Addresses(config.network()).address(script);
         return address.isPresent() && call("getaddressinfo", address.get()).path("ismine").asBoolean();
+    }
+
+    boolean areOwn(List<Unspent> coins) throws InterruptedException {
+        for (Unspent coin : coins) {
+            if (!isOwn(coin.scriptPubkey())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Those transactions that spend none of these coins, and are given up or pay the wallet alone. */

@@ -147,7 +147,7 @@ final class SeedCoins {
     }
 
     /** In a block, and not spent in one. */
-    private boolean isInChain(OutPoint coin) {
+    synchronized boolean isInChain(OutPoint coin) {
         return ledger.isMined(coin) && ledger.spentAt(coin).isEmpty();
     }
 

@@ -72,7 +72,8 @@ public final class SeedWallet implements Wallet {
         // Not by what the parent shows: one that was refused meanwhile is forgotten, and its change with it.
         this.stuck = new StuckCoins(chain, (bare, parent) -> parent.filter(mempool::mayBeRefused).isPresent()
                 ? CompletableFuture.failedStage(new IllegalStateException("the network has not answered its payment"))
-                : signFeeInputs(bare, Optional.empty()));
+                : signFeeInputs(bare, Optional.empty()), spent -> CompletableFuture.completedStage(
+                        spent.stream().allMatch(coin -> coins.isInChain(coin.outPoint()))));
     }
 
     /**

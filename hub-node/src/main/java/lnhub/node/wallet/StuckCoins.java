@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
@@ -42,6 +43,7 @@ final class StuckCoins {
 
     private final Chain chain;
     private final BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign;
+    private final Function<List<Unspent>, CompletionStage<Boolean>> areOwn;
     private final StuckChange change;
     /** Since the last block: claims ask every few seconds, and estimates change with blocks. */
     private final Set<Case> judged = ConcurrentHashMap.newKeySet();
@@ -54,10 +56,15 @@ final class StuckCoins {
     private record Case(Bytes32 txid, boolean givenUp) {
     }
 
-    /** @param sign adds the wallet's witnesses to a transaction, given its parent where that is in no block */
-    StuckCoins(Chain chain, BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign) {
+    /**
+     * @param sign   adds the wallet's witnesses to a transaction, given its parent where that is in no block
+     * @param areOwn whether all of these are the wallet's
+     */
+    StuckCoins(Chain chain, BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign,
+            Function<List<Unspent>, CompletionStage<Boolean>> areOwn) {
         this.chain = chain;
         this.sign = sign;
+        this.areOwn = areOwn;
         this.change = new StuckChange(chain, sign);
     }
 
@@ -146,7 +153,10 @@ final class StuckCoins {
             return chain.unmined(stuck.txid()).thenCombine(chain.feeRates(), (waiting, rates) -> waiting
                     .filter(paid -> !own.isEmpty() && (isIdle || givenUp) && isBehind(paid, rates.within(1)))
                     .map(paid -> cheapestFirst(coins, paid.alone().feeSat(), own.getFirst().scriptPubkey(),
-                            rates.within(1))).orElse(List.of()));
+                            rates.within(1))).orElse(List.of()))
+                    // Anybody's coin looks like ours. Not under our lock, as with signing.
+                    .thenComposeAsync(better -> better.isEmpty() ? CompletableFuture.completedStage(better)
+                            : areOwn.apply(own).thenApply(so -> so ? better : List.<Bytes>of()));
         });
     }
 

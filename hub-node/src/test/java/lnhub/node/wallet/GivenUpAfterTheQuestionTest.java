@@ -56,7 +56,8 @@ class GivenUpAfterTheQuestionTest {
     void theCoinComesBackInTheSameBlock() throws InterruptedException {
         Chain chain = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
                 (proxy, method, arguments) -> CompletableFuture.completedFuture(answer(method.getName(), arguments)));
-        StuckCoins stuck = new StuckCoins(chain, (bare, parent) -> CompletableFuture.completedFuture(bare));
+        StuckCoins stuck = new StuckCoins(chain, (bare, parent) -> CompletableFuture.completedFuture(bare),
+                coins -> CompletableFuture.completedFuture(true));
         List<ChainTransaction> idle = List.of(ChainTransaction.parse(TestMoney.raw(new Transaction(2,
                 List.of(TestMoney.input(ANCHOR), TestMoney.input(COIN)), List.of(TestMoney.pay(299_930)), 0))));
         stuck.bringBack(Bytes32.ZEROES, 20_000, 10_000, idle);

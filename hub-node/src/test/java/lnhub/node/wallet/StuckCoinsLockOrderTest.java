@@ -46,7 +46,7 @@ class StuckCoinsLockOrderTest {
         stuck = new StuckCoins(answeringAtOnce(), (bare, parent) -> {
             signedUnderLock.complete(Thread.holdsLock(stuck));
             return CompletableFuture.completedFuture(bare);
-        });
+        }, coins -> CompletableFuture.completedFuture(!Thread.holdsLock(stuck)));
         Transaction idle = new Transaction(2, List.of(TestMoney.input(COIN)), List.of(TestMoney.pay(99_880)), 0);
         stuck.bringBack(Bytes32.ZEROES, 20_000, 1_000, List.of(ChainTransaction.parse(TestMoney.raw(idle))));
         assertThat(Await.get(signedUnderLock)).isFalse();
