@@ -237,8 +237,8 @@ final class ChainClaims {
             case FundingSpend.Ours lost when lost.age() != FundingSpend.Age.CURRENT -> Optional.empty();
             case FundingSpend.PeersFuture lost -> Optional.empty();
             // A close that we have forgotten has no output that could be an HTLC.
-            case FundingSpend.Unknown lost -> transaction.outputs().stream().anyMatch(ChainTransaction.Output::mayBeP2wsh)
-                    ? Optional.empty() : Optional.of(List.of());
+            case FundingSpend.Unknown lost -> transaction.outputs().stream()
+                    .anyMatch(ChainTransaction.Output::mayBeP2wsh) ? Optional.empty() : Optional.of(List.of());
             case FundingSpend.Ours ours -> Optional.of(offered.getOrDefault(htlc.id(), List.of()));
             case FundingSpend.Peers peers -> Optional.of(offered.getOrDefault(htlc.id(), List.of()));
             case FundingSpend.MutualClose close -> Optional.of(List.of());
