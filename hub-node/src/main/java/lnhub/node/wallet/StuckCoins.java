@@ -40,6 +40,8 @@ final class StuckCoins {
             Comparator.comparingLong(StuckCoins::sumSat).reversed();
     /** What a coin pays for on its way: the transaction that brings it back, and its input in the claim. */
     private static final long WAY_WEIGHT = 750;
+    /** A size with ancestors is told in whole virtual bytes: what pays the very estimate would seem to be behind. */
+    private static final long ROUNDING_WEIGHT = 3;
 
     private final Chain chain;
     private final BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign;
@@ -172,7 +174,7 @@ final class StuckCoins {
 
     private static boolean isBehind(Unmined waiting, int feeratePerKw) {
         ClaimRequest.Unconfirmed paid = waiting.worst(feeratePerKw);
-        return paid.feeSat() * 1000 < feeratePerKw * paid.weight();
+        return paid.feeSat() * 1000 < feeratePerKw * (paid.weight() - ROUNDING_WEIGHT);
     }
 
     private CompletionStage<Boolean> publish(ChainTransaction stuck, List<Bytes> better) {
