@@ -7,7 +7,6 @@ import fr.acinq.bitcoin.ByteVector;
 import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +86,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
                 100_000, 253));
         Set<OutPoint> change = Set.of(new OutPoint(split.txid(), 1 - split.outputIndex()));
         balance(0, 500_000 - split.feeSat(), 0);
-        Await.until("a child", Duration.ofSeconds(10), () -> {
+        Await.until("a child", () -> {
             assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
             return !Await.get(chain.unconfirmedSpends(change)).isEmpty();
         });
@@ -112,7 +111,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
         mine(1, TestMoney.ADDRESS);
 
-        Await.until("a child", Duration.ofSeconds(30), () -> {
+        Await.until("a child", () -> {
             assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
             return !Await.get(chain.unconfirmedSpends(change)).isEmpty();
         });
@@ -224,7 +223,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
     /** @return what it costs that all coins are back with the next block */
     long costInAStorm(Transaction stuck) throws Exception {
         restartAt(50_000);
-        Await.until("a replacement", Duration.ofSeconds(30), () -> {
+        Await.until("a replacement", () -> {
             Await.get(wallet.reserveForFees(PURPOSE, 20_000, 50_000).exceptionally(none -> List.of()));
             return Await.get(chain.unmined(TestMoney.txid(stuck))).isEmpty();
         });
@@ -232,7 +231,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
                 .inputs().stream().map(ChainTransaction.Input::outPoint).toList()))).getFirst();
         long feeSat = get(chain.unmined(back.txid())).orElseThrow().alone().feeSat();
         mine(1, TestMoney.ADDRESS);
-        Await.until("all coins", Duration.ofSeconds(30), () -> Await.get(wallet.utxos()).stream()
+        Await.until("all coins", () -> Await.get(wallet.utxos()).stream()
                 .filter(coin -> coin.output().confirmations() > 0)
                 .mapToLong(coin -> coin.output().amountSat()).sum() == 3_000_000 - feeSat);
         return feeSat;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import fr.acinq.bitcoin.Transaction;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -205,7 +204,7 @@ abstract class WalletLeasesContract extends WalletContract {
         Transaction child = child(commitment, coins.getLast());
         balance(0, sat + 600_330 - 2 * 400, 0);
         get(wallet.releaseFees(PURPOSE));
-        Await.until("a replacement", Duration.ofSeconds(15), () -> {
+        Await.until("a replacement", () -> {
             assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
             assertThat(Await.get(chain.unmined(TestMoney.txid(payment)))).as("what pays us").isPresent();
             return Await.get(chain.unmined(TestMoney.txid(child))).isEmpty();
