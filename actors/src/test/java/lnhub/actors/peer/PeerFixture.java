@@ -9,6 +9,8 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -73,10 +75,15 @@ abstract class PeerFixture {
             node -> false, clock);
     ActorRef<PeerCommand> peer;
 
+    /** For a journal that is not in memory. */
+    Config database() throws Exception {
+        return ConfigFactory.empty();
+    }
+
     /** The channel here is a probe: it never announces itself by itself. */
     @BeforeEach
     void start() throws Exception {
-        system = TestClusters.ofOne();
+        system = TestClusters.ofOne(database());
         kit = ActorTestKit.create(system);
         channel = kit.createTestProbe();
         connection = kit.createTestProbe();
