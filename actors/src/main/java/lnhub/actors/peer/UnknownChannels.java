@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
+import akka.persistence.typed.RecoveryFailed;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
@@ -93,6 +94,8 @@ final class UnknownChannels {
             return newSignalHandlerBuilder()
                     .onSignal(RecoveryCompleted.instance(),
                             state -> read.complete(new Read(state, lastSequenceNumber(context))))
+                    // Akka does not always tell of its end while it is being read.
+                    .onSignal(RecoveryFailed.class, (state, failed) -> read.cancel(false))
                     .onSignal(PostStop.instance(), state -> read.cancel(false))
                     .build();
         }
