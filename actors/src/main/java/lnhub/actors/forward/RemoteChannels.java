@@ -206,11 +206,12 @@ public final class RemoteChannels {
         return (int) (hosted + between(here));
     }
 
-    /** How many of them nobody hosts. */
+    /** How many of them nobody hosts. Strangers can have this asked: those that have come here are looked for once. */
     long between(Predicate<ChannelRef> here) {
         long now = nanoTime.getAsLong();
-        return moving.entrySet().stream().filter(entry -> !here.test(entry.getKey())
-                && !claims.containsKey(entry.getKey())
-                && now - entry.getValue() < MOVING_AT_MOST.toNanos()).count();
+        // By entry: one that leaves again meanwhile has another time, and stays.
+        moving.entrySet().removeIf(entry -> now - entry.getValue() >= MOVING_AT_MOST.toNanos()
+                || here.test(entry.getKey()));
+        return moving.keySet().stream().filter(ref -> !claims.containsKey(ref)).count();
     }
 }
