@@ -89,7 +89,7 @@ class ChannelsInAnOutageTest {
         takeAway(tables, "event_journal");
         node.entities().channel(REF).tell(new ChannelCommand.PeerConnected(connection.ref(),
                 new Command.PeerFeatures(true, true, true, true)));
-        connection.awaitAssert(MINUTE, () -> assertThat(node.directory().isHosted(REF)).isFalse());
+        connection.awaitAssert(MINUTE, () -> assertThat(node.directory().missesOne()).isTrue());
 
         assertThat(listed(api)).as("how many channels are listed").isEmpty();
     }
