@@ -75,7 +75,7 @@ public final class HubNode implements RunningNode {
     private static final int TABLE_CONNECTIONS = 5;
     /** Until what a process does first is compiled. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
-    private static final String CUT_OFF =
+    public static final String CUT_OFF =
             "the other processes of this node could not reach this one, and go on without it: start it again";
     private static final String DEAF = "its bitcoind has been silent for ten minutes, and that of another process of "
             + "this node has not: the others take its channels; start it again once its bitcoind answers";

@@ -11,13 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import lnhub.node.HubNode;
 import lnhub.node.NodeFile;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.Member;
 import lnhub.ops.hubrpc.MembersRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One node on several processes of this machine, with a database and one address in front of them all. */
 public final class LocalCluster implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalCluster.class);
     private final Class<?> main;
     private final Path folder;
     private final Settings settings;
@@ -100,12 +104,26 @@ public final class LocalCluster implements AutoCloseable {
                 cluster.grow();
             }
             for (int i = 1; i < processes; i++) {
-                cluster.await(i);
+                cluster.awaitJoined(i);
             }
             return cluster;
         } catch (IOException | InterruptedException | RuntimeException failed) {
             cluster.close();
             throw failed;
+        }
+    }
+
+    /** On a busy machine the others may give up one that is still starting: it gets one more start. */
+    private void awaitJoined(int index) throws IOException, InterruptedException {
+        try {
+            await(index);
+        } catch (IOException ended) {
+            if (processes.get(index).running.isAlive() || !ended.getMessage().contains(HubNode.CUT_OFF)) {
+                throw ended;
+            }
+            LOG.warn("process {} was given up by the others while it started, and is started again", index + 1);
+            start(index);
+            await(index);
         }
     }
 
