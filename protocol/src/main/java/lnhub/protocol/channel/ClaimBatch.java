@@ -128,7 +128,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         long highest = highest(coins, script, context);
         long rate = Math.max(Math.min(leastPerKw, highest),
                 FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), highest));
-        double racedSat = claims.stream().filter(claim -> claim.hasOneTry(context.blockHeight() + 1))
+        double racedSat = claims.stream().filter(claim -> claim.isRacedFor(context.blockHeight() + 1))
                 .mapToLong(Claim::amountSat).sum();
         return FeePolicy.racingPerKw(rate, (long) (highest * (racedSat / Math.max(1, sumSat()))));
     }

@@ -49,7 +49,7 @@ final class ClaimPlan {
     /** @param open claims that nobody has taken */
     void publish(List<Claim> open) {
         int nextHeight = context.blockHeight() + 1;
-        last = LastBlocks.of(open, nextHeight);
+        last = LastBlocks.of(open, nextHeight).after(state.facts(), draft.link().chain(), context);
         Map<OutPoint, Claim> byOutPoint = new HashMap<>();
         open.forEach(claim -> byOutPoint.put(claim.outPoint(), claim));
         for (PublishedClaim published : List.copyOf(state.claims())) {

@@ -9,14 +9,26 @@ import lnhub.protocol.transactions.OutPoint;
 /**
  * HTLCs that want coins and that the peer can take in a block or two. One that a transaction leaves out, so that the
  * most valuable can pay more, has no time to be taken later, nor to take its steps from the estimate again.
+ *
+ * @param leastPerKw what they offer from the beginning
  */
-record LastBlocks(Set<OutPoint> outputs) {
-    static final LastBlocks NONE = new LastBlocks(Set.of());
+record LastBlocks(Set<OutPoint> outputs, long leastPerKw) {
+    static final LastBlocks NONE = new LastBlocks(Set.of(), 0);
 
     static LastBlocks of(List<Claim> open, int nextHeight) {
         return new LastBlocks(open.stream().filter(claim -> claim.secondStage().isPresent()
                         && !claim.isContested(nextHeight) && claim.isContested(nextHeight + ClaimBatch.LAST_BLOCKS))
-                .map(Claim::outPoint).collect(Collectors.toSet()));
+                .map(Claim::outPoint).collect(Collectors.toSet()), 0);
+    }
+
+    /**
+     * Where blocks have just passed over their commitment the estimate has been tried: they begin with a step, since
+     * they may have no block for a second one.
+     */
+    LastBlocks after(ChainFacts facts, Hearsay chain, Context context) {
+        boolean passedOver = facts.spend().orElseThrow().height() == context.blockHeight()
+                && context.blocksWaited(chain.closing().orElse(context.blockHeight())) > 1;
+        return passedOver ? new LastBlocks(outputs, 2L * context.feerateWithin().applyAsInt(1)) : this;
     }
 
     /** Whether none of these transactions takes one of them. */
@@ -28,6 +40,6 @@ record LastBlocks(Set<OutPoint> outputs) {
     long offeredPerKw(ClaimBatch batch, List<PublishedClaim> published) {
         return batch.claims().stream().map(Claim::outPoint).noneMatch(outputs::contains) ? 0
                 : published.stream().filter(claim -> claim.outputs().stream().anyMatch(outputs::contains))
-                        .mapToLong(PublishedClaim::feeratePerKw).max().orElse(0);
+                        .mapToLong(PublishedClaim::feeratePerKw).reduce(leastPerKw, Math::max);
     }
 }

@@ -107,11 +107,6 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
                 && (kind == Kind.HTLC_SUCCESS || kind == Kind.HTLC_PREIMAGE || kind == Kind.PENALTY_DELAYED);
     }
 
-    /** The same, or this block is both the first that may have the claim and the last before that race. */
-    public boolean hasOneTry(long height) {
-        return isRacedFor(height) || fromHeight == height && kind != Kind.PENALTY_DELAYED && isRacedFor(height + 1);
-    }
-
     /** Whether somebody else may take the output in a block of this height. */
     public boolean isContested(long height) {
         return deadline <= height;
