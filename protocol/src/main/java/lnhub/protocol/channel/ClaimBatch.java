@@ -303,7 +303,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      * One coin pays for many HTLCs, in one transaction. The most valuable ones must be able to take its place alone
      * when fees rise, for more than it pays (BIP 125, rule 3); and they shall not pay for others more than those are
      * worth. So the least valuable ones are left out, and taken later. Whatever they leave must be outbid: so many go
-     * at once that those that stay can pay for that.
+     * at once that those that stay can pay for that. What has one block left cannot be taken later.
      *
      * @param replacedFeeSat of what waits in the mempool for the same outputs
      */
@@ -319,7 +319,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
             long feeSat = rate * replaceable.weight(1) / 1000;
             long leastSat = replacedFeeSat + replaceable.relayFeeSat();
             boolean fits = Math.max(feeSat, leastSat) + best.relayFeeSat() <= best.budgetSat();
-            if (fits && (feeSat <= leastSat || Batching.isEconomic(stay.getLast(), rate))) {
+            boolean isLast = !stay.getLast().isContested(nextHeight) && stay.getLast().isContested(nextHeight + 1);
+            if (fits && feeSat <= leastSat || (fits || isLast) && Batching.isEconomic(stay.getLast(), rate)) {
                 break;
             }
             stay.removeLast();
