@@ -5,14 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.claims.AnchorClaim;
-import lnhub.protocol.claims.ClaimRequest;
-import lnhub.protocol.claims.ClaimTransaction;
-import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
-import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
-import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,26 +66,9 @@ class CommitmentForAnOverpaidForwardTest {
         if (isFulfilled) {
             fulfil();
         }
-        Rogue rogue = new Rogue(peer.end.node, peer.end.ref);
-        rogue.keep(peer.end.ref, peer.end.state());
-        Rogue.Kept his = List.copyOf(rogue.kept()).getLast();
-        assertThat(ledger.publish(List.of(his.transaction(), child(his)))).isEmpty();
-        hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, his.transaction()));
+        CommitmentSwap.by(peer, chained, ledger, PEERS_CHILD_SAT);
         chained.mine(1);
         assertThat(chained.spender()).isPresent();
-    }
-
-    private Bytes child(Rogue.Kept his) {
-        TestNode node = peer.end.node;
-        long coinSat = 2 * PEERS_CHILD_SAT;
-        OutPoint coin = ledger.pay(node.coinScript(), coinSat, 1).getFirst();
-        chained.book.paid(coin, coinSat, node.coinScript());
-        ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(
-                List.of(AnchorClaim.of(ChainClaims.channel(peer.end.commitments().params()), his.commitment(), true)
-                        .orElseThrow()),
-                List.of(new FeeInput(coin, coinSat, FeeInput.P2WPKH_WITNESS_SIZE)), node.coinScript(), 253,
-                Long.MAX_VALUE, PEERS_CHILD_SAT, ClaimRequest.Unconfirmed.NONE));
-        return TestChain.signCoins(child.signed(node.signer(peer.end.ref)::signClaim), node.key, chained.book::paidSat);
     }
 
     private void forward() {

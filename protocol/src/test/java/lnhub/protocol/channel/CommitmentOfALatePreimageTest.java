@@ -2,18 +2,10 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.claims.AnchorClaim;
-import lnhub.protocol.claims.ClaimRequest;
-import lnhub.protocol.claims.ClaimTransaction;
-import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
-import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
-import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -89,31 +81,10 @@ class CommitmentOfALatePreimageTest {
         assertThat(chained.spender()).isEmpty();
         hub.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         if (isSwapped) {
-            swap();
+            CommitmentSwap.by(peer, chained, ledger, PEERS_CHILD_SAT);
         }
         chained.mine(blocksLeft);
         assertThat(((OnChain) hub.end.state()).facts().taken().values()).anyMatch(ChainFacts.Taken::preimage);
         assertThat(chained.book.feesSat(hub.end.node)).as("the hub's fees").isLessThan(mostSat);
-    }
-
-    private void swap() {
-        Rogue rogue = new Rogue(peer.end.node, peer.end.ref);
-        rogue.keep(peer.end.ref, peer.end.state());
-        Rogue.Kept his = List.copyOf(rogue.kept()).getLast();
-        assertThat(ledger.publish(List.of(his.transaction(), child(his)))).isEmpty();
-        hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, his.transaction()));
-    }
-
-    private Bytes child(Rogue.Kept his) {
-        TestNode node = peer.end.node;
-        long coinSat = 2 * PEERS_CHILD_SAT;
-        OutPoint coin = ledger.pay(node.coinScript(), coinSat, 1).getFirst();
-        chained.book.paid(coin, coinSat, node.coinScript());
-        ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(
-                List.of(AnchorClaim.of(ChainClaims.channel(peer.end.commitments().params()), his.commitment(), true)
-                        .orElseThrow()),
-                List.of(new FeeInput(coin, coinSat, FeeInput.P2WPKH_WITNESS_SIZE)), node.coinScript(), 253,
-                Long.MAX_VALUE, PEERS_CHILD_SAT, ClaimRequest.Unconfirmed.NONE));
-        return TestChain.signCoins(child.signed(node.signer(peer.end.ref)::signClaim), node.key, chained.book::paidSat);
     }
 }
