@@ -148,10 +148,14 @@ final class Fundings {
         watches.computeIfPresent(ref, (same, watch) -> new Watch(watch.wanted(), Optional.empty(), true));
     }
 
-    /** @param outputs that were looked up for the channel and are not known to be spent */
+    /**
+     * Also where a block has it that is not deep: the one that the channel knows may have been undone during a stop.
+     *
+     * @param outputs that were looked up for the channel and are not known to be spent
+     */
     void tellIfUnconfirmed(ChannelRef ref, Set<OutPoint> outputs) {
         Watch watch = watches.get(ref);
-        if (watch != null && watch.place().isEmpty() && !watch.told() && outputs.contains(watch.wanted().funding())) {
+        if (watch != null && !watch.told() && outputs.contains(watch.wanted().funding())) {
             channels.accept(ref, new Command.FundingUnconfirmed());
         }
     }

@@ -157,7 +157,7 @@ public sealed interface Command {
     record FundingDeep(ShortChannelId shortChannelId) implements Command {
     }
 
-    /** No block of the chain has the funding transaction: not yet or, after a reorganisation, not any more. */
+    /** The funding transaction is not deep in the chain: not yet or, after a reorganisation, not any more. */
     record FundingUnconfirmed() implements Command {
     }
 

@@ -19,7 +19,7 @@ import lnhub.protocol.units.Bytes32;
  * @param height up to which block this channel has been told what concerns it; empty while that is looked up. The
  *     tip may be further on, and what the blocks up to there hold, or have undone, not told yet
  * @param spend the transaction that was last seen in the mempool to spend the funding output
- * @param unfunded whether no block is known to have the funding transaction, which may then never have one
+ * @param unfunded whether the funding transaction was found not to be deep in the chain, which it may then never be
  * @param expiring HTLCs of ours whose outcome upstream waits for, each with the height at which that was asked
  *     first: it is answered when this channel has been told as much of the chain
  * @param rivals what somebody else was seen to take there
