@@ -55,6 +55,10 @@ public record DataLost(Funded funded, String reason) implements Live {
                     draft.effect(new Effect.Send(request()));
                 }
                 draft.effect(Live.watch(funded));
+                // Not only with the next block: from then on the wallet may publish it, for a claim that lacks coins.
+                if (link.chain().unfunded() && funded.fundingTx().isPresent()) {
+                    draft.effect(new Effect.FindFunding(funded.params().funding()));
+                }
                 Forwarding.repeatDebts(this, draft, context);
                 yield draft.decision();
             }
