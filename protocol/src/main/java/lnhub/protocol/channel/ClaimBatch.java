@@ -289,13 +289,15 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
     /**
      * Who is left out first where the best must be able to take the place of all stands last. What is due and worth
      * this rate goes after what has time: without it nothing would ask for more, and it would wait with the others.
+     * What has one block left goes after that: nothing before it is left out, so it would keep all that have more.
      */
     List<Claim> byStay(long feeratePerKw, int nextHeight) {
         Set<Claim> best = Set.copyOf(best());
         List<Claim> ordered = new ArrayList<>(claims);
         ordered.subList(1, ordered.size()).sort(Comparator.<Claim>comparingInt(claim -> best.contains(claim) ? 0
+                : LastBlocks.hasOneLeft(claim, nextHeight) && Batching.isEconomic(claim, feeratePerKw) ? 1
                 : FeePolicy.blocksLeft(List.of(claim), nextHeight) < FeePolicy.SECURITY_DELAY
-                        && Batching.isEconomic(claim, 2 * feeratePerKw) ? 1 : 2).thenComparing(BY_WORTH));
+                        && Batching.isEconomic(claim, 2 * feeratePerKw) ? 2 : 3).thenComparing(BY_WORTH));
         return ordered;
     }
 
@@ -319,7 +321,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
             long feeSat = rate * replaceable.weight(1) / 1000;
             long leastSat = replacedFeeSat + replaceable.relayFeeSat();
             boolean fits = Math.max(feeSat, leastSat) + best.relayFeeSat() <= best.budgetSat();
-            boolean isLast = !stay.getLast().isContested(nextHeight) && stay.getLast().isContested(nextHeight + 1);
+            boolean isLast = LastBlocks.hasOneLeft(stay.getLast(), nextHeight);
             if (fits && feeSat <= leastSat || (fits || isLast) && Batching.isEconomic(stay.getLast(), rate)) {
                 break;
             }

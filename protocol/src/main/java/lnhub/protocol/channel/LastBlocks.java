@@ -21,6 +21,10 @@ record LastBlocks(Set<OutPoint> outputs, long leastPerKw) {
                 .map(Claim::outPoint).collect(Collectors.toSet()), 0);
     }
 
+    static boolean hasOneLeft(Claim claim, int nextHeight) {
+        return !claim.isContested(nextHeight) && claim.isContested(nextHeight + 1);
+    }
+
     /**
      * Where blocks have just passed over their commitment the estimate has been tried: they begin with a step, since
      * they may have no block for a second one.
