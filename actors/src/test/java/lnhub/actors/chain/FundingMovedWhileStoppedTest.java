@@ -37,4 +37,34 @@ class FundingMovedWhileStoppedTest extends ChainWatcherHarness {
         assertThat(firstAnswer()).isEqualTo(new Command.FundingDeep(ShortChannelId.of(height, 0, 0)));
         assertThat(told.receiveMessage(Duration.ofSeconds(60))).isEqualTo(new Command.CaughtUp(height + 2));
     }
+
+    private void watchAt(ShortChannelId place) {
+        watcher.tell(new ChainWatcher.WatchFunding(REF, new Effect.WatchFunding(funding.outPoint(0),
+                ScriptedChain.script("funding"), 1_000_000, DEPTH, place.blockHeight(), Optional.of(place))));
+    }
+
+    @Test
+    void oneThatHasStayedJustDeepEnoughIsNotWheneverItsChannelStarts() throws Exception {
+        ShortChannelId place = ShortChannelId.of(chain.add(funding).height(), 0, 0);
+        chain.add();
+        chain.add();
+        start();
+        for (int starts = 0; starts < 3; starts++) {
+            watcher.tell(new ChainWatcher.Forget(REF));
+            watchAt(place);
+            assertThat(told.receiveMessage(Duration.ofSeconds(60))).isEqualTo(new Command.FundingDeep(place));
+            assertThat(told.receiveMessage(Duration.ofSeconds(60))).isInstanceOf(Command.CaughtUp.class);
+        }
+    }
+
+    @Test
+    void aProcessThatIsABlockBehindTakesItsWordBackWithThatBlock() throws Exception {
+        ShortChannelId place = ShortChannelId.of(chain.add(funding).height(), 0, 0);
+        chain.add();
+        start();
+        watchAt(place);
+        assertThat(told.receiveMessage(Duration.ofSeconds(60))).isEqualTo(new Command.FundingUnconfirmed());
+        expectCaughtUp();
+        expectNothingBut(new Command.FundingDeep(place));
+    }
 }
