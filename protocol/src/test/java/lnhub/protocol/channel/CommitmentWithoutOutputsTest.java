@@ -1,0 +1,32 @@
+package lnhub.protocol.channel;
+
+import java.util.List;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.CommitmentSigned;
+import lnhub.protocol.wire.TlvStream;
+import lnhub.protocol.wire.UpdateFee;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A funder pays his reserve as a fee, and puts the rest into dust under a lower rate that he takes back before he
+ * signs. Nothing that a peer sends may end in an exception: he could keep the channel restarting.
+ */
+class CommitmentWithoutOutputsTest {
+
+    @Test
+    void aSignatureForACommitmentWithoutOutputsFailsTheChannel() {
+        Pair pair = new Pair();
+        pair.alice.node.feeratePerKw = 2_500;
+        pair.opened(CommitmentFormat.ANCHORS, 20_000, 0);
+        Bytes32 channelId = pair.bob.commitments().params().channelId();
+        pair.bob.receive(new UpdateFee(channelId, 253, TlvStream.EMPTY));
+        for (int payment = 1; payment <= 50; payment++) {
+            pair.payUnchecked(pair.alice, payment, 350_000);
+            pair.deliver(pair.alice);
+        }
+        pair.bob.receive(new UpdateFee(channelId, pair.bob.commitments().feeratePerKw(), TlvStream.EMPTY));
+        Expect.fails(pair.bob, new CommitmentSigned(channelId, Unfunded.NONE, List.of(), TlvStream.EMPTY),
+                "no output");
+    }
+}
