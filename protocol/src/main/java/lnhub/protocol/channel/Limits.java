@@ -198,7 +198,16 @@ final class Limits {
                 ? Optional.of("the funder cannot pay for " + next.untrimmed() + " HTLCs")
                 : feedsMiners(commitments, link, next, context.policy())
                         ? Optional.of("feerate_per_kw " + next.feeratePerKw() + " is unreasonably large")
-                        : Optional.empty());
+                        : Optional.empty()).or(() -> hasNoOutput(commitments.params(), next)
+                ? Optional.of("no output would be left in a commitment") : Optional.empty());
+    }
+
+    /** HTLCs are judged at the rate that is proposed, which the funder can take back before he signs. */
+    private static boolean hasNoOutput(ChannelParams params, Tally next) {
+        long inFlightMsat = params.capacitySat() * 1000 - next.toHolderMsat() - next.toOtherMsat();
+        long fundeeMsat = params.funder() ? next.toOtherMsat() : next.toHolderMsat();
+        return next.dustMsat() == inFlightMsat
+                && Math.max(funderLeftMsat(params, View.LOCAL_NEXT, next, 0), fundeeMsat) < highestDustMsat(params);
     }
 
     /**
