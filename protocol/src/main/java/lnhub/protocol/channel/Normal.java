@@ -48,6 +48,10 @@ public record Normal(Funded funded) implements Live {
     @Override
     public Decision decide(Command command, Link link, Context context) {
         Decision decision = Live.super.decide(command, link, context);
+        if (command instanceof Command.CaughtUp) {
+            return UnilateralClose.longExpired(funded, decision.link(), context)
+                    .map(why -> UnilateralClose.fail(this, decision.link(), context, why)).orElse(decision);
+        }
         if (!(command instanceof Command.PayDebts)) {
             return decision;
         }

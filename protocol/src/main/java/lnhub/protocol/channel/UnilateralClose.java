@@ -11,6 +11,7 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.Update;
@@ -260,6 +261,20 @@ final class UnilateralClose {
     static Optional<String> cannotWait(Funded funded, Link link, Context context) {
         return link.chainHeight().isEmpty() ? Optional.empty()
                 : claimable(funded, link, expiry -> expiry == context.blockHeight() + CLAIM_BLOCKS);
+    }
+
+    /**
+     * Each start gives the peer another block for what has expired, so a channel that he can keep restarting would wait
+     * until a forward is lost upstream. So none is given 18 to 20 blocks after the expiry: two may come at once.
+     * Later an outage has done it, and the peer gets his block.
+     */
+    static Optional<String> longExpired(Funded funded, Link link, Context context) {
+        long lastExpiry = context.blockHeight() - FeePolicy.SECURITY_DELAY;
+        return funded.commitments().offered().htlcs().stream()
+                .filter(htlc -> htlc.origin() instanceof Origin.Forwarded && !OfferedOutcomes.isFulfilled(htlc))
+                .filter(htlc -> htlc.cltvExpiry() <= lastExpiry && htlc.cltvExpiry() > lastExpiry - 3).findFirst()
+                .filter(htlc -> link.knowsAllBlocks(context.blockHeight(), context))
+                .map(htlc -> "HTLC " + htlc.id() + " that we offered has expired at " + htlc.cltvExpiry());
     }
 
     private static Optional<String> claimable(Funded funded, Link link, LongPredicate isDue) {
