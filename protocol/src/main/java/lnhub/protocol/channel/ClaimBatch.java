@@ -323,6 +323,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
             boolean fits = Math.max(feeSat, leastSat) + best.relayFeeSat() <= best.budgetSat();
             boolean isLast = LastBlocks.hasOneLeft(stay.getLast(), nextHeight);
             if (fits && feeSat <= leastSat || (fits || isLast) && Batching.isEconomic(stay.getLast(), rate)) {
+                replaceable = fits ? replaceable : LastBlocks.withThoseThatPay(stay, this, rate, nextHeight);
                 break;
             }
             stay.removeLast();

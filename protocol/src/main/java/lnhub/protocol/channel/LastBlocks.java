@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import lnhub.protocol.claims.Batching;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
 
@@ -23,6 +24,16 @@ record LastBlocks(Set<OutPoint> outputs, long leastPerKw) {
 
     static boolean hasOneLeft(Claim claim, int nextHeight) {
         return !claim.isContested(nextHeight) && claim.isContested(nextHeight + 1);
+    }
+
+    /**
+     * Where the best cannot outbid those that must stay, others would be left out in vain: it needs all that add more
+     * to the budget than to the fee. Not those in their last blocks: a pin on what expires first would hold them.
+     */
+    static ClaimBatch withThoseThatPay(List<Claim> stay, ClaimBatch all, long feeratePerKw, int nextHeight) {
+        return ClaimBatch.of(all.byStay(feeratePerKw, nextHeight).stream().filter(claim -> stay.contains(claim)
+                || !claim.isContested(nextHeight + ClaimBatch.LAST_BLOCKS)
+                        && Batching.isEconomic(claim, 2 * feeratePerKw)).toList(), nextHeight);
     }
 
     /**
