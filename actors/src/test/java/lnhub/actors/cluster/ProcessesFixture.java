@@ -56,6 +56,15 @@ abstract class ProcessesFixture {
         return system;
     }
 
+    /** The test says when a process is given up. */
+    ActorSystem<Void> undecided(Config settings) {
+        systems.add(ActorSystem.create(Behaviors.empty(), "hub", ActorSystemSetup.create(
+                BootstrapSetup.create(settings.withFallback(TestClusters.config(
+                        "akka.coordinated-shutdown.run-by-actor-system-terminate = off"))),
+                AkkaKryoSerializer.setup(NodeRegistry.create()))));
+        return systems.getLast();
+    }
+
     static Address address(ActorSystem<?> system) {
         return Cluster.get(system).selfMember().address();
     }
