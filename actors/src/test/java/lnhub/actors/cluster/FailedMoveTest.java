@@ -2,12 +2,9 @@ package lnhub.actors.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.BootstrapSetup;
-import akka.actor.setup.ActorSystemSetup;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
 import akka.persistence.typed.PersistenceId;
@@ -27,6 +24,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -42,11 +41,13 @@ import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.node.NodeActors;
-import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.node.NodeSettings;
+import lnhub.actors.payment.PaymentListener;
+import lnhub.actors.payment.PaymentOrder;
+import lnhub.actors.payment.Payments;
 import lnhub.persistence.journal.JournalConfig;
-import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.persistence.tables.Ledger;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.ChannelPolicy;
 import lnhub.protocol.channel.Event;
@@ -75,6 +76,7 @@ class FailedMoveTest extends ProcessesFixture {
     /** On two processes, see ops/guide/when-a-process-dies.md. Only then is the channel asked to stop. */
     private static final Duration GIVEN_UP_AFTER = Duration.ofSeconds(7);
     private static final Duration BACK_WITHIN = Duration.ofSeconds(30);
+    private static final Duration PAID_WITHIN = Duration.ofSeconds(8);
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final NodeSettings SETTINGS = new NodeSettings("hub", 0, List.of(), TestStates.bytes32(1),
             InvoiceNetwork.REGTEST, ChannelPolicy.DEFAULT, new RelayPolicy(0, 0, 40, 1, 1_000_000),
@@ -82,7 +84,6 @@ class FailedMoveTest extends ProcessesFixture {
             MINUTE, Clock.systemUTC());
     private static final Config AKKA = WITH_LINKS.withFallback(ConfigFactory.parseString("""
             akka.loglevel = WARNING
-            akka.coordinated-shutdown.run-by-actor-system-terminate = off
             akka.persistence.journal.plugin = "akka.persistence.journal.inmem"
             akka.persistence.snapshot-store.plugin = "akka.persistence.no-snapshot-store"
             """));
@@ -109,11 +110,42 @@ class FailedMoveTest extends ProcessesFixture {
         NodeActors node = withChannel(system);
         CompletableFuture<Void> again = recovery(node);
 
-        akka.cluster.sharding.ClusterSharding.get(system).shardRegion(Entities.CHANNEL.name())
-                .tell(Class.forName("akka.cluster.sharding.ShardCoordinator$Internal$HandOff")
-                        .getConstructor(String.class).newInstance(SHARD), akka.actor.ActorRef.noSender());
+        letGo(system, Entities.CHANNEL.name());
 
         assertThat(again).as("the channel is read from the journal again").succeedsWithin(BACK_WITHIN);
+    }
+
+    /** It waits for a peer to come back after a start. No channel has anything to tell it, and its client has left. */
+    @Test
+    void aPaymentWhoseShardWasLetGoForNobodyEnds() throws Exception {
+        withChannel(undecided());
+        systems.getFirst().terminate();
+        systems.getFirst().getWhenTerminated().toCompletableFuture().join();
+        ActorSystem<Void> system = undecided();
+        NodeActors node = withChannel(system);
+        PaymentOrder order = new PaymentOrder(TestStates.bytes32(3), REF.value(), TestStates.PEER, 1_000_000, 40,
+                Optional.of(TestStates.bytes32(4)), Optional.empty(), List.of(), Optional.empty(),
+                new PaymentOrder.Limits(100_000, 1_000, PAID_WITHIN.toMillis(), List.of()));
+        node.payments().pay(order, (PaymentListener) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {PaymentListener.class}, (proxy, method, arguments) -> null)).run();
+        TestClusters.await(() -> isListed(Ledger.State.OPEN) || isListed(Ledger.State.FAILED));
+
+        letGo(system, Payments.KEY.name());
+
+        long until = System.nanoTime() + BACK_WITHIN.toNanos();
+        TestClusters.await(() -> isListed(Ledger.State.FAILED) || System.nanoTime() - until > 0);
+        assertThat(isListed(Ledger.State.OPEN)).as("in flight, long after its time").isFalse();
+    }
+
+    private boolean isListed(Ledger.State state) throws SQLException {
+        return !new Ledger(database, Ledger.Kind.PAYMENT)
+                .page(new Ledger.Query(Set.of(state), 0, false, 0, Ledger.NEVER, 1)).isEmpty();
+    }
+
+    private static void letGo(ActorSystem<Void> system, String kind) throws ReflectiveOperationException {
+        akka.cluster.sharding.ClusterSharding.get(system).shardRegion(kind)
+                .tell(Class.forName("akka.cluster.sharding.ShardCoordinator$Internal$HandOff")
+                        .getConstructor(String.class).newInstance(SHARD), akka.actor.ActorRef.noSender());
     }
 
     /** The shard is given back to where it was. Whether it has quite ended there by then is a matter of chance. */
@@ -138,12 +170,8 @@ class FailedMoveTest extends ProcessesFixture {
         assertThat(again).as("the channel is read from the journal again").succeedsWithin(BACK_WITHIN);
     }
 
-    /** The test says when a process is given up. */
     private ActorSystem<Void> undecided() {
-        systems.add(ActorSystem.create(Behaviors.empty(), "hub", ActorSystemSetup.create(
-                BootstrapSetup.create(AKKA.withFallback(TestClusters.config(""))),
-                AkkaKryoSerializer.setup(NodeRegistry.create()))));
-        return systems.getLast();
+        return undecided(AKKA);
     }
 
     private NodeActors withChannel(ActorSystem<Void> system) throws Exception {
