@@ -32,9 +32,10 @@ public final class PlacedById<M> extends ShardingMessageExtractor<ShardingEnvelo
     public static <M> Entity<M, ShardingEnvelope<M>> place(ActorSystem<?> system,
             Entity<M, ShardingEnvelope<M>> entity, Moves moves) {
         int shards = system.settings().config().getInt("akka.cluster.sharding.number-of-shards");
+        PlacementStrategy placement = new PlacementStrategy(system, shards, moves,
+                Settled.in(system)::addresses, Settled.in(system)::missesOne);
         return entity.withMessageExtractor(new PlacedById<M>(shards))
-                .withAllocationStrategy(new PlacementStrategy(system, shards, moves,
-                        Settled.in(system)::addresses, Settled.in(system)::missesOne));
+                .withAllocationStrategy(new AbandonedMoves(system, entity.typeKey().name(), placement));
     }
 
     @Override
