@@ -196,6 +196,8 @@ public final class NodeActors {
         startChannels(channelServices());
         // It wakes channels, which must be known to sharding by then.
         startDirectoryLog();
+        new OverduePayments(system, ledger.paid(), payments, settings.clock())
+                .wakeEvery(settings.tick().multipliedBy(TICKS_UNTIL_MISSED));
         InterruptedOpenings.release(system, tables, outside.wallet(), OPEN_WITHIN);
         shareWallet();
     }

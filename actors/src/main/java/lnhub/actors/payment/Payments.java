@@ -52,7 +52,7 @@ public final class Payments {
         Bytes32 paymentHash = Bytes32.fromHex(entity.getEntityId());
         return Behaviors.setup(context -> PaymentEntity.create(paymentHash, ports,
                 () -> entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf())),
-                () -> entityRef(paymentHash).tell(new PaymentCommand.Wake())));
+                () -> wake(paymentHash)));
     }
 
     /**
@@ -75,6 +75,11 @@ public final class Payments {
     /** Follows a payment from its state now; refuses with {@code NOT_FOUND}. @return cancels the following */
     public Runnable track(Bytes32 paymentHash, PaymentListener listener) {
         return follow(entityRef(paymentHash)::tell, Optional.empty(), listener);
+    }
+
+    /** Does no harm to one that is awake, or over. */
+    public void wake(Bytes32 paymentHash) {
+        entityRef(paymentHash).tell(new PaymentCommand.Wake());
     }
 
     private Runnable follow(Consumer<PaymentCommand> entity, Optional<PaymentOrder> order, PaymentListener listener) {
