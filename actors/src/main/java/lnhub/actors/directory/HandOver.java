@@ -28,6 +28,11 @@ public final class HandOver {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
     /** Some peers come back late, or not at all. */
     private static final Duration AT_MOST = Duration.ofSeconds(4);
+    /**
+     * Where a shard lives is written to all members but those that are known to leave. An answer that never comes is
+     * waited for ten seconds ({@code updating-state-timeout}), in which no shard of that kind is placed.
+     */
+    private static final Duration ANSWERS_ON = Duration.ofMillis(500);
 
     private final NodeChannels channels;
     private final Set<ChannelRef> taken;
@@ -47,6 +52,9 @@ public final class HandOver {
     public static void begin(ActorSystem<?> system, NodeChannels channels, Connections connections) {
         CompletionStage<Done> over = begin(system, channels, connections, AT_MOST);
         CoordinatedShutdown.get(system).addTask("peers-are-back", "channels", () -> over);
+        CoordinatedShutdown.get(system).addTask("others-have-heard", "shards", () -> new CompletableFuture<Done>()
+                .completeOnTimeout(Done.getInstance(), isAlone(system) ? 0 : ANSWERS_ON.toMillis(),
+                        TimeUnit.MILLISECONDS));
     }
 
     /** Completes when it is over, when there are no others, or after that time. */
