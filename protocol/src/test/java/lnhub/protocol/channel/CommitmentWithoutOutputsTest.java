@@ -1,6 +1,11 @@
 package lnhub.protocol.channel;
 
 import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.CommitmentSigned;
@@ -28,5 +33,27 @@ class CommitmentWithoutOutputsTest {
         pair.bob.receive(new UpdateFee(channelId, pair.bob.commitments().feeratePerKw(), TlvStream.EMPTY));
         Expect.fails(pair.bob, new CommitmentSigned(channelId, Unfunded.NONE, List.of(), TlvStream.EMPTY),
                 "no output");
+    }
+
+    /** What we remove leaves his commitment first. */
+    @Test
+    void soDoesOursForOneWhoseLastOutputWasAnHtlcThatWeFail() {
+        Pair pair = new Pair();
+        pair.alice.node.feeratePerKw = 2_500;
+        pair.opened(CommitmentFormat.ANCHORS, 20_000, 0);
+        pair.hold = true;
+        pair.pay(pair.alice, 100, 400_000);
+        pair.exchange();
+        pair.alice.propose(new Update.Fee(253));
+        for (int payment = 1; payment <= 50; payment++) {
+            pair.payUnchecked(pair.alice, payment, 350_000);
+        }
+        pair.alice.propose(new Update.Fee(pair.bob.commitments().feeratePerKw()));
+        pair.alice.wire.forEach(update -> pair.bob.receive(End.decode(update)));
+        pair.bob.receive(CommitmentTransactions.sign(
+                pair.alice.commitments().proposing(pair.alice.entity.link.proposed(), List.of()),
+                pair.alice.node.signer(pair.alice.ref), View.REMOTE_NEXT));
+        pair.bob.tell(new Command.Settle(0, new Settlement.Rejected(Forwarding.BUSY.encode()), Optional.empty()));
+        Expect.failed(pair.bob, pair.bob.tell(new Command.Sign()));
     }
 }
