@@ -48,9 +48,9 @@ public record Normal(Funded funded) implements Live {
     @Override
     public Decision decide(Command command, Link link, Context context) {
         Decision decision = Live.super.decide(command, link, context);
-        if (command instanceof Command.CaughtUp) {
-            return UnilateralClose.longExpired(funded, decision.link(), context)
-                    .map(why -> UnilateralClose.fail(this, decision.link(), context, why)).orElse(decision);
+        if (decision.link().acks().latest() && !link.acks().latest()) {
+            return UnilateralClose.longExpired(funded, link, context)
+                    .map(why -> UnilateralClose.fail(this, link, context, why)).orElse(decision);
         }
         if (!(command instanceof Command.PayDebts)) {
             return decision;

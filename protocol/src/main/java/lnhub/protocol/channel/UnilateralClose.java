@@ -266,7 +266,8 @@ final class UnilateralClose {
     /**
      * Each start gives the peer another block for what has expired, so a channel that he can keep restarting would wait
      * until a forward is lost upstream. So none is given 18 to 20 blocks after the expiry: two may come at once.
-     * Later an outage has done it, and the peer gets his block.
+     * Later an outage has done it, and the peer gets his block. Asked when he has shown that our state is the latest:
+     * before that it may be revoked, and he can send nothing that restarts it.
      */
     static Optional<String> longExpired(Funded funded, Link link, Context context) {
         long lastExpiry = context.blockHeight() - FeePolicy.SECURITY_DELAY;

@@ -46,11 +46,15 @@ class ExpiredWhileTheChannelRestartsTest {
         assertThat(isClosed()).isFalse();
     }
 
+    /** The peer comes back each time, to send what restarts it. */
     private void restartAt(int height) {
+        pair.disconnect();
         pair.alice.crash();
         pair.alice.node.height = height;
         pair.alice.node.followedSince = height;
         pair.alice.tell(new Command.CaughtUp(height));
+        pair.connect();
+        pair.deliver(pair.bob);
     }
 
     private boolean isClosed() {
