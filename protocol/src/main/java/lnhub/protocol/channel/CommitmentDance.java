@@ -44,6 +44,9 @@ final class CommitmentDance {
             return Channel.then(Reestablish.disconnect(state, link),
                     new Effect.Disconnect("HTLCs have crossed, and are more than the funder can pay for"));
         }
+        if (Limits.hasNoOutput(commitments, View.REMOTE_NEXT, link.proposed())) {
+            return UnilateralClose.fail(state, link, context, Limits.NO_OUTPUT);
+        }
         CommitmentSigned message = CommitmentTransactions.sign(commitments.proposing(link.proposed(), List.of()),
                 context.signer(), View.REMOTE_NEXT);
         Event.CommitmentSent event = new Event.CommitmentSent(link.proposed(), floors(link));

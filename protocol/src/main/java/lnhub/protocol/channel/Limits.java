@@ -15,6 +15,7 @@ import lnhub.protocol.channel.commitment.View;
 
 /** What may be added to a channel (BOLT 2, "Adding an HTLC"), as questions on prospective commitments. */
 final class Limits {
+    static final String NO_OUTPUT = "no output would be left in a commitment";
     private static final long CLTV_LIMIT = 500_000_000L;
     private static final int FEE_SPIKE_FACTOR = 2;
     private static final int CROSSING_FACTOR = 10;
@@ -198,16 +199,21 @@ final class Limits {
                 ? Optional.of("the funder cannot pay for " + next.untrimmed() + " HTLCs")
                 : feedsMiners(commitments, link, next, context.policy())
                         ? Optional.of("feerate_per_kw " + next.feeratePerKw() + " is unreasonably large")
-                        : Optional.empty()).or(() -> hasNoOutput(commitments.params(), next)
-                ? Optional.of("no output would be left in a commitment") : Optional.empty());
+                        : Optional.empty()).or(() -> hasNoOutput(commitments.params(), View.LOCAL_NEXT, next)
+                ? Optional.of(NO_OUTPUT) : Optional.empty());
+    }
+
+    /** What we remove leaves the peer's commitment first, and may have been its last output. */
+    static boolean hasNoOutput(Commitments commitments, View view, List<Update> proposed) {
+        return hasNoOutput(commitments.params(), view, Tally.of(commitments, view, proposed));
     }
 
     /** HTLCs are judged at the rate that is proposed, which the funder can take back before he signs. */
-    private static boolean hasNoOutput(ChannelParams params, Tally next) {
+    private static boolean hasNoOutput(ChannelParams params, View view, Tally next) {
         long inFlightMsat = params.capacitySat() * 1000 - next.toHolderMsat() - next.toOtherMsat();
-        long fundeeMsat = params.funder() ? next.toOtherMsat() : next.toHolderMsat();
+        long fundeeMsat = params.funder() == view.isLocal() ? next.toOtherMsat() : next.toHolderMsat();
         return next.dustMsat() == inFlightMsat
-                && Math.max(funderLeftMsat(params, View.LOCAL_NEXT, next, 0), fundeeMsat) < highestDustMsat(params);
+                && Math.max(funderLeftMsat(params, view, next, 0), fundeeMsat) < highestDustMsat(params);
     }
 
     /**
