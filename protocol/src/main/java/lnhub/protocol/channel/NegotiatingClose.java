@@ -64,8 +64,9 @@ public record NegotiatingClose(Funded funded) implements Live {
     }
 
     private boolean isAgreed(Command.OutputSpentUnconfirmed seen, Context context) {
-        return seen.output().equals(funded.params().funding()) && UnilateralClose.kind(
-                this, context.signer(), seen.transaction()) instanceof FundingSpend.MutualClose;
+        return seen.output().equals(funded.params().funding())
+                && UnilateralClose.spendsOurs(funded.params(), ChainTransaction.parse(seen.transaction()))
+                && UnilateralClose.kind(this, context.signer(), seen.transaction()) instanceof FundingSpend.MutualClose;
     }
 
     /**

@@ -366,7 +366,7 @@ final class UnilateralClose {
     }
 
     /** Whoever funds a channel may name any output. Only one that needs our signature shows both keys when spent. */
-    private static boolean spendsOurs(ChannelParams params, ChainTransaction transaction) {
+    static boolean spendsOurs(ChannelParams params, ChainTransaction transaction) {
         List<Bytes> witness = transaction.inputs().get(transaction.inputSpending(params.funding()).orElseThrow())
                 .witness();
         return !witness.isEmpty() && witness.getLast().equals(FundingScript.witnessScript(
