@@ -155,6 +155,20 @@ class PsbtCallsTest {
         TestHub.get(psbts.fund(fund(pay(50_000))));
     }
 
+    /** The wallet lets that one go: the coin that stands for its reserve is not leased yet. */
+    @Test
+    void theReserveStaysWhenAnotherPaymentIsMadeWhileCoinsAreChosen() {
+        hub.wallet.feeReserveSat = 50_000;
+        hub.wallet.answers = new CompletableFuture<>();
+        CompletionStage<Funded> funded = psbts.fund(fund(pay(95_000)));
+        hub.wallet.coins = List.of(coin(2, 100_000, false));
+        hub.wallet.confirmedSat = 100_000;
+        hub.wallet.answers.complete(null);
+
+        assertRefused(Code.FAILED_PRECONDITION, "50000", () -> funded);
+        assertThat(hub.wallet.leases).isEmpty();
+    }
+
     /** Anybody can send them, and a claim would pay most of each for spending it. */
     @Test
     void crumbsDoNotStandForTheReserve() throws Exception {
