@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import lnhub.actors.PsbtApi;
+import lnhub.actors.StageFailure;
 import lnhub.actors.WalletApi.Coin;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Unspent;
@@ -110,18 +111,19 @@ final class PsbtCalls implements PsbtApi {
     /** @param taken coins that looked free and are not */
     private CompletionStage<Funded> attempt(
             Fund request, PsbtTemplate template, long untilS, Set<OutPoint> taken, int attempts) {
-        return Refusals.ofWallet(wallet().utxos().thenCombine(wallet().balance(), Purse::new)).thenCompose(purse -> {
+        return purse().thenCompose(purse -> {
             PsbtTemplate.Plan plan = template.plan(purse.coins, purse.coins.stream()
                     .filter(coin -> !coin.locked() && !taken.contains(coin.output().outPoint())
                             && coin.output().confirmations() >= Math.max(1, request.leastConfirmations()))
                     .map(PsbtCalls::shown).toList());
-            requireReserve(plan, purse);
+            requireReserve(plan, purse, 0);
             List<OutPoint> coins = plan.coins().stream().map(Coin::outPoint).toList();
             return changeScript(plan).thenCompose(script -> coins.isEmpty()
                     ? CompletableFuture.completedFuture(funded(request, plan, script, untilS))
                     : Refusals.ofWallet(wallet().lease(request.name(), coins, untilS)).thenCompose(others -> {
                         if (others.isEmpty()) {
-                            return CompletableFuture.completedFuture(funded(request, plan, script, untilS));
+                            return reserveIsLeft(request.name(), plan)
+                                    .thenApply(left -> funded(request, plan, script, untilS));
                         }
                         if (attempts == 1) {
                             throw Refusals.unavailable("others take the wallet's coins all the time: try again");
@@ -132,13 +134,30 @@ final class PsbtCalls implements PsbtApi {
         });
     }
 
+    private CompletionStage<Purse> purse() {
+        return Refusals.ofWallet(wallet().utxos().thenCombine(wallet().balance(), Purse::new));
+    }
+
+    /** Once more when the coins are leased: until then another payment may have counted on them for the reserve. */
+    private CompletionStage<Void> reserveIsLeft(Bytes32 name, PsbtTemplate.Plan plan) {
+        long leasedSat = plan.coins().stream().mapToLong(Coin::amountSat).sum();
+        return purse().thenAccept(now -> requireReserve(plan, now, leasedSat)).exceptionallyCompose(failure ->
+                wallet().endLease(name, plan.coins().stream().map(Coin::outPoint).toList())
+                        .handle((free, late) -> null)
+                        .thenCompose(free -> CompletableFuture.failedFuture(StageFailure.cause(failure))));
+    }
+
     private static Coin shown(Wallet.Coin coin) {
         return new Coin(coin.output().outPoint(), coin.output().amountSat(), coin.output().scriptPubkey(),
                 coin.address(), coin.output().confirmations());
     }
 
-    /** As for every payment of the wallet, what closing channels may cost stays there; the change counts as left. */
-    private static void requireReserve(PsbtTemplate.Plan plan, Purse purse) {
+    /**
+     * As for every payment of the wallet, what closing channels may cost stays there; the change counts as left.
+     *
+     * @param leasedSat of the plan's coins, what the balance lacks already
+     */
+    private static void requireReserve(PsbtTemplate.Plan plan, Purse purse, long leasedSat) {
         Wallet.Balance balance = purse.balance;
         Set<OutPoint> taken = Set.copyOf(plan.coins().stream().map(Coin::outPoint).toList());
         long crumbsSat = purse.coins.stream().filter(coin -> !coin.locked()).map(Wallet.Coin::output)
@@ -148,7 +167,7 @@ final class PsbtCalls implements PsbtApi {
         long takenSat = plan.coins().stream().mapToLong(Coin::amountSat).sum();
         // An output of the template may be anybody's.
         long spentSat = plan.change() == PsbtTemplate.NO_CHANGE ? takenSat - plan.changeSat() : takenSat;
-        long spendableSat = balance.confirmedSat() - crumbsSat - balance.feeReserveSat();
+        long spendableSat = balance.confirmedSat() + leasedSat - crumbsSat - balance.feeReserveSat();
         if (spentSat > 0 && balance.feeReserveSat() > 0 && spentSat > spendableSat) {
             throw Refusals.precondition("the wallet " + new InsufficientFunds(spentSat, Math.max(0, spendableSat),
                     balance.feeReserveSat()).getMessage());
