@@ -120,7 +120,7 @@ final class TransactionCalls implements TransactionApi {
             if (coin.confirmations() > 0) {
                 throw Refusals.precondition("the transaction is in a block already");
             }
-            return row(coin.outPoint().txid()).thenCompose(listed -> {
+            return parent(coin).thenCompose(listed -> {
                 WalletTransactions.Row parent = listed.orElseThrow(() ->
                         Refusals.unavailable("the transaction is not listed yet: try again in some seconds"));
                 return services.chain().blocks().unmined(coin.outPoint().txid()).thenCompose(found ->
@@ -128,6 +128,18 @@ final class TransactionCalls implements TransactionApi {
                                 feerate, request.mostSat().orElse(coin.amountSat() / 2)));
             });
         }));
+    }
+
+    private CompletionStage<Optional<WalletTransactions.Row>> parent(Unspent coin) {
+        WalletTransactions table = services.tables().transactions();
+        return services.tables().ask(() -> {
+            if (!table.areListed()) {
+                throw Refusals.precondition("the wallet is bitcoind's, and the node cannot raise its fees. Spend the"
+                        + " coin with a PSBT (hub wallet psbt finalize), and never bitcoin-cli bumpfee: that"
+                        + " replaces the transaction, and what a funding pays to its channel is lost");
+            }
+            return table.find(coin.outPoint().txid());
+        });
     }
 
     @Override
