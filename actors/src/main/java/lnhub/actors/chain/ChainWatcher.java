@@ -320,7 +320,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             return;
         }
         LookUp lookUp = begin(ref, fresh);
-        CompletionStage<Optional<Integer>> gone = first ? SpendSearch.firstGone(chain, request.seen())
+        CompletionStage<Optional<Integer>> gone = first ? SpendSearch.firstGone(chain, request.seen(), view.height())
                 : CompletableFuture.completedFuture(Optional.empty());
         // What the channel knows to be taken, in blocks that are still there, needs no search: it may be months old.
         Set<OutPoint> untaken = new HashSet<>(fresh);

@@ -91,14 +91,25 @@ final class SpendSearch {
         new SpendSearch(chain, asked, ended).from(tip);
     }
 
-    /** The lowest of these blocks that is not in the chain any more. @param seen blocks by their heights */
-    static CompletionStage<Optional<Integer>> firstGone(Chain chain, Map<Integer, Bytes32> seen) {
+    /**
+     * The lowest of these blocks that is not in the chain any more. Fails where none is gone and one is still to be
+     * followed: should that be orphaned first, this process would never hear of it, nor of its end.
+     *
+     * @param seen blocks by their heights, which a channel may have seen in another process
+     */
+    static CompletionStage<Optional<Integer>> firstGone(Chain chain, Map<Integer, Bytes32> seen, int followed) {
         CompletionStage<Optional<Integer>> result = CompletableFuture.completedFuture(Optional.empty());
         for (Map.Entry<Integer, Bytes32> block : new TreeMap<>(seen).entrySet()) {
             result = result.thenCombine(chain.blockHash(block.getKey()), (gone, found) -> gone.isPresent()
                     || found.equals(Optional.of(block.getValue())) ? gone : Optional.of(block.getKey()));
         }
-        return result;
+        boolean isAhead = seen.keySet().stream().anyMatch(height -> height > followed);
+        return result.thenApply(gone -> {
+            if (gone.isEmpty() && isAhead) {
+                throw new ChainException(ChainException.Kind.BUSY, "blocks are followed up to " + followed + " only");
+            }
+            return gone;
+        });
     }
 
     /** In a loop where the answers are there already: a search over many blocks must not need many stack frames. */
