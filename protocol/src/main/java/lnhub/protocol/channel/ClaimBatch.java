@@ -289,15 +289,13 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
     /**
      * Who is left out first where the best must be able to take the place of all stands last. What is due and worth
      * this rate goes after what has time: without it nothing would ask for more, and it would wait with the others.
-     * What has one block left goes after that: nothing before it is left out, so it would keep all that have more.
      */
     List<Claim> byStay(long feeratePerKw, int nextHeight) {
         Set<Claim> best = Set.copyOf(best());
         List<Claim> ordered = new ArrayList<>(claims);
         ordered.subList(1, ordered.size()).sort(Comparator.<Claim>comparingInt(claim -> best.contains(claim) ? 0
-                : LastBlocks.hasOneLeft(claim, nextHeight) && Batching.isEconomic(claim, feeratePerKw) ? 1
                 : FeePolicy.blocksLeft(List.of(claim), nextHeight) < FeePolicy.SECURITY_DELAY
-                        && Batching.isEconomic(claim, 2 * feeratePerKw) ? 2 : 3).thenComparing(BY_WORTH));
+                        && Batching.isEconomic(claim, 2 * feeratePerKw) ? 1 : 2).thenComparing(BY_WORTH));
         return ordered;
     }
 
@@ -305,7 +303,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      * One coin pays for many HTLCs, in one transaction. The most valuable ones must be able to take its place alone
      * when fees rise, for more than it pays (BIP 125, rule 3); and they shall not pay for others more than those are
      * worth. So the least valuable ones are left out, and taken later. Whatever they leave must be outbid: so many go
-     * at once that those that stay can pay for that. What has one block left cannot be taken later.
+     * at once that those that stay can pay for that. But see {@link LastBlocks#comeFirst}.
      *
      * @param replacedFeeSat of what waits in the mempool for the same outputs
      */
@@ -321,9 +319,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
             long feeSat = rate * replaceable.weight(1) / 1000;
             long leastSat = replacedFeeSat + replaceable.relayFeeSat();
             boolean fits = Math.max(feeSat, leastSat) + best.relayFeeSat() <= best.budgetSat();
-            boolean isLast = LastBlocks.hasOneLeft(stay.getLast(), nextHeight);
+            boolean isLast = LastBlocks.comeFirst(stay, best.claims(), rate, nextHeight);
             if (fits && feeSat <= leastSat || (fits || isLast) && Batching.isEconomic(stay.getLast(), rate)) {
-                replaceable = fits ? replaceable : LastBlocks.withThoseThatPay(stay, this, rate, nextHeight);
                 break;
             }
             stay.removeLast();

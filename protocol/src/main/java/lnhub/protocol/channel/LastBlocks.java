@@ -2,8 +2,9 @@ package lnhub.protocol.channel;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import lnhub.protocol.claims.Batching;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
 
@@ -22,18 +23,17 @@ record LastBlocks(Set<OutPoint> outputs, long leastPerKw) {
                 .map(Claim::outPoint).collect(Collectors.toSet()), 0);
     }
 
-    static boolean hasOneLeft(Claim claim, int nextHeight) {
-        return !claim.isContested(nextHeight) && claim.isContested(nextHeight + 1);
-    }
-
     /**
-     * Where the best cannot outbid those that must stay, others would be left out in vain: it needs all that add more
-     * to the budget than to the fee. Not those in their last blocks: a pin on what expires first would hold them.
+     * Whether the last of those that stay is kept, though the best could not outbid all then. What has one block left
+     * cannot be taken later; but where it brings less after fees, the best that have more are not risked: a sender
+     * could hold them with one small HTLC.
      */
-    static ClaimBatch withThoseThatPay(List<Claim> stay, ClaimBatch all, long feeratePerKw, int nextHeight) {
-        return ClaimBatch.of(all.byStay(feeratePerKw, nextHeight).stream().filter(claim -> stay.contains(claim)
-                || !claim.isContested(nextHeight + ClaimBatch.LAST_BLOCKS)
-                        && Batching.isEconomic(claim, 2 * feeratePerKw)).toList(), nextHeight);
+    static boolean comeFirst(List<Claim> stay, List<Claim> best, long feeratePerKw, int nextHeight) {
+        Predicate<Claim> hasMore = claim -> !claim.isContested(nextHeight + 1);
+        Predicate<Claim> hasOne = claim -> !claim.isContested(nextHeight) && !hasMore.test(claim);
+        ToLongFunction<Claim> netSat = claim -> claim.amountSat() - claim.weight() * feeratePerKw / 1000;
+        return hasOne.test(stay.getLast()) && stay.stream().filter(hasOne).mapToLong(netSat).sum()
+                > best.stream().filter(hasMore).mapToLong(netSat).sum();
     }
 
     /**
