@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The hub, Bob, has paid on a large HTLC, on some of almost half its worth, and on so many small ones that the large
- * one cannot outbid their fee. The commitment leaves the small ones one block, so they stay in its transaction. To
- * leave out the others then helps nobody: with them the large one could still pay more. Right after the
+ * one cannot outbid their fee. The commitment leaves the small ones one block. To keep them in its transaction and
+ * leave out the others would help nobody: the large one could not pay more then. Right after the
  * commitment fees rise; estimates are right, and the wallet has plenty.
  */
 class LeftOutInVainTest {
