@@ -2,6 +2,7 @@ package lnhub.actors.cluster;
 
 import akka.actor.ActorSystem;
 import akka.actor.Address;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -205,6 +206,10 @@ public final class Survivors extends DowningProvider {
                     if (!side.contains(cluster.selfAddress())) {
                         // It leaves, and knows no members any more: who stays is for them to say.
                         return new Answer(Set.of(), true);
+                    }
+                    if (CoordinatedShutdown.get(cluster.system()).getShutdownReason().isPresent()) {
+                        // It ends anyway, and would take those with it that stay. Alone it has nobody to wait for.
+                        return new Answer(Set.of(), others.isEmpty() || side.size() > 1);
                     }
                     String id = cluster.system().settings().config().getString(PROCESS_ID);
                     return new Answer(others, new Processes(tables).goOnWith(id,
