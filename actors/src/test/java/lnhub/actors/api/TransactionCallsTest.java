@@ -163,6 +163,37 @@ class TransactionCallsTest {
         TestHub.get(transactions.raiseFee(raise(coin, 6_000, 0)));
     }
 
+    /** The wallet splits its change. Who has lost the answer is told that the output is not there, and sees others. */
+    @Test
+    void whatAChildPaysForIsNotPaidForAgainFromAnotherOutput() throws Exception {
+        String output = "a086010000000000" + "16" + TestStates.CLOSE_SCRIPT.toHex();
+        Bytes raw = Bytes.fromHex(RAW.toHex().replace("01" + output, "02" + output + output));
+        ChainTransaction parent = ChainTransaction.parse(raw);
+        hub.tables.transactions().put(new WalletTransactions.Row(parent.txid(), 0, Bytes32.ZEROES, 1_000, -500, 100,
+                false, BitSet.valueOf(new long[] {1}), BitSet.valueOf(new long[] {3}), raw));
+        haveOnly(parent.outPoint(0));
+        Bytes32 txid = TestHub.get(transactions.raiseFee(raise(parent.outPoint(0), 25_000, 0)));
+        ChainTransaction child = ChainTransaction.parse(hub.chain.published.getLast());
+        long feeSat = 100_000 - child.outputs().getFirst().amountSat();
+        hub.chain.unconfirmed.add(child);
+        // With the witness that the wallet adds.
+        long weight = weight(child.raw()) + 110;
+        hub.chain.mempool.put(txid, new Unmined(new Unconfirmed(weight, feeSat),
+                new Unconfirmed(weight(raw) + weight, 100 + feeSat)));
+        haveOnly(parent.outPoint(1));
+
+        assertRefused(transactions.raiseFee(raise(parent.outPoint(1), 25_000, 0)), Code.FAILED_PRECONDITION,
+                txid.reversed() + " pays for it already");
+        assertThat(hub.chain.published).hasSize(2);
+        // What that has left may be too little for a much higher rate.
+        TestHub.get(transactions.raiseFee(raise(parent.outPoint(1), 60_000, 90_000)));
+    }
+
+    private void haveOnly(OutPoint coin) {
+        hub.wallet.coins = List.of(new Wallet.Coin(new Unspent(coin, 100_000, TestStates.CLOSE_SCRIPT, 0, 0), "bcrt1q",
+                false));
+    }
+
     private static long weight(Bytes raw) {
         return Transaction.read(ByteBuffer.wrap(raw.toArray())).getWeight();
     }
