@@ -3,14 +3,17 @@ package lnhub.actors.api;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.PsbtApi;
 import lnhub.actors.StageFailure;
 import lnhub.actors.TransactionApi;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Unmined;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.directory.ShownChannel;
@@ -123,11 +126,35 @@ final class TransactionCalls implements TransactionApi {
             return parent(coin).thenCompose(listed -> {
                 WalletTransactions.Row parent = listed.orElseThrow(() ->
                         Refusals.unavailable("the transaction is not listed yet: try again in some seconds"));
-                return services.chain().blocks().unmined(coin.outPoint().txid()).thenCompose(found ->
+                CompletionStage<Optional<Unmined>> waiting = requireNoChild(parent, feerate)
+                        .thenCompose(none -> services.chain().blocks().unmined(coin.outPoint().txid()));
+                return waiting.thenCompose(found ->
                         raise(parent, found.map(known -> known.worst(feerate)).orElseGet(() -> dropped(parent)), coin,
                                 feerate, request.mostSat().orElse(coin.amountSat() / 2)));
             });
         }));
+    }
+
+    /**
+     * Miners do not add up what two children pay, so a second one pays for the parent all over again. That is allowed
+     * from twice the rate, for which the first may have too little left.
+     */
+    private CompletionStage<Void> requireNoChild(WalletTransactions.Row parent, int feerate) {
+        Set<OutPoint> own = parent.ourOutputs().stream().mapToObj(index -> new OutPoint(parent.txid(), index))
+                .collect(Collectors.toSet());
+        return services.chain().blocks().unconfirmedSpends(own).thenCompose(children -> CompletableFuture.allOf(
+                children.stream().map(child -> requireCheap(child.txid(), feerate).toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    private CompletionStage<Void> requireCheap(Bytes32 child, int feerate) {
+        return services.chain().blocks().unmined(child).thenAccept(found -> {
+            if (found.map(known -> known.worst(feerate))
+                    .filter(paid -> 2 * paid.feeSat() * 1000 > feerate * paid.weight()).isPresent()) {
+                throw Refusals.precondition("transaction " + child.reversed() + " pays for it already: raise the fee"
+                        + " of that one, or choose at least twice its rate");
+            }
+        });
     }
 
     private CompletionStage<Optional<WalletTransactions.Row>> parent(Unspent coin) {
