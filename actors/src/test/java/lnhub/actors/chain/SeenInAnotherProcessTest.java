@@ -29,6 +29,18 @@ class SeenInAnotherProcessTest extends ChainWatcherHarness {
         expectCaughtUp();
     }
 
+    @Test
+    void itHearsOfWhatWasSpentWhileItHadToWait() throws Exception {
+        Block seen = arrive();
+        chain.connect(seen);
+        chain.mine(claim);
+
+        watchSpent(seen, close.outPoint(0));
+
+        expectSpent(claim, seen.height() + 1);
+        expectCaughtUp();
+    }
+
     /** Returns when the channel's first question has been looked up. */
     private Block arrive() throws Exception {
         chain.add(funding);
