@@ -124,7 +124,7 @@ final class OnChainEffects {
     private CompletionStage<List<FeeInput>> reserve(Effect.ReserveCoins reserve) {
         CoinTurns turns = services.node().localEntities().coinTurns();
         if (turns.mustWait(reserve, services.chain().view().height())) {
-            if (accounted.add(reserve.purpose())) {
+            if (accounted.add(reserve.purpose()) || reserve.need() == CoinTurns.Need.OVERDUE) {
                 // What it waits for may lack just these coins.
                 giveBack(reserve.purpose());
             }
@@ -134,7 +134,7 @@ final class OnChainEffects {
         accounted.remove(reserve.purpose());
         return findWallet().thenCompose(known -> services.chain().wallet().reserveForFees(
                 reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw())).whenComplete((coins, failure) -> {
-            turns.answered(reserve, failure == null, services.chain().view().height());
+            turns.answered(reserve, failure == null ? coins : List.of(), services.chain().view().height());
             if (asked.isEmpty()) {
                 // The release may have come first, and what has got no answer may still be done.
                 giveBack(reserve.purpose());

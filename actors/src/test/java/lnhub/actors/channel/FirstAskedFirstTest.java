@@ -116,6 +116,19 @@ class FirstAskedFirstTest {
         assertThat(released).isEqualTo(heard ? List.of() : List.of(EXPIRED));
     }
 
+    /** It may be pinned unseen. The wallet forgets with each block which claims do not want their coins. */
+    @Test
+    void whatIsOverdueGivesItsCoinsBackAsLongAsWhatIsDueLacksThem() throws InterruptedException {
+        Effect.ReserveCoins overdue = new Effect.ReserveCoins(EXPIRED, 1_000, 253, CoinTurns.Need.OVERDUE, 5_000);
+        effects.run(overdue);
+        answer();
+        effects.run(new Effect.ReserveCoins(DUE, 1_000, 253, CoinTurns.Need.DUE, 3_000_000));
+        answers.getLast().completeExceptionally(new InsufficientFunds(1_000, 0));
+        effects.run(overdue);
+        effects.run(overdue);
+        assertThat(releases.tryAcquire(2, 10, TimeUnit.SECONDS)).as("given back each time").isTrue();
+    }
+
     /** After a crash the wallet may be away for both: that is why the due one has had no coin. */
     @Test
     void whatMustWaitGivesBackAgainWhereTheWalletHasNotHeardIt() throws InterruptedException {

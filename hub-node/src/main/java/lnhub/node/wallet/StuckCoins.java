@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
@@ -51,7 +52,9 @@ final class StuckCoins {
     private final Set<Case> judged = ConcurrentHashMap.newKeySet();
     /** Purposes whose coins were given back since then: a claim that has fallen behind does so every few seconds. */
     private final Set<Bytes32> givenBack = ConcurrentHashMap.newKeySet();
-    /** What is being brought back since then, by the purpose that lacks it. */
+    /** Transactions that were given up before the last block, which has left them where they are. */
+    private volatile Set<Bytes32> passedOver = Set.of();
+    /** What is being brought back since the last block, by the purpose that lacks it. */
     private final Map<Bytes32, Long> comingSat = new HashMap<>();
 
     /** After a block a claim may lack coins before another has said again that it does not want its own. */
@@ -71,6 +74,7 @@ final class StuckCoins {
     }
 
     synchronized void newBlock() {
+        passedOver = judged.stream().filter(Case::givenUp).map(Case::txid).collect(Collectors.toSet());
         judged.clear();
         givenBack.clear();
         comingSat.clear();
@@ -153,7 +157,9 @@ final class StuckCoins {
             boolean isIdle = confirmed.size() == inputs.size() && confirmed.stream().allMatch(input ->
                     FeeCoins.isP2wpkh(input.scriptPubkey()) || input.amountSat() <= Trimming.ANCHOR_SAT);
             return chain.unmined(stuck.txid()).thenCombine(chain.feeRates(), (waiting, rates) -> waiting
-                    .filter(paid -> !own.isEmpty() && (isIdle || givenUp) && isBehind(paid, rates.within(1)))
+                    .filter(paid -> !own.isEmpty() && (isIdle || givenUp))
+                    // What pays enough and is in no block may have a rival that only the miners see.
+                    .filter(paid -> isBehind(paid, rates.within(1)) || givenUp && passedOver.contains(stuck.txid()))
                     .map(paid -> cheapestFirst(coins, paid.alone().feeSat(), own.getFirst().scriptPubkey(),
                             rates.within(1))).orElse(List.of()))
                     // Anybody's coin looks like ours. Not under our lock, as with signing.

@@ -33,16 +33,23 @@ import org.junit.jupiter.api.Test;
 class GivenUpAfterTheQuestionTest {
     private static final OutPoint ANCHOR = new OutPoint(Bytes32.fromHex("a1".repeat(32)), 0);
     private static final OutPoint COIN = new OutPoint(Bytes32.fromHex("c1".repeat(32)), 0);
-    private static final Unconfirmed BEHIND = new Unconfirmed(700, 400);
 
     private final BlockingQueue<Bytes> published = new LinkedBlockingQueue<>();
+    private final StuckCoins stuck = new StuckCoins(
+            (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                    (proxy, method, given) -> CompletableFuture.completedFuture(answer(method.getName(), given))),
+            (bare, parent) -> CompletableFuture.completedFuture(bare),
+            coins -> CompletableFuture.completedFuture(true));
+    private final List<ChainTransaction> idle = List.of(ChainTransaction.parse(TestMoney.raw(new Transaction(2,
+            List.of(TestMoney.input(ANCHOR), TestMoney.input(COIN)), List.of(TestMoney.pay(299_930)), 0))));
+    private Unconfirmed paid = new Unconfirmed(700, 400);
 
     /** No block has the commitment. */
     private Object answer(String method, Object[] arguments) {
         return switch (method) {
             case "unspentOutput" -> Optional.of(new Unspent(COIN, 300_000, TestMoney.SCRIPT, 1, 1))
                     .filter(coin -> coin.outPoint().equals(arguments[0]));
-            case "unmined" -> Optional.of(new Unmined(BEHIND, BEHIND));
+            case "unmined" -> Optional.of(new Unmined(paid, paid));
             case "feeRates" -> new FeeRates(new TreeMap<>(Map.of(1, 10_000)), FeeRates.FLOOR_PER_KW);
             case "publish" -> {
                 published.add((Bytes) arguments[0]);
@@ -54,14 +61,24 @@ class GivenUpAfterTheQuestionTest {
 
     @Test
     void theCoinComesBackInTheSameBlock() throws InterruptedException {
-        Chain chain = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
-                (proxy, method, arguments) -> CompletableFuture.completedFuture(answer(method.getName(), arguments)));
-        StuckCoins stuck = new StuckCoins(chain, (bare, parent) -> CompletableFuture.completedFuture(bare),
-                coins -> CompletableFuture.completedFuture(true));
-        List<ChainTransaction> idle = List.of(ChainTransaction.parse(TestMoney.raw(new Transaction(2,
-                List.of(TestMoney.input(ANCHOR), TestMoney.input(COIN)), List.of(TestMoney.pay(299_930)), 0))));
         stuck.bringBack(Bytes32.ZEROES, 20_000, 10_000, idle);
         stuck.givenBack(FeeCoins.purpose(ANCHOR));
+        askUntilItComesBack();
+    }
+
+    /** It has a rival that only the miners see. */
+    @Test
+    void whereItPaysEnoughTheCoinComesBackOnceABlockHasPassedOverIt() throws InterruptedException {
+        paid = new Unconfirmed(700, 14_000);
+        stuck.givenBack(FeeCoins.purpose(ANCHOR));
+        stuck.bringBack(Bytes32.ZEROES, 20_000, 10_000, idle);
+        assertThat(published).as("before a block could take it").isEmpty();
+        stuck.newBlock();
+        stuck.givenBack(FeeCoins.purpose(ANCHOR));
+        askUntilItComesBack();
+    }
+
+    private void askUntilItComesBack() throws InterruptedException {
         Bytes back = null;
         for (int look = 0; look < 3_000 && back == null; look++) {
             stuck.bringBack(Bytes32.ZEROES, 20_000, 10_000, idle);

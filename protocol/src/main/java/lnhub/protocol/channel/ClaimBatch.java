@@ -188,11 +188,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      *
      * @param replacedFeeSat of the transaction that it is to take the place of
      */
-    Effect.ReserveCoins coins(long feeratePerKw, long replacedFeeSat, Bytes script, OnChain state) {
-        long dueSat = deadlines.dueSat();
-        boolean expired = claims.getFirst().kind() == Claim.Kind.HTLC_TIMEOUT && state.claims().stream()
-                .noneMatch(published -> claims.stream().map(Claim::outPoint).anyMatch(published::spends));
-        CoinTurns.Need need = dueSat > 0 ? CoinTurns.Need.DUE : expired ? CoinTurns.Need.EXPIRED : CoinTurns.Need.OTHER;
+    Effect.ReserveCoins coins(long feeratePerKw, long replacedFeeSat, Bytes script, OnChain state, Context context) {
+        CoinTurns.Need need = CoinTurns.need(this, state, context.blockHeight() + 1);
         long weight = weight(0);
         long feeSat = Math.max(feeratePerKw * weight / 1000 - unconfirmed.feeSat(),
                 replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000);
@@ -200,7 +197,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         boolean steps = replacedFeeSat > 0 && blocksLeft < FeePolicy.SECURITY_DELAY;
         return new Effect.ReserveCoins(purpose(), feeSat + Math.max(leftSat, steps ? promisedSat : 0)
                 + ShutdownScript.dustThresholdSat(script) + 1, (int) feeratePerKw, need,
-                dueSat > 0 ? dueSat : sumSat());
+                CoinTurns.worthSat(need, this, state, context));
     }
 
     /**
@@ -251,7 +248,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return Math.min(rate, FeePolicy.HIGHEST_PER_KW);
     }
 
-    private long sumSat() {
+    long sumSat() {
         return claims.stream().mapToLong(Claim::amountSat).sum();
     }
 

@@ -1,41 +1,82 @@
 package lnhub.protocol.channel;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.units.Bytes32;
 
 /**
  * Who of several channels gets a coin that comes free. While something that is due finds none, expired HTLCs of ours
- * that are worth less ask for none: each wants a coin of its own, and they would take one after the other. Any thread
- * may call.
+ * that are worth less ask for none: each wants a coin of its own, and they would take one after the other. And what is
+ * worth less and has waited for blocks gives its coins back while that has too few. Any thread may call.
  */
 public final class CoinTurns {
+    /** Times the estimate for the next block: what has had to rise so far waits for no fee. */
+    private static final long IN_VAIN = 4;
+
     /** What a request for coins is for. */
     public enum Need {
         /** What the peer can take for good within a few blocks. */
         DUE,
         /** A first transaction for HTLCs of ours that have expired: there is time until those upstream do. */
         EXPIRED,
+        /**
+         * A transaction for outputs that the peer could have taken some blocks ago. He may have pinned them where only
+         * the miners see it: then no block takes it, whatever it pays, and each would hold a coin for good.
+         */
+        OVERDUE,
         OTHER
     }
 
-    private record Lack(long worthSat, int height) {
+    /** @param ofAll whether it has got no coin at all */
+    private record Lack(long worthSat, int height, boolean ofAll) {
     }
 
     /** Only those of this block and the last: who still lacks a coin has asked again. */
     private final Map<Bytes32, Lack> lacks = new HashMap<>();
 
+    static Need need(ClaimBatch wanted, OnChain state, int nextHeight) {
+        if (wanted.deadlines().dueSat() > 0) {
+            return Need.DUE;
+        }
+        List<Claim> claims = wanted.claims();
+        if (published(wanted, state).findAny().isEmpty()) {
+            return claims.getFirst().kind() == Claim.Kind.HTLC_TIMEOUT ? Need.EXPIRED : Need.OTHER;
+        }
+        return wanted.parent().isEmpty() && claims.stream().allMatch(claim ->
+                ClaimBatch.mayBePinned(claim, nextHeight - FeePolicy.PATIENCE)) ? Need.OVERDUE : Need.OTHER;
+    }
+
+    /** Nothing for what is surely pinned: else larger HTLCs that the peer gets anyway would hold the coins. */
+    static long worthSat(Need need, ClaimBatch wanted, OnChain state, Context context) {
+        long inVainPerKw = IN_VAIN * context.feerateWithin().applyAsInt(1);
+        boolean isPinned = need == Need.OVERDUE
+                && published(wanted, state).anyMatch(made -> made.feeratePerKw() >= inVainPerKw);
+        return isPinned ? 0 : need == Need.DUE ? wanted.deadlines().dueSat() : wanted.sumSat();
+    }
+
+    private static Stream<PublishedClaim> published(ClaimBatch wanted, OnChain state) {
+        return state.claims().stream()
+                .filter(made -> wanted.claims().stream().map(Claim::outPoint).anyMatch(made::spends));
+    }
+
     /** Whether the wallet is not asked now. The channel repeats its request every few seconds. */
     public synchronized boolean mustWait(Effect.ReserveCoins request, int height) {
         lacks.values().removeIf(lack -> Math.abs(height - lack.height) > 1);
-        return request.need() == Need.EXPIRED
-                && lacks.values().stream().anyMatch(lack -> lack.worthSat > request.worthSat());
+        return lacks.values().stream().filter(lack -> lack.worthSat > request.worthSat())
+                .anyMatch(lack -> request.need() == Need.OVERDUE || request.need() == Need.EXPIRED && lack.ofAll);
     }
 
-    /** @param given whether the wallet had any coin for it */
-    public synchronized void answered(Effect.ReserveCoins request, boolean given, int height) {
-        if (!given && request.need() == Need.DUE) {
-            lacks.put(request.purpose(), new Lack(request.worthSat(), height));
+    /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
+    public synchronized void answered(Effect.ReserveCoins request, List<FeeInput> given, int height) {
+        if (request.need() == Need.DUE
+                && !FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
+            lacks.put(request.purpose(), new Lack(request.worthSat(), height, given.isEmpty()));
         } else {
             lacks.remove(request.purpose());
         }

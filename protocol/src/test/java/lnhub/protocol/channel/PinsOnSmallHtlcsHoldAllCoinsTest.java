@@ -12,6 +12,7 @@ import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,24 +28,29 @@ class PinsOnSmallHtlcsHoldAllCoinsTest {
     private static final int EXPIRY = PREIMAGE + 40;
     private static final int COINS = 5;
     private static final long COIN_SAT = 1_000_000;
-    private static final long SMALL_SAT = 10_000;
-    private static final long LARGE_SAT = 3_000_000;
+    private static final long CRUMB_SAT = 1_500;
     private static final int PER_KW = 2_500;
-    /** 1 sat/vB for the heaviest transaction that is relayed. */
+    /** More than any claim may pay. */
     private static final long PIN_SAT = 100_000;
 
     private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
     private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
             new TestWallet(COINS, COIN_SAT, true), ChannelPolicy.DEFAULT);
     private final ChainEnd hub = chained.bob;
+    private long pinnedSat = 10_000;
+    private long dueSat = 3_000_000;
 
     /** The commitment's child may leave the wallet with one coin more than it had. */
     @ParameterizedTest
-    @CsvSource({"3, false", "6, true", "6, false"})
-    void aLargeHtlcIsClaimedAllTheSame(int small, boolean shown) {
+    @CsvSource({"3, false, 0", "6, true, 0", "6, false, 0", "6, false, 1"})
+    void aLargeHtlcIsClaimedAllTheSame(int small, boolean shown, int crumbs) {
+        hub.takesTurns = true;
         closeWith(small);
         pin(small, shown);
         chained.mine(PREIMAGE - ledger.height());
+        if (crumbs > 0) {
+            hub.earn(crumbs, CRUMB_SAT);
+        }
 
         hub.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         chained.mine(EXPIRY - ledger.height());
@@ -53,11 +59,19 @@ class PinsOnSmallHtlcsHoldAllCoinsTest {
                 .as("what the peer can take back, though the hub knows the preimage").isZero();
     }
 
+    /** He is paid for those that he pins in any case, so they cost him nothing but the pin. */
+    @Test
+    void soIsOneThatIsWorthLessThanEachThatIsPinned() {
+        pinnedSat = 150_000;
+        dueSat = 100_000;
+        aLargeHtlcIsClaimedAllTheSame(6, false, 0);
+    }
+
     private void closeWith(int small) {
         Pair pair = chained.pair;
         pair.hold = true;
-        pair.pay(pair.alice, 1, LARGE_SAT * 1000, EXPIRY);
-        IntStream.range(0, small).forEach(id -> pair.pay(pair.bob, id + 2, SMALL_SAT * 1000, FIRST_EXPIRY + id));
+        pair.pay(pair.alice, 1, dueSat * 1000, EXPIRY);
+        IntStream.range(0, small).forEach(id -> pair.pay(pair.bob, id + 2, pinnedSat * 1000, FIRST_EXPIRY + id));
         pair.exchange();
         pair.disconnect();
         chained.alice.mute = true;

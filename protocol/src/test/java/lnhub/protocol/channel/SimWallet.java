@@ -29,13 +29,13 @@ final class SimWallet {
             release(wanted.purpose());
             return Optional.empty();
         }
-        Optional<Command> given = reserve(wanted);
-        turns.answered(wanted, given.isPresent(), height);
-        return given;
+        List<FeeInput> given = reserve(wanted);
+        turns.answered(wanted, given, height);
+        return given.isEmpty() ? Optional.empty() : Optional.of(new Command.CoinsReserved(wanted.purpose(), given));
     }
 
     /** The same coins as before, unless they are spent, and more while they are not enough and there are any. */
-    private Optional<Command> reserve(Effect.ReserveCoins wanted) {
+    private List<FeeInput> reserve(Effect.ReserveCoins wanted) {
         Map<OutPoint, Long> coins = book.unspentSat(script);
         coins.keySet().removeIf(coin -> fault == SimChainFault.COIN_FOR_EACH && !book.isPaidOut(coin));
         List<OutPoint> given = reserved.computeIfAbsent(wanted.purpose(), purpose -> new ArrayList<>());
@@ -47,8 +47,7 @@ final class SimWallet {
                 .filter(coin -> reserved.values().stream().noneMatch(taken -> taken.contains(coin))).toList();
         FeeCoins.missing(inputs(given, coins), inputs(free, coins), wanted.amountSat(), wanted.feeratePerKw())
                 .forEach(coin -> given.add(coin.outPoint()));
-        return given.isEmpty() ? Optional.empty()
-                : Optional.of(new Command.CoinsReserved(wanted.purpose(), inputs(given, coins)));
+        return inputs(given, coins);
     }
 
     private static List<FeeInput> inputs(List<OutPoint> outPoints, Map<OutPoint, Long> coins) {
