@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
@@ -40,6 +41,8 @@ final class FakeChain implements Chain {
     final Map<OutPoint, Unspent> spendable = new ConcurrentHashMap<>();
     /** What in the mempool spends anything that is asked about. */
     final List<ChainTransaction> unconfirmed = new CopyOnWriteArrayList<>();
+    /** What is told only where it spends something that is asked about. */
+    final List<ChainTransaction> children = new CopyOnWriteArrayList<>();
     /** What becomes of what is published. */
     volatile Published verdict = new Published.Accepted();
 
@@ -101,7 +104,8 @@ final class FakeChain implements Chain {
 
     @Override
     public CompletionStage<List<ChainTransaction>> unconfirmedSpends(Set<OutPoint> outputs) {
-        return answer(List.copyOf(unconfirmed));
+        return answer(Stream.concat(unconfirmed.stream(), children.stream()
+                .filter(tx -> tx.inputs().stream().anyMatch(input -> outputs.contains(input.outPoint())))).toList());
     }
 
     @Override

@@ -166,20 +166,8 @@ class TransactionCallsTest {
     /** The wallet splits its change. Who has lost the answer is told that the output is not there, and sees others. */
     @Test
     void whatAChildPaysForIsNotPaidForAgainFromAnotherOutput() throws Exception {
-        String output = "a086010000000000" + "16" + TestStates.CLOSE_SCRIPT.toHex();
-        Bytes raw = Bytes.fromHex(RAW.toHex().replace("01" + output, "02" + output + output));
-        ChainTransaction parent = ChainTransaction.parse(raw);
-        hub.tables.transactions().put(new WalletTransactions.Row(parent.txid(), 0, Bytes32.ZEROES, 1_000, -500, 100,
-                false, BitSet.valueOf(new long[] {1}), BitSet.valueOf(new long[] {3}), raw));
-        haveOnly(parent.outPoint(0));
-        Bytes32 txid = TestHub.get(transactions.raiseFee(raise(parent.outPoint(0), 25_000, 0)));
-        ChainTransaction child = ChainTransaction.parse(hub.chain.published.getLast());
-        long feeSat = 100_000 - child.outputs().getFirst().amountSat();
-        hub.chain.unconfirmed.add(child);
-        // With the witness that the wallet adds.
-        long weight = weight(child.raw()) + 110;
-        hub.chain.mempool.put(txid, new Unmined(new Unconfirmed(weight, feeSat),
-                new Unconfirmed(weight(raw) + weight, 100 + feeSat)));
+        ChainTransaction parent = withTwoOutputs();
+        Bytes32 txid = raised(parent.outPoint(0), 100_000, 25_000).txid();
         haveOnly(parent.outPoint(1));
 
         assertRefused(transactions.raiseFee(raise(parent.outPoint(1), 25_000, 0)), Code.FAILED_PRECONDITION,
@@ -187,6 +175,60 @@ class TransactionCallsTest {
         assertThat(hub.chain.published).hasSize(2);
         // What that has left may be too little for a much higher rate.
         TestHub.get(transactions.raiseFee(raise(parent.outPoint(1), 60_000, 90_000)));
+    }
+
+    /** The fee was raised twice, as the guide says, and the second answer is lost. */
+    @Test
+    void whatAGrandchildPaysForIsNotPaidForAgainFromAnotherOutput() throws Exception {
+        ChainTransaction parent = withTwoOutputs();
+        ChainTransaction child = raised(parent.outPoint(0), 100_000, 5_000);
+        ChainTransaction second = raised(child.outPoint(0), child.outputs().getFirst().amountSat(), 25_000);
+        haveOnly(parent.outPoint(1));
+
+        assertRefused(transactions.raiseFee(raise(parent.outPoint(1), 25_000, 0)), Code.FAILED_PRECONDITION,
+                second.txid().reversed() + " pays for it already");
+        raised(second.outPoint(0), second.outputs().getFirst().amountSat(), 30_000);
+    }
+
+    /** The fee was raised a second time from another output, and that answer is lost. */
+    @Test
+    void whatASecondChildPaysForIsNotPaidForAgainFromTheFirst() throws Exception {
+        ChainTransaction parent = withTwoOutputs();
+        ChainTransaction first = raised(parent.outPoint(0), 100_000, 5_000);
+        ChainTransaction second = raised(parent.outPoint(1), 100_000, 25_000);
+        haveOnly(first.outPoint(0));
+
+        assertRefused(transactions.raiseFee(raise(first.outPoint(0), 25_000, 0)), Code.FAILED_PRECONDITION,
+                second.txid().reversed() + " pays for it already");
+        raised(second.outPoint(0), second.outputs().getFirst().amountSat(), 30_000);
+    }
+
+    private ChainTransaction withTwoOutputs() throws Exception {
+        String output = "a086010000000000" + "16" + TestStates.CLOSE_SCRIPT.toHex();
+        Bytes raw = Bytes.fromHex(RAW.toHex().replace("01" + output, "02" + output + output));
+        ChainTransaction parent = ChainTransaction.parse(raw);
+        hub.tables.transactions().put(new WalletTransactions.Row(parent.txid(), 0, Bytes32.ZEROES, 1_000, -500, 100,
+                false, BitSet.valueOf(new long[] {1}), BitSet.valueOf(new long[] {3}), raw));
+        Unconfirmed alone = new Unconfirmed(weight(raw), 100);
+        hub.chain.mempool.put(parent.txid(), new Unmined(alone, alone));
+        return parent;
+    }
+
+    /** The child that is made of this coin, as the wallet's list and the mempool have it. */
+    private ChainTransaction raised(OutPoint coin, long sat, int feerate) throws Exception {
+        haveOnly(coin);
+        TestHub.get(transactions.raiseFee(raise(coin, feerate, 0)));
+        ChainTransaction child = ChainTransaction.parse(hub.chain.published.getLast());
+        long feeSat = sat - child.outputs().getFirst().amountSat();
+        hub.tables.transactions().put(new WalletTransactions.Row(child.txid(), 0, Bytes32.ZEROES, 1_001, -feeSat,
+                feeSat, false, BitSet.valueOf(new long[] {1}), BitSet.valueOf(new long[] {1}), child.raw()));
+        // With the witness that the wallet adds.
+        long weight = weight(child.raw()) + 110;
+        Unconfirmed before = hub.chain.mempool.get(coin.txid()).withAncestors();
+        hub.chain.mempool.put(child.txid(), new Unmined(new Unconfirmed(weight, feeSat),
+                new Unconfirmed(before.weight() + weight, before.feeSat() + feeSat)));
+        hub.chain.children.add(child);
+        return child;
     }
 
     private void haveOnly(OutPoint coin) {
