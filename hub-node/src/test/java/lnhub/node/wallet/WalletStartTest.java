@@ -1,6 +1,7 @@
 package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import fr.acinq.bitcoin.Transaction;
 import java.lang.reflect.InvocationHandler;
@@ -9,9 +10,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Wallet;
@@ -137,6 +140,27 @@ class WalletStartTest {
         assertThat(BirthHeight.of(chain, FIRST)).isZero();
         assertThat(BirthHeight.of(chain, now)).isEqualTo(101);
         assertThat(BirthHeight.of(chain, now.plus(Duration.ofDays(3)))).isEqualTo(161);
+    }
+
+    /** Who brings a seed back has all blocks since its day, and need not have as many again before it. */
+    @Test
+    void theBirthdayIsFoundWhereOlderBlocksArePruned() {
+        now = FIRST.plus(Duration.ofDays(10));
+        regtest.generate(70, TestMoney.SCRIPT);
+        assertThat(BirthHeight.of(prunedBelow(40), now)).isEqualTo(101);
+        assertThat(BirthHeight.of(prunedBelow(90), now)).isEqualTo(101);
+        assertThat(BirthHeight.of(prunedBelow(101), now)).isEqualTo(101);
+        // The first block that is left is no birthday: coins before it would be missed for good.
+        assertThatThrownBy(() -> BirthHeight.of(prunedBelow(120), now)).hasMessage("pruned");
+    }
+
+    private Chain prunedBelow(int height) {
+        InvocationHandler pruning = (proxy, method, arguments) ->
+                method.getName().equals("block") && (Integer) arguments[0] < height
+                        ? CompletableFuture.failedFuture(
+                                new ChainException(ChainException.Kind.UNKNOWN_BLOCK, "pruned"))
+                        : method.invoke(chain, arguments);
+        return (Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class}, pruning);
     }
 
     @Test
