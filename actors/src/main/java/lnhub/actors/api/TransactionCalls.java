@@ -1,12 +1,14 @@
 package lnhub.actors.api;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.PsbtApi;
 import lnhub.actors.StageFailure;
@@ -140,11 +142,36 @@ final class TransactionCalls implements TransactionApi {
      * from twice the rate, for which the first may have too little left.
      */
     private CompletionStage<Void> requireNoChild(WalletTransactions.Row parent, int feerate) {
-        Set<OutPoint> own = parent.ourOutputs().stream().mapToObj(index -> new OutPoint(parent.txid(), index))
-                .collect(Collectors.toSet());
-        return services.chain().blocks().unconfirmedSpends(own).thenCompose(children -> CompletableFuture.allOf(
-                children.stream().map(child -> requireCheap(child.txid(), feerate).toCompletableFuture())
-                        .toArray(CompletableFuture<?>[]::new)));
+        WalletTransactions table = services.tables().transactions();
+        return services.tables().ask(() -> {
+            // It may be a child itself, and then what it was made for is paid for with it.
+            List<WalletTransactions.Row> line = new ArrayList<>();
+            Optional<WalletTransactions.Row> next = Optional.of(parent);
+            while (next.isPresent()) {
+                line.add(next.get());
+                List<ChainTransaction.Input> inputs = ChainTransaction.parse(next.get().raw()).inputs();
+                next = inputs.size() > 1 ? Optional.empty()
+                        : table.find(inputs.getFirst().outPoint().txid()).filter(row -> row.height() == 0);
+            }
+            return line;
+        }).thenCompose(line -> requireCheapSpends(line.stream().flatMap(row -> row.ourOutputs().stream()
+                        .mapToObj(index -> new OutPoint(row.txid(), index))).collect(Collectors.toSet()),
+                line.stream().map(WalletTransactions.Row::txid).collect(Collectors.toSet()), feerate));
+    }
+
+    /** Their descendants too: a fee that was raised again is paid by the child's child. */
+    private CompletionStage<Void> requireCheapSpends(Set<OutPoint> outputs, Set<Bytes32> line, int feerate) {
+        if (outputs.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return services.chain().blocks().unconfirmedSpends(outputs).thenCompose(spends -> {
+            List<ChainTransaction> children = spends.stream().filter(tx -> !line.contains(tx.txid())).toList();
+            Set<OutPoint> theirs = children.stream().flatMap(child -> IntStream.range(0, child.outputs().size())
+                    .mapToObj(child::outPoint)).collect(Collectors.toSet());
+            return requireCheapSpends(theirs, line, feerate).thenCompose(none -> CompletableFuture.allOf(
+                    children.stream().map(child -> requireCheap(child.txid(), feerate).toCompletableFuture())
+                            .toArray(CompletableFuture<?>[]::new)));
+        });
     }
 
     private CompletionStage<Void> requireCheap(Bytes32 child, int feerate) {
