@@ -16,8 +16,8 @@ public final class BirthHeight {
     }
 
     /**
-     * Goes back from the tip, first by one block and then by twice as many each time, so that a bitcoind that prunes
-     * has what is asked for.
+     * Goes back from the tip, first by one block and then by twice as many each time. That may lead further than a
+     * bitcoind that prunes has blocks: only the one that is found must be there.
      *
      * @throws ChainException when bitcoind does not answer, or has pruned what is needed
      */
@@ -39,12 +39,21 @@ public final class BirthHeight {
                 old = middle;
             }
         }
+        // Where it is pruned the seed may be older still, and what it was paid until then would never be read.
+        ask(chain.block(old));
         return old;
     }
 
     private static boolean isSince(Chain chain, int height, Instant earliest) {
-        return ask(chain.block(height)).filter(block ->
-                Instant.ofEpochSecond(block.timeSeconds()).isBefore(earliest)).isEmpty();
+        try {
+            return ask(chain.block(height)).filter(block ->
+                    Instant.ofEpochSecond(block.timeSeconds()).isBefore(earliest)).isEmpty();
+        } catch (ChainException failed) {
+            if (failed.kind() != ChainException.Kind.UNKNOWN_BLOCK) {
+                throw failed;
+            }
+            return false;
+        }
     }
 
     private static <T> T ask(CompletionStage<T> question) {
