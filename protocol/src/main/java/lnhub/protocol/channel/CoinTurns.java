@@ -52,12 +52,16 @@ public final class CoinTurns {
                 ClaimBatch.mayBePinned(claim, nextHeight - FeePolicy.PATIENCE)) ? Need.OVERDUE : Need.OTHER;
     }
 
-    /** Nothing for what is surely pinned: else larger HTLCs that the peer gets anyway would hold the coins. */
+    /**
+     * For what is surely pinned only its fee, which the wallet pays to get the coins back: else larger HTLCs that the
+     * peer gets anyway would hold them.
+     */
     static long worthSat(Need need, ClaimBatch wanted, OnChain state, Context context) {
         long inVainPerKw = IN_VAIN * context.feerateWithin().applyAsInt(1);
         boolean isPinned = need == Need.OVERDUE
                 && published(wanted, state).anyMatch(made -> made.feeratePerKw() >= inVainPerKw);
-        return isPinned ? 0 : need == Need.DUE ? wanted.deadlines().dueSat() : wanted.sumSat();
+        return isPinned ? published(wanted, state).mapToLong(PublishedClaim::feeSat).sum()
+                : need == Need.DUE ? wanted.deadlines().dueSat() : wanted.sumSat();
     }
 
     private static Stream<PublishedClaim> published(ClaimBatch wanted, OnChain state) {
