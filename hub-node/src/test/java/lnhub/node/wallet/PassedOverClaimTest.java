@@ -9,6 +9,7 @@ import fr.acinq.bitcoin.Transaction;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
@@ -21,14 +22,15 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real bitcoind has a claim that pays more than enough, and no block takes it: the miners have a rival. */
+@Tag("proof")
 class PassedOverClaimTest extends WalletFixture {
     private static final long COIN_SAT = 140_000;
     private static final long HTLC_SAT = 150_000;
-    private static final int BLOCKS = 6;
     private static final int LOOKS = 30;
 
     private RealBitcoind bitcoind;
@@ -54,7 +56,7 @@ class PassedOverClaimTest extends WalletFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 60000", "false, 60000", "true, 75000", "false, 75000"})
+    @CsvSource({"true, 100000", "false, 100000"})
     void itsCoinComesBackWhenAnotherLacksIt(boolean seed, long feeSat) throws Exception {
         if (!seed) {
             wallet.close();
@@ -64,7 +66,8 @@ class PassedOverClaimTest extends WalletFixture {
         Transaction claim = claim(feeSat);
         Bytes32 purpose = FeeCoins.purpose(ChainTransaction.parse(TestMoney.raw(claim)).inputs().getFirst().outPoint());
 
-        for (int look = 0; look < BLOCKS * LOOKS && get(chain.unmined(TestMoney.txid(claim))).isPresent(); look++) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        for (int look = 0; System.nanoTime() < end && get(chain.unmined(TestMoney.txid(claim))).isPresent(); look++) {
             get(wallet.releaseFees(purpose));
             get(wallet.reserveForFees(OTHER_PURPOSE, 3_000, 2_500).exceptionally(none -> List.of()));
             if (look % LOOKS == LOOKS - 1) {

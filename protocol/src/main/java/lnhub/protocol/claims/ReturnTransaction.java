@@ -13,18 +13,19 @@ public final class ReturnTransaction {
     }
 
     /**
-     * Without its witnesses, which are the wallet's. Empty when more than half of the coins would go for fees: what
-     * is left could then pay for no claim at that rate.
+     * Without its witnesses, which are the wallet's. Empty when less would be left than it costs itself at that
+     * rate: that could pay for no claim.
      *
      * @param replacedFeeSat of what waits, which is outbid (BIP 125, rules 3 and 4)
      */
     public static Optional<Bytes> of(List<FeeInput> coins, long replacedFeeSat, Bytes script, long feeratePerKw) {
         long weight = TransactionForm.overheadWeight(coins.size(), 1) + TransactionForm.outputWeight(script)
                 + coins.stream().mapToLong(FeeInput::weight).sum();
-        long feeSat = Math.max(Math.ceilDiv(feeratePerKw * weight, 1000),
+        long byRateSat = Math.ceilDiv(feeratePerKw * weight, 1000);
+        long feeSat = Math.max(byRateSat,
                 replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000 + 1);
         long restSat = coins.stream().mapToLong(FeeInput::amountSat).sum() - feeSat;
-        if (restSat < Math.max(feeSat, ShutdownScript.dustThresholdSat(script))) {
+        if (restSat < Math.max(byRateSat, ShutdownScript.dustThresholdSat(script))) {
             return Optional.empty();
         }
         return Optional.of(new TransactionForm(
