@@ -1,6 +1,7 @@
 package lnhub.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import akka.pattern.CircuitBreakerOpenException;
 import ch.qos.logback.classic.Logger;
@@ -68,6 +69,16 @@ class OutageFilterTest {
         assertThat(isTold(new SQLException("disk full"))).isTrue();
         assertThat(isTold(null)).isTrue();
         assertThat(isTold(new CircuitBreakerOpenException(Duration.Zero(), "open"))).isFalse();
+    }
+
+    /** The pool closes a connection that breaks at a commit; Slick then uses it once more, and tells only of that. */
+    @Test
+    void aCommitThatWasUnderWayWhenItWentHasNoStackTrace() throws SQLException {
+        try (HikariDataSource pool = pool("jdbc:h2:mem:broken", true)) {
+            Connection broken = pool.getConnection();
+            broken.close();
+            assertThat(isTold(new IllegalStateException(catchThrowable(() -> broken.setAutoCommit(true))))).isFalse();
+        }
     }
 
     @Test
