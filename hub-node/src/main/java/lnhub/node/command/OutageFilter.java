@@ -60,6 +60,8 @@ public final class OutageFilter extends TurboFilter {
         return switch (why) {
             // A pool that is merely exhausted has connections.
             case SQLTransientConnectionException pool -> text.contains("(total=0,");
+            // The pool's, of one that broke at a commit: Slick uses it once more, and forgets the first failure.
+            case SQLException closed when text.equals("Connection is closed") -> true;
             // The connection has broken, or the server ends or starts (PostgreSQL, "Error Codes").
             case SQLException sql -> String.valueOf(sql.getSQLState()).matches("08...|57P0[123]");
             // The journal's, after ten failures.
