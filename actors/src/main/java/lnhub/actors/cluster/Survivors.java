@@ -207,11 +207,13 @@ public final class Survivors extends DowningProvider {
                         // It leaves, and knows no members any more: who stays is for them to say.
                         return new Answer(Set.of(), true);
                     }
-                    if (CoordinatedShutdown.get(cluster.system()).getShutdownReason().isPresent()) {
-                        // It ends anyway, and would take those with it that stay. Alone it has nobody to wait for.
-                        return new Answer(Set.of(), others.isEmpty() || side.size() > 1);
-                    }
                     String id = cluster.system().settings().config().getString(PROCESS_ID);
+                    if (CoordinatedShutdown.get(cluster.system()).getShutdownReason().isPresent()) {
+                        // It ends anyway, and would take those with it that stay. Alone, or struck off, it has nobody
+                        // to wait for.
+                        return new Answer(Set.of(), others.isEmpty() || side.size() > 1
+                                && new Processes(tables).all().stream().anyMatch(row -> row.id().equals(id)));
+                    }
                     return new Answer(others, new Processes(tables).goOnWith(id,
                             side.stream().map(Address::toString).collect(Collectors.toSet())));
                 } catch (SQLException failed) {
