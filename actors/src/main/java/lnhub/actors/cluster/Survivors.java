@@ -120,6 +120,9 @@ public final class Survivors extends DowningProvider {
             Set<Address> now = lost(members());
             boolean wasAway = wasAway();
             lookedNanos = System.nanoTime();
+            if (!wasAway) {
+                giveUpThoseThatLeft();
+            }
             if (wasAway || !now.equals(lost)) {
                 if (!wasAway) {
                     count(now);
@@ -138,6 +141,16 @@ public final class Survivors extends DowningProvider {
                 getContext().pipeToSelf(ask(), (answer, failed) -> failed == null ? answer : failed);
             }
             return this;
+        }
+
+        /**
+         * Akka removes them itself, unless one has said at last that it does not reach another: that counts until it is
+         * given up, and until then nobody is removed or let in. They end anyway, so the database is not asked.
+         */
+        private void giveUpThoseThatLeft() {
+            StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                    .filter(member -> member.status() == MemberStatus.exiting()).map(Member::address)
+                    .filter(member -> !cluster.failureDetector().isAvailable(member)).forEach(cluster::down);
         }
 
         /** Those that may host anything, this one too, the lowest address first. */
