@@ -1,5 +1,6 @@
 <configuration>
   <turboFilter class="lnhub.node.command.OutageFilter"/>
+  <turboFilter class="lnhub.node.command.FenceFilter"/>
   <!-- Standard error: what a command answers goes to standard output. -->
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

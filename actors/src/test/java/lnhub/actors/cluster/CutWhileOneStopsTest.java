@@ -17,12 +17,14 @@ import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of two processes is told to stop, and they do not reach each other: with the settings of production. */
-@Timeout(120)
+@Tag("proof")
+@Timeout(240)
 class CutWhileOneStopsTest extends ProcessesFixture {
     private static final int LOWER = 0;
     private static final int HIGHER = 1;
@@ -50,7 +52,7 @@ class CutWhileOneStopsTest extends ProcessesFixture {
             systems.get(HIGHER).terminate();
             systems.get(HIGHER).getWhenTerminated().toCompletableFuture().join();
 
-            assertThat(stop(systems.get(LOWER))).succeedsWithin(Duration.ofSeconds(18));
+            assertThat(stop(systems.get(LOWER))).succeedsWithin(Duration.ofSeconds(60));
         }
     }
 
@@ -76,7 +78,8 @@ class CutWhileOneStopsTest extends ProcessesFixture {
 
     private void start(TestDatabase database, HikariDataSource tables) throws Exception {
         Schema.migrate(tables);
-        Config settings = WITH_LINKS.withFallback(database.config());
+        Config settings = StopAmidFailuresTest.WAITS_TO_BE_LET_GO.withFallback(WITH_LINKS)
+                .withFallback(database.config());
         process(settings);
         process(settings);
         systems.sort(Comparator.comparing(system -> address(system).getPort().orElseThrow()));

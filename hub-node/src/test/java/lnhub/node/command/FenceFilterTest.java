@@ -1,0 +1,46 @@
+package lnhub.node.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.persistence.typed.internal.JournalFailureException;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import ch.qos.logback.core.read.ListAppender;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
+
+/** An append that comes late is one line; other failures keep their stack traces. */
+class FenceFilterTest {
+
+    private static ILoggingEvent told(Throwable why) {
+        LoggerContext logs = new LoggerContext();
+        logs.setMDCAdapter(new LogbackMDCAdapter());
+        logs.addTurboFilter(new FenceFilter());
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logs.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(lines);
+        logs.getLogger("channel").error("a supervisor saw a failure", why);
+        assertThat(lines.list).hasSize(1);
+        return lines.list.getFirst();
+    }
+
+    @Test
+    void anAppendThatComesLateIsOneLine() {
+        ILoggingEvent line = told(new JournalFailureException("event 7 of channel 1", new SQLException("", "23505")));
+        assertThat(line.getFormattedMessage()).startsWith("another process").endsWith("event 7 of channel 1");
+        assertThat(line.getThrowableProxy()).isNull();
+    }
+
+    @Test
+    void aFullDiskIsNot() {
+        Throwable full = new JournalFailureException("", new SQLException("", "53100"));
+        assertThat(told(full).getThrowableProxy()).isNotNull();
+    }
+
+    @Test
+    void norIsAKeyThatAnotherTableHasAlready() {
+        assertThat(told(new IllegalStateException(new SQLException("", "23505"))).getThrowableProxy()).isNotNull();
+    }
+}
