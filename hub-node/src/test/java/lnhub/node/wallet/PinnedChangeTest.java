@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.chain.Chain;
@@ -24,6 +25,7 @@ import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -41,6 +43,7 @@ class PinnedChangeTest extends WalletFixture {
     private static final Bytes32 NAME = Bytes32.fromHex("b1".repeat(32));
     private static final int MOST_DESCENDANTS = 24;
     private static final long PAID_SAT = 10_000;
+    private static final long PART_SAT = 50_000;
     private static final long FEE_SAT = 200;
 
     private final CompletableFuture<Object> answerToChild = new CompletableFuture<>();
@@ -89,13 +92,49 @@ class PinnedChangeTest extends WalletFixture {
         assertThat(hurried()).isInstanceOf(Published.Accepted.class);
     }
 
-    /** As sendmany makes it. */
+    /** The room for one more child is taken by the operator's, from a part that was split off the change. */
+    @Test
+    void changeIsPaidForBesideAPayeeAfterItsFeeWasRaisedTooLittle() throws Exception {
+        ChainTransaction payment = payment(1, 1);
+        spendInARow(payment.outPoint(0), MOST_DESCENDANTS);
+        assertThat(raise(payment, 1, 500)).isInstanceOf(Published.Accepted.class);
+        assertThat(hurried()).isInstanceOf(Published.Accepted.class);
+    }
+
+    @Test
+    void whatTheOperatorHasPaidForIsNotPaidForAgain() throws Exception {
+        ChainTransaction payment = payment(1, 1);
+        assertThat(raise(payment, 1, 5_000)).isInstanceOf(Published.Accepted.class);
+        Set<OutPoint> own = Set.of(payment.outPoint(1), payment.outPoint(2));
+        ChainTransaction child = get(chain.unconfirmedSpends(own)).getFirst();
+        hurried();
+        assertThat(get(chain.unconfirmedSpends(own))).extracting(ChainTransaction::txid).containsExactly(child.txid());
+    }
+
+    /** As bumpfee does it. */
+    private Published raise(ChainTransaction parent, int index, int feeratePerKw) throws Exception {
+        Bytes child = ChildTransaction.of(parent, index,
+                get(chain.unmined(parent.txid())).orElseThrow().worst(feeratePerKw), feeratePerKw, PART_SAT / 2)
+                .orElseThrow();
+        return get(chain.publishPackage(
+                List.of(parent.raw(), get(wallet.signFeeInputs(child, Optional.of(parent.raw()))))));
+    }
+
     private ChainTransaction payment(int payees) throws Exception {
+        return payment(payees, 0);
+    }
+
+    /** As sendmany makes it, with so many parts split off its change. */
+    private ChainTransaction payment(int payees, int parts) throws Exception {
         deposit(1_000_000);
         OutPoint coin = get(wallet.utxos()).getFirst().output().outPoint();
         get(wallet.lease(NAME, List.of(coin), Integer.MAX_VALUE));
         List<TxOut> outputs = new ArrayList<>(Collections.nCopies(payees, TestMoney.pay(PAID_SAT, FUNDING)));
-        outputs.add(TestMoney.pay(1_000_000 - payees * PAID_SAT - FEE_SAT, wallet.scriptOf(get(wallet.newAddress()))));
+        for (int i = 0; i < parts; i++) {
+            outputs.add(TestMoney.pay(PART_SAT, wallet.scriptOf(get(wallet.newAddress()))));
+        }
+        outputs.add(TestMoney.pay(1_000_000 - payees * PAID_SAT - parts * PART_SAT - FEE_SAT,
+                wallet.scriptOf(get(wallet.newAddress()))));
         Bytes signed = get(wallet.signFeeInputs(
                 TestMoney.raw(new Transaction(2, List.of(TestMoney.input(coin)), outputs, 0)), Optional.empty()));
         ChainTransaction payment = ChainTransaction.parse(signed);
