@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ final class StuckChange {
     private static final Logger LOG = LoggerFactory.getLogger(StuckChange.class);
     /** Times the claim's own fee, at most: a funding with a hundred outputs is not worth any small HTLC. */
     private static final int DEAREST = 10;
+    private static final CompletionStage<Boolean> NO = CompletableFuture.completedStage(false);
 
     private final Chain chain;
     private final BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign;
@@ -50,13 +52,36 @@ final class StuckChange {
      * The largest output that a transaction pays to the wallet.
      *
      * @param alone whether all outputs are the wallet's
+     * @param own   all that could pay for it
      */
-    record Change(ChainTransaction parent, int index, boolean alone) {
+    record Change(ChainTransaction parent, int index, boolean alone, Set<OutPoint> own) {
         static Optional<Change> of(ChainTransaction parent, Predicate<OutPoint> own) {
             int[] all = IntStream.range(0, parent.outputs().size()).filter(i -> own.test(parent.outPoint(i))).toArray();
-            return IntStream.of(all).mapToObj(i -> new Change(parent, i, all.length == parent.outputs().size()))
-                    .filter(change -> FeeCoins.isP2wpkh(change.output().scriptPubkey()))
+            int[] coins = IntStream.of(all).filter(i -> FeeCoins.isP2wpkh(parent.outputs().get(i).scriptPubkey()))
+                    .toArray();
+            Set<OutPoint> outPoints = IntStream.of(coins).mapToObj(parent::outPoint).collect(Collectors.toSet());
+            return IntStream.of(coins)
+                    .mapToObj(i -> new Change(parent, i, all.length == parent.outputs().size(), outPoints))
                     .max(Comparator.comparingLong(Change::sat));
+        }
+
+        /** The output whose child pays most, which may be the operator's; without any, this one. */
+        private Change paying(List<ChainTransaction> spends) {
+            Change best = this;
+            long mostSat = 0;
+            for (ChainTransaction spend : spends) {
+                OutPoint coin = spend.inputs().getFirst().outPoint();
+                Change other = new Change(parent, coin.index(), alone, own);
+                if (own.contains(coin) && other.isParentOrChild(spend) && other.feeSat(spend) > mostSat) {
+                    best = other;
+                    mostSat = other.feeSat(spend);
+                }
+            }
+            return best;
+        }
+
+        private long feeSat(ChainTransaction child) {
+            return sat() - child.outputs().getFirst().amountSat();
         }
 
         private ChainTransaction.Output output() {
@@ -125,15 +150,32 @@ final class StuckChange {
                 .thenComposeAsync(comes -> comes ? CompletableFuture.completedStage(null) : first(left, mostSat));
     }
 
-    /** Whether the next block is likely to have it. */
-    private CompletionStage<Boolean> comes(Change change, long mostSat) {
-        return paid(change).thenCompose(paid -> paid.isEmpty() ? CompletableFuture.completedStage(false)
-                : chain.feeRates().thenCompose(rates -> {
-                    Optional<Bytes> child = ChildTransaction.of(change.parent, change.index, paid.get(),
-                            rates.within(1), Math.min(mostSat, change.sat() / 2));
-                    return child.isPresent() ? publish(change, child.get()) : CompletableFuture.completedStage(
-                            paid.get().feeSat() * 1000 >= rates.within(1) * paid.get().weight());
-                }));
+    /**
+     * Whether the next block is likely to have it. A child that is there is replaced if its output can pay for that: a
+     * second one would pay for the parent all over again, and a payee can leave room for only one.
+     */
+    private CompletionStage<Boolean> comes(Change largest, long mostSat) {
+        long budgetSat = Math.min(mostSat, largest.sat() / 2);
+        return chain.unconfirmedSpends(largest.own).thenCompose(this::childless).thenApply(largest::paying)
+                .thenCompose(change -> payFrom(change, budgetSat, () -> change.index == largest.index ? NO
+                        : payFrom(largest, budgetSat, () -> NO)));
+    }
+
+    /** What pays the estimate may be too little to replace two. */
+    private CompletionStage<List<ChainTransaction>> childless(List<ChainTransaction> all) {
+        return chain.unconfirmedSpends(all.stream().map(tx -> tx.outPoint(0)).collect(Collectors.toSet()))
+                .thenApply(children -> all.stream().filter(tx -> children.stream()
+                        .noneMatch(child -> child.inputSpending(tx.outPoint(0)).isPresent())).toList());
+    }
+
+    private CompletionStage<Boolean> payFrom(Change change, long budgetSat, Supplier<CompletionStage<Boolean>> ifDear) {
+        return paid(change).thenCompose(paid -> paid.isEmpty() ? NO : chain.feeRates().thenCompose(rates -> {
+            if (paid.get().feeSat() * 1000 >= rates.within(1) * paid.get().weight()) {
+                return CompletableFuture.completedStage(true);
+            }
+            return ChildTransaction.of(change.parent, change.index, paid.get(), rates.within(1), budgetSat)
+                    .map(child -> publish(change, child)).orElseGet(ifDear);
+        }));
     }
 
     /** Empty where it is to be left alone. A claim is: it would have to outbid the child when it is raised. */
