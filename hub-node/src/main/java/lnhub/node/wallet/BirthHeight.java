@@ -40,14 +40,21 @@ public final class BirthHeight {
             }
         }
         // Where it is pruned the seed may be older still, and what it was paid until then would never be read.
-        ask(chain.block(old));
+        if (!isBefore(chain, old, earliest) && old > 0) {
+            throw new ChainException(ChainException.Kind.BUSY, "bitcoind has failed to give block " + old
+                    + " that it has now: the seed's birthday is looked for again");
+        }
         return old;
+    }
+
+    private static boolean isBefore(Chain chain, int height, Instant earliest) {
+        return ask(chain.block(height)).filter(block -> Instant.ofEpochSecond(block.timeSeconds()).isBefore(earliest))
+                .isPresent();
     }
 
     private static boolean isSince(Chain chain, int height, Instant earliest) {
         try {
-            return ask(chain.block(height)).filter(block ->
-                    Instant.ofEpochSecond(block.timeSeconds()).isBefore(earliest)).isEmpty();
+            return !isBefore(chain, height, earliest);
         } catch (ChainException failed) {
             if (failed.kind() != ChainException.Kind.UNKNOWN_BLOCK) {
                 throw failed;

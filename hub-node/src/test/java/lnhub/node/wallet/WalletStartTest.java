@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Subscription;
@@ -154,9 +156,23 @@ class WalletStartTest {
         assertThatThrownBy(() -> BirthHeight.of(prunedBelow(120), now)).hasMessage("pruned");
     }
 
+    @Test
+    void aBlockThatCouldNotBeReadOnceIsNoBirthday() {
+        now = FIRST.plus(Duration.ofDays(10));
+        regtest.generate(70, TestMoney.SCRIPT);
+        AtomicBoolean first = new AtomicBoolean(true);
+        Chain failing = lacking(height -> first.getAndSet(false));
+        assertThatThrownBy(() -> BirthHeight.of(failing, now)).hasMessageContaining("looked for again");
+        assertThat(BirthHeight.of(failing, now)).isEqualTo(101);
+    }
+
     private Chain prunedBelow(int height) {
+        return lacking(asked -> asked < height);
+    }
+
+    private Chain lacking(IntPredicate isMissing) {
         InvocationHandler pruning = (proxy, method, arguments) ->
-                method.getName().equals("block") && (Integer) arguments[0] < height
+                method.getName().equals("block") && isMissing.test((Integer) arguments[0])
                         ? CompletableFuture.failedFuture(
                                 new ChainException(ChainException.Kind.UNKNOWN_BLOCK, "pruned"))
                         : method.invoke(chain, arguments);
