@@ -78,6 +78,18 @@ class GivenUpAfterTheQuestionTest {
         askUntilItComesBack();
     }
 
+    /** Outbidding it would leave too little to make it again when fees have fallen. */
+    @Test
+    void whatHasFallenBehindStaysWhereItPaysMostOfItsCoin() throws InterruptedException {
+        paid = new Unconfirmed(35_000, 210_000);
+        for (int block = 0; block < 3; block++) {
+            stuck.givenBack(FeeCoins.purpose(ANCHOR));
+            stuck.bringBack(Bytes32.ZEROES, 20_000, 10_000, idle);
+            assertThat(published.poll(200, TimeUnit.MILLISECONDS)).as("what outbids it").isNull();
+            stuck.newBlock();
+        }
+    }
+
     private void askUntilItComesBack() throws InterruptedException {
         Bytes back = null;
         for (int look = 0; look < 3_000 && back == null; look++) {
