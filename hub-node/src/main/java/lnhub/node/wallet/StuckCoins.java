@@ -160,8 +160,8 @@ final class StuckCoins {
                     .filter(paid -> !own.isEmpty() && (isIdle || givenUp))
                     // What pays enough and is in no block may have a rival that only the miners see.
                     .filter(paid -> isBehind(paid, rates.within(1)) || givenUp && passedOver.contains(stuck.txid()))
-                    .map(paid -> cheapestFirst(coins, paid.alone().feeSat(), own.getFirst().scriptPubkey(),
-                            rates.within(1))).orElse(List.of()))
+                    .map(paid -> cheapestFirst(coins, paid, own.getFirst().scriptPubkey(), rates.within(1)))
+                    .orElse(List.of()))
                     // Anybody's coin looks like ours. Not under our lock, as with signing.
                     .thenComposeAsync(better -> better.isEmpty() ? CompletableFuture.completedStage(better)
                             : areOwn.apply(own).thenApply(so -> so ? better : List.<Bytes>of()));
@@ -172,10 +172,13 @@ final class StuckCoins {
      * One coin replaces the transaction, and then its others are free for nothing. More are spent only where that one
      * cannot pay, or where descendants are to be outbid too.
      */
-    private static List<Bytes> cheapestFirst(List<FeeInput> coins, long replacedFeeSat, Bytes script, int perKw) {
+    private static List<Bytes> cheapestFirst(List<FeeInput> coins, Unmined waiting, Bytes script, int perKw) {
+        long feeSat = waiting.alone().feeSat();
         return IntStream.iterate(1, count -> count < 2 * coins.size(), count -> 2 * count)
                 .mapToObj(count -> coins.subList(0, Math.min(count, coins.size())))
-                .flatMap(some -> ReturnTransaction.of(some, replacedFeeSat, script, perKw).stream()).toList();
+                .map(some -> isBehind(waiting, perKw) ? ReturnTransaction.of(some, feeSat, script, perKw)
+                        : ReturnTransaction.ofPinned(some, feeSat, script, perKw))
+                .flatMap(Optional::stream).toList();
     }
 
     private static boolean isBehind(Unmined waiting, int feeratePerKw) {

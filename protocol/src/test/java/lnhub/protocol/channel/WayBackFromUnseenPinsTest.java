@@ -45,7 +45,7 @@ class WayBackFromUnseenPinsTest {
         List<PublishedClaim> held = holdingCoins();
         long heldSat = held.stream().flatMap(claim -> claim.coins().stream()).mapToLong(coin -> coin.amountSat()).sum();
         assertThat(heldSat).as("all of the wallet").isGreaterThan(COINS * coinSat - 20_000);
-        assertThat(held.stream().filter(claim -> ReturnTransaction.of(claim.coins(), claim.feeSat(),
+        assertThat(held.stream().filter(claim -> ReturnTransaction.ofPinned(claim.coins(), claim.feeSat(),
                 hub.end.node.coinScript(), PER_KW).isPresent()).count())
                 .as("claims that the wallet would replace, of those that pay %s",
                         held.stream().map(PublishedClaim::feeSat).toList()).isPositive();
