@@ -18,6 +18,11 @@ import lnhub.protocol.units.Bytes32;
 public final class CoinTurns {
     /** Times the estimate for the next block: what has had to rise so far waits for no fee. */
     private static final long IN_VAIN = 4;
+    /**
+     * What has expired counts for one part in so many when it lacks coins. It may be pinned as well: with all of its
+     * worth each further HTLC of the peer's choosing would have the fee of the one before it paid.
+     */
+    private static final long EXPIRED_SHARE = 10;
 
     /** What a request for coins is for. */
     public enum Need {
@@ -33,7 +38,7 @@ public final class CoinTurns {
         OTHER
     }
 
-    /** @param ofAll whether it has got no coin at all */
+    /** @param ofAll whether it is due and has got no coin at all */
     private record Lack(long worthSat, int height, boolean ofAll) {
     }
 
@@ -72,17 +77,20 @@ public final class CoinTurns {
     /** Whether the wallet is not asked now. The channel repeats its request every few seconds. */
     public synchronized boolean mustWait(Effect.ReserveCoins request, int height) {
         lacks.values().removeIf(lack -> Math.abs(height - lack.height) > 1);
-        return lacks.values().stream().filter(lack -> lack.worthSat > request.worthSat())
+        return lacks.entrySet().stream().filter(lack -> !lack.getKey().equals(request.purpose()))
+                .map(Map.Entry::getValue).filter(lack -> lack.worthSat > request.worthSat())
                 .anyMatch(lack -> request.need() == Need.OVERDUE || request.need() == Need.EXPIRED && lack.ofAll);
     }
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
     public synchronized void answered(Effect.ReserveCoins request, List<FeeInput> given, int height) {
-        if (request.need() == Need.DUE
-                && !FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
+        if (request.need() == Need.OTHER
+                || FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
+            lacks.remove(request.purpose());
+        } else if (request.need() == Need.DUE) {
             lacks.put(request.purpose(), new Lack(request.worthSat(), height, given.isEmpty()));
         } else {
-            lacks.remove(request.purpose());
+            lacks.put(request.purpose(), new Lack(request.worthSat() / EXPIRED_SHARE, height, false));
         }
     }
 }
