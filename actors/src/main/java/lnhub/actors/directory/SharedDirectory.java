@@ -181,19 +181,21 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
         Set<ActorRef<DirectoryMessage>> all = new HashSet<>(listing.getAllServiceInstances(KEY));
         all.remove(getContext().getSelf());
         for (ActorRef<DirectoryMessage> other : all) {
-            members.computeIfAbsent(other, ref -> {
-                getContext().watch(ref);
-                return new OtherMember(ref, getContext().getSelf(), channels.remote(), System::nanoTime);
-            }).reachable(listing.getServiceInstances(KEY).contains(other));
+            members.computeIfAbsent(other,
+                    ref -> new OtherMember(ref, getContext().getSelf(), channels.remote(), System::nanoTime))
+                    .reachable(listing.getServiceInstances(KEY).contains(other));
         }
         List<ActorRef<DirectoryMessage>> gone = new ArrayList<>(members.keySet());
         gone.removeAll(all);
         gone.forEach(this::removed);
     }
 
+    /**
+     * Akka says so also of one that is not let in yet, if a former member had its address. A listener asks again then;
+     * but who is a member only the listing says, which may not come again.
+     */
     private Behavior<DirectoryMessage> terminated(Terminated gone) {
         ActorRef<DirectoryMessage> ref = gone.getRef().unsafeUpcast();
-        removed(ref);
         if (listeners.remove(ref) && listeners.isEmpty()) {
             channels.share(false);
             told.clear();
