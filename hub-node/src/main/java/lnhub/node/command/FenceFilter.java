@@ -9,8 +9,9 @@ import java.sql.SQLException;
 import org.slf4j.Marker;
 
 /**
- * Makes one line of an append that the journal has refused because another process was first. That is the fence at
- * work after a freeze or a partition, and Akka tells of it as an error with a stack trace. Named in logback.xml.
+ * Makes one line of an append that the journal has refused: another process was first, or the event before it is lost.
+ * That is the fence at work after a freeze, a partition or a failover, and Akka tells of it as an error with a stack
+ * trace. Named in logback.xml.
  */
 public final class FenceFilter extends TurboFilter {
     private static final String UNIQUE_VIOLATION = "23505";
@@ -22,8 +23,9 @@ public final class FenceFilter extends TurboFilter {
                 && arguments[arguments.length - 1] instanceof Throwable last ? last : thrown;
         if (why instanceof JournalFailureException && why.getCause() instanceof SQLException refused
                 && UNIQUE_VIOLATION.equals(refused.getSQLState())) {
-            logger.getLoggerContext().getLogger(FenceFilter.class).warn("another process has written first, so nothing"
-                    + " was sent, and the journal is read again: {}", why.getMessage());
+            logger.getLoggerContext().getLogger(FenceFilter.class).warn("the journal is not where this process left it,"
+                    + " so nothing was sent, and it is read again: {}: {}", why.getMessage(),
+                    String.valueOf(refused.getMessage()).lines().findFirst().orElse(""));
             return FilterReply.DENY;
         }
         return FilterReply.NEUTRAL;

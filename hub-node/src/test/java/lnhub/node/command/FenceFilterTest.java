@@ -28,8 +28,8 @@ class FenceFilterTest {
 
     @Test
     void anAppendThatComesLateIsOneLine() {
-        ILoggingEvent line = told(new JournalFailureException("event 7 of channel 1", new SQLException("", "23505")));
-        assertThat(line.getFormattedMessage()).startsWith("another process").endsWith("event 7 of channel 1");
+        ILoggingEvent line = told(new JournalFailureException("event 7", new SQLException("taken\nmore", "23505")));
+        assertThat(line.getFormattedMessage()).startsWith("the journal is not where").endsWith("event 7: taken");
         assertThat(line.getThrowableProxy()).isNull();
     }
 

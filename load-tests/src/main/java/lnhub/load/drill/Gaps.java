@@ -23,6 +23,7 @@ final class Gaps implements Flood.Onlooker {
     private final LongSupplier clock;
     private final Map<SyntheticChannel, Track> tracks = new HashMap<>();
     private final List<Silence> silences = new ArrayList<>();
+    private long longestPaymentNanos;
 
     /** From good to bad. A channel that was down or touched is in doubt until a payment has settled over it. */
     private enum Health { WELL, TOUCHED, BACK, DOWN }
@@ -103,6 +104,7 @@ final class Gaps implements Flood.Onlooker {
     synchronized void begin(Collection<SyntheticChannel> channels) {
         long nowNanos = clock.getAsLong();
         silences.clear();
+        longestPaymentNanos = 0;
         channels.stream().map(this::track).forEach(track -> {
             track.settledNanos = nowNanos;
             track.lookedNanos = nowNanos;
@@ -135,6 +137,7 @@ final class Gaps implements Flood.Onlooker {
     @Override
     public synchronized void ended(Flood.Wish wish, List<SyntheticChannel> settledOver) {
         long nowNanos = clock.getAsLong();
+        longestPaymentNanos = Math.max(longestPaymentNanos, nowNanos - wish.dueNanos());
         List<Track> wanted = List.of(track(wish.from()), track(wish.to()));
         wanted.forEach(track -> track.look(nowNanos));
         settledOver.forEach(channel -> track(channel).look(nowNanos));
@@ -160,6 +163,11 @@ final class Gaps implements Flood.Onlooker {
         if (track.health != Health.DOWN) {
             track.stillNanos = 0;
         }
+    }
+
+    /** With its retries. No gap shows where only some pairs of channels do not reach each other. */
+    synchronized double longestPaymentMs() {
+        return longestPaymentNanos / 1e6;
     }
 
     /** How many channels have settled nothing since then. */

@@ -140,9 +140,10 @@ final class Stage {
                 .toList();
         DrillReport.Spread gap = disturbance.ofAll(Longest::gapNanos);
         return new DrillReport.Act(action.toString(), timeline.seconds(), payments.settled() - settled,
-                payments.retried() - retried, payments.unpaid() - failed, gap.p50Ms(), gap.p99Ms(), gap.maxMs(),
-                disturbance.ofAll(Longest::standstillNanos), disturbance.elsewhere(Longest::gapNanos),
-                disturbance.elsewhere(Longest::standstillNanos), timeline.steps(logs));
+                payments.retried() - retried, payments.unpaid() - failed, gaps.longestPaymentMs(), gap.p50Ms(),
+                gap.p99Ms(), gap.maxMs(), disturbance.ofAll(Longest::standstillNanos),
+                disturbance.elsewhere(Longest::gapNanos), disturbance.elsewhere(Longest::standstillNanos),
+                timeline.steps(logs));
     }
 
     /** Until a payment has settled over every channel that is not over yet now. @param means for the timeline */

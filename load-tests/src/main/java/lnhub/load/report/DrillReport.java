@@ -21,21 +21,22 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
      * @param seconds until the next one
      * @param retried payments whose first attempt did not get through
      * @param failed payments that have failed beyond their retries
+     * @param longestPaymentMs of those that have ended, with its retries
      * @param gapP50Ms of all channels' longest times in which no payment over them settled; the others the same
      * @param standstill the part of a gap in which a channel was down, or a payment waited for it: without the time in
      *     which nobody asked for it, or only payments whose other channel was worse off
      * @param gapElsewhere of the channels whose host and whose peer's connection were on processes that were not
      *     touched; none when it happens to the database
      */
-    public record Act(String action, double seconds, long settled, long retried, long failed, double gapP50Ms,
-            double gapP99Ms, double gapMaxMs, Spread standstill, Spread gapElsewhere, Spread standstillElsewhere,
-            List<Step> timeline) {
+    public record Act(String action, double seconds, long settled, long retried, long failed, double longestPaymentMs,
+            double gapP50Ms, double gapP99Ms, double gapMaxMs, Spread standstill, Spread gapElsewhere,
+            Spread standstillElsewhere, List<Step> timeline) {
 
         private String rows() {
             Spread gap = new Spread(standstill.channels, gapP50Ms, gapP99Ms, gapMaxMs);
-            return row(action, standstill, gap) + String.format(Locale.ROOT, " %,9d %,8d %,7d%n", settled, retried,
-                    failed) + (gapElsewhere.channels == 0 ? "" : row("  elsewhere", standstillElsewhere, gapElsewhere)
-                    + System.lineSeparator());
+            return row(action, standstill, gap) + String.format(Locale.ROOT, " %,9d %,8d %,7d %8.2f%n", settled,
+                    retried, failed, longestPaymentMs / 1000) + (gapElsewhere.channels == 0 ? ""
+                    : row("  elsewhere", standstillElsewhere, gapElsewhere) + System.lineSeparator());
         }
 
         private static String row(String name, Spread standstill, Spread gap) {
@@ -76,7 +77,7 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
         text.append("""
 
                 in seconds              stood still            no payment settled     payments
-                             channels      p50    p99   most      p50    p99   most   settled  retried  failed
+                             channels      p50    p99   most      p50    p99   most   settled  retried  failed  longest
                 """);
         actions.forEach(act -> text.append(act.rows()));
         return text.append(String.format(Locale.ROOT, """

@@ -80,6 +80,21 @@ class DisturbanceTest {
     }
 
     @Test
+    void whereOnlyOnePairDoesNotGetThroughTheLongestPaymentShowsIt() {
+        touch(1);
+        Wish refused = send(HOSTED, FAR);
+        for (int second = 0; second < 60; second++) {
+            pass(1_000);
+            settle(send(HOSTED, CONNECTED));
+            settle(send(FARTHER, FAR));
+        }
+        settle(refused);
+        disturbance.turn(places);
+        assertThat(disturbance.ofAll(Longest::gapNanos).maxMs()).isEqualTo(1_000);
+        assertThat(gaps.longestPaymentMs()).isEqualTo(60_000);
+    }
+
+    @Test
     void aPaymentWaitsForTheChannelThatIsWorseOff() {
         touch(1);
         pass(500);
