@@ -38,8 +38,12 @@ public final class CoinTurns {
         OTHER
     }
 
-    /** @param ofAll whether it is due and has got no coin at all */
-    private record Lack(long worthSat, int height, boolean ofAll) {
+    /**
+     * @param belowSat only claims that take less yield to it: a larger one may be about to outbid its pin, and would
+     *                 never get a coin again
+     * @param ofAll    whether it is due and has got no coin at all
+     */
+    private record Lack(long worthSat, long belowSat, int height, boolean ofAll) {
     }
 
     /** Only those of this block and the last: who still lacks a coin has asked again. */
@@ -78,7 +82,8 @@ public final class CoinTurns {
     public synchronized boolean mustWait(Effect.ReserveCoins request, int height) {
         lacks.values().removeIf(lack -> Math.abs(height - lack.height) > 1);
         return lacks.entrySet().stream().filter(lack -> !lack.getKey().equals(request.purpose()))
-                .map(Map.Entry::getValue).filter(lack -> lack.worthSat > request.worthSat())
+                .map(Map.Entry::getValue)
+                .filter(lack -> lack.worthSat > request.worthSat() && lack.belowSat > request.sumSat())
                 .anyMatch(lack -> request.need() == Need.OVERDUE || request.need() == Need.EXPIRED && lack.ofAll);
     }
 
@@ -88,9 +93,9 @@ public final class CoinTurns {
                 || FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
             lacks.remove(request.purpose());
         } else if (request.need() == Need.DUE) {
-            lacks.put(request.purpose(), new Lack(request.worthSat(), height, given.isEmpty()));
+            lacks.put(request.purpose(), new Lack(request.worthSat(), Long.MAX_VALUE, height, given.isEmpty()));
         } else {
-            lacks.put(request.purpose(), new Lack(request.worthSat() / EXPIRED_SHARE, height, false));
+            lacks.put(request.purpose(), new Lack(request.worthSat() / EXPIRED_SHARE, request.sumSat(), height, false));
         }
     }
 }

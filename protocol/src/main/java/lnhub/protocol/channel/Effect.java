@@ -118,10 +118,14 @@ public sealed interface Effect {
      * not suffice.
      *
      * @param amountSat what they must be worth after the fee for spending them
-     * @param worthSat of the HTLCs that are due, or have expired
+     * @param worthSat of the HTLCs that are due, or have expired; of what looks pinned only its fee
+     * @param sumSat of all that it takes
      */
-    record ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat)
-            implements Unbinding {
+    record ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat,
+            long sumSat) implements Unbinding {
+        public ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat) {
+            this(purpose, amountSat, feeratePerKw, need, worthSat, worthSat);
+        }
     }
 
     /** Ask the wallet where it is paid, and look again at what can be claimed once it has said so. */
