@@ -196,8 +196,6 @@ public final class NodeActors {
         startChannels(channelServices());
         // It wakes channels, which must be known to sharding by then.
         startDirectoryLog();
-        new OverduePayments(system, ledger.paid(), payments, settings.clock())
-                .wakeEvery(settings.tick().multipliedBy(TICKS_UNTIL_MISSED));
         InterruptedOpenings.release(system, tables, outside.wallet(), OPEN_WITHIN);
         shareWallet();
     }
@@ -239,7 +237,9 @@ public final class NodeActors {
         ActorRef<DirectoryLog.Message> log = system.systemActorOf(DirectoryLog.create(tables, outside.chain(),
                 outside.view(), closingListeners, this::signer, wake, DIRECTORY_RETRY), "directory-log", BLOCKING);
         directory.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
-        MissingChannels.wake(system, tables, directory, wake, settings.tick().multipliedBy(TICKS_UNTIL_MISSED));
+        Duration pause = settings.tick().multipliedBy(TICKS_UNTIL_MISSED);
+        MissingChannels.wake(system, tables, directory, wake, pause);
+        new OverduePayments(system, ledger.paid(), payments, settings.clock()).wakeEvery(pause);
     }
 
     private ActorRef<ChainWatcher.Message> chainWatcher() {

@@ -45,25 +45,27 @@ public record DataLost(Funded funded, String reason) implements Live {
             // We do not publish it any more: only the peer could close the channel, and may have forgotten it.
             case Command.FundingFound found when !found.published() -> Decision.of(link, funded.fundingTx()
                     .map(Effect.ReleaseFunding::new).stream().toArray(Effect.Unbinding[]::new));
-            case Command.PayDebts debts -> {
-                DecisionDraft draft = new DecisionDraft(link);
-                if (link.phase() != Link.Phase.DOWN && link.chain().spend().isEmpty()
-                        && !link.patience().isRebuffed(context.nowMs())) {
-                    // A peer that was told nothing since it connected may need both.
-                    link.patience().rebuff().ifPresent(before -> draft.effect(
-                            new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer()))));
-                    draft.effect(new Effect.Send(request()));
-                }
-                draft.effect(Live.watch(funded));
-                // Not only with the next block: from then on the wallet may publish it, for a claim that lacks coins.
-                if (link.chain().unfunded() && funded.fundingTx().isPresent()) {
-                    draft.effect(new Effect.FindFunding(funded.params().funding()));
-                }
-                Forwarding.repeatDebts(this, draft, context);
-                yield draft.decision();
-            }
+            case Command.PayDebts debts -> askAgain(link, context);
             default -> Live.super.decide(command, link, context);
         };
+    }
+
+    private Decision askAgain(Link link, Context context) {
+        DecisionDraft draft = new DecisionDraft(link);
+        if (link.phase() != Link.Phase.DOWN && link.chain().spend().isEmpty()
+                && !link.patience().isRebuffed(context.nowMs())) {
+            // A peer that was told nothing since it connected may need both.
+            link.patience().rebuff().ifPresent(before -> draft.effect(
+                    new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer()))));
+            draft.effect(new Effect.Send(request()));
+        }
+        draft.effect(Live.watch(funded));
+        // Not only with the next block: from then on the wallet may publish it, for a claim that lacks coins.
+        if (link.chain().unfunded() && funded.fundingTx().isPresent()) {
+            draft.effect(new Effect.FindFunding(funded.params().funding()));
+        }
+        Forwarding.repeatDebts(this, draft, context);
+        return draft.decision();
     }
 
     /**
