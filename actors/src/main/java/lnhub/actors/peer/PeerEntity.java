@@ -213,6 +213,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             return;
         }
         context.unwatch(gone.connection());
+        // It may live: Akka calls a process dead that is back at its address and not yet known here to be let in.
+        tell(new ConnectionCommand.Close(gone.why()));
         current = Optional.empty();
         opening.values().forEach(ref -> channel(ref, new ChannelCommand.PeerDisconnected(gone.connection())));
         state.channels().keySet().forEach(ref -> channel(ref, new ChannelCommand.PeerDisconnected(gone.connection())));
@@ -224,9 +226,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private void disconnect(PeerState state, PeerCommand.Disconnect end) {
         current.map(PeerCommand.Connected::connection).ifPresentOrElse(connection -> {
             replaced = Optional.of(connection);
-            connection.tell(new ConnectionCommand.Close("the operator has ended it"));
             dialler.rest();
-            disconnected(state, new PeerCommand.Disconnected(connection, ""));
+            disconnected(state, new PeerCommand.Disconnected(connection, "the operator has ended it"));
             end.replyTo().tell(new PeerCommand.Answer.Done());
         }, () -> end.replyTo().tell(new PeerCommand.Answer.Failure("it is not connected")));
     }
