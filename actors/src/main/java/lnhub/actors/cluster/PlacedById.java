@@ -18,7 +18,7 @@ public final class PlacedById<M> extends ShardingMessageExtractor<ShardingEnvelo
 
     private final int shards;
 
-    private PlacedById(int shards) {
+    PlacedById(int shards) {
         this.shards = shards;
     }
 

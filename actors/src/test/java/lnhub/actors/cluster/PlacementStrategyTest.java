@@ -56,6 +56,7 @@ class PlacementStrategyTest {
     private static final EntityTypeKey<Where> PEER = EntityTypeKey.create(Where.class, "peer");
     private static final EntityTypeKey<Where> CHANNEL = EntityTypeKey.create(Where.class, "channel");
     private static final int PEERS = 40;
+    private static final int SHARDS = 64;
 
     private final List<ActorSystem<Void>> systems = new ArrayList<>();
 
@@ -129,6 +130,17 @@ class PlacementStrategyTest {
                 }
             }
         } while (!apart.isEmpty() || used.size() != processes);
+    }
+
+    /** A move that a process's end cuts short leaves a peer and its channels apart for as long as that is missed. */
+    private void awaitNothingLeftToMove() throws Exception {
+        Placement placement = Placement.of(systems.stream().map(one -> Cluster.get(one).selfMember().address())
+                .map(Address::toString).collect(Collectors.toSet()), SHARDS);
+        for (int n = 0; n < PEERS; n++) {
+            String id = peer(n).toHex();
+            String host = placement.host(Integer.parseInt(new PlacedById<Where>(SHARDS).shardId(id)));
+            TestClusters.await(() -> where(systems.getFirst(), PEER, id).equals(host));
+        }
     }
 
     @Test
@@ -227,11 +239,12 @@ class PlacementStrategyTest {
 
     @Tag("proof")
     @Test
-    void aChannelLivesWhereItsPeerLivesWhoeverComesAndGoes() {
+    void aChannelLivesWhereItsPeerLivesWhoeverComesAndGoes() throws Exception {
         start();
         awaitTogetherOn(1);
         start();
         start();
+        awaitNothingLeftToMove();
         awaitTogetherOn(3);
         ActorSystem<Void> killed = systems.removeLast();
         killed.terminate();
