@@ -4,15 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ReturnTransaction;
-import lnhub.protocol.transactions.CommitmentFormat;
-import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,20 +15,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Expired HTLCs of the hub, Bob, are pinned where only the miners see it. Its own mempool has their claims, which have
  * risen to half of their worth: the wallet gets a coin back only by outbidding one, and that is really paid.
  */
-class WayBackFromUnseenPinsTest {
-    private static final int FIRST_EXPIRY = TestNode.HEIGHT + 20;
+class WayBackFromUnseenPinsTest extends PinnedHtlcsFixture {
     private static final int PREIMAGE = FIRST_EXPIRY + 30;
     private static final int EXPIRY = PREIMAGE + 40;
     private static final int COINS = 5;
     private static final int PINNED = 6;
     private static final long PINNED_SAT = 150_000;
-    private static final int PER_KW = 2_500;
     /** More than any claim may pay. */
     private static final long PIN_SAT = 100_000;
-
-    private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
-    private ChainedPair chained;
-    private ChainEnd hub;
 
     @ParameterizedTest
     @ValueSource(longs = {1_000_000, 140_000})
@@ -75,37 +63,14 @@ class WayBackFromUnseenPinsTest {
     }
 
     private void closeWith(long coinSat, long dueSat) {
-        chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(COINS, coinSat, true),
-                ChannelPolicy.DEFAULT);
-        hub = chained.bob;
-        hub.takesTurns = true;
-        Pair pair = chained.pair;
-        pair.hold = true;
+        Pair pair = openWith(COINS, coinSat);
         pair.pay(pair.alice, 1, dueSat * 1000, EXPIRY);
         IntStream.range(0, PINNED).forEach(id -> pair.pay(pair.bob, id + 2, PINNED_SAT * 1000, FIRST_EXPIRY + id));
-        pair.exchange();
-        pair.disconnect();
-        chained.alice.mute = true;
-        hub.end.node.feeratePerKw = PER_KW;
-        ledger.fullBelowPerKw = PER_KW * 3L / 4;
-        hub.tell(new Command.ForceClose("test"));
-        chained.mine(FIRST_EXPIRY - 1 - ledger.height());
-        assertThat(chained.spender()).as("the commitment").isPresent();
+        close();
     }
 
     private void pin() {
-        IntStream.range(0, PINNED).forEach(id -> chained.alice.tell(
-                new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 2)), Optional.empty())));
-        List<OutPoint> outputs = open(Claim.Kind.HTLC_TIMEOUT).stream().map(Claim::outPoint).toList();
-        Bytes pin = chained.rival(chained.alice, outputs, 2 * PIN_SAT, PIN_SAT);
-        assertThat(ledger.publish(List.of(pin))).isEmpty();
-        ledger.pin(Set.of(ChainTransaction.parse(pin).txid()));
-        hub.hearsRefusals = false;
+        pin(2, PINNED, PIN_SAT, false);
         chained.mine(PREIMAGE - ledger.height());
-    }
-
-    private List<Claim> open(Claim.Kind kind) {
-        return ChainClaims.of((OnChain) hub.end.state(), hub.end.node.signer(hub.end.ref)).orElseThrow().open()
-                .stream().filter(claim -> claim.kind() == kind).toList();
     }
 }
