@@ -45,6 +45,8 @@ final class FakeChain implements Chain {
     final List<ChainTransaction> children = new CopyOnWriteArrayList<>();
     /** What becomes of what is published. */
     volatile Published verdict = new Published.Accepted();
+    /** Ends when the answer to that may be given. */
+    volatile CompletionStage<Void> judged = CompletableFuture.completedFuture(null);
 
     FakeChain with(int height, ChainTransaction... transactions) {
         blocks.put(height, new Block(height, TestStates.bytes32(height % 100), TestStates.bytes32(1), 1_700_000_000L
@@ -111,7 +113,7 @@ final class FakeChain implements Chain {
     @Override
     public CompletionStage<Published> publishPackage(List<Bytes> parentThenChild) {
         published.addAll(parentThenChild);
-        return answer(verdict);
+        return judged.thenCompose(now -> answer(verdict));
     }
 
     @Override

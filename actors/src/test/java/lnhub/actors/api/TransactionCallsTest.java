@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Refused.Code;
@@ -203,6 +205,28 @@ class TransactionCallsTest {
         raised(second.outPoint(0), second.outputs().getFirst().amountSat(), 30_000);
     }
 
+    /** A program names all unconfirmed coins at once, and bitcoind has not taken the first child yet. */
+    @Test
+    void whatAChildIsAboutToPayForIsNotPaidForAgainFromAnotherOutput() throws Exception {
+        ChainTransaction parent = withTwoOutputs();
+        CompletableFuture<Void> taken = new CompletableFuture<>();
+        hub.chain.judged = taken;
+        haveOnly(parent.outPoint(0));
+        CompletionStage<Bytes32> first = transactions.raiseFee(raise(parent.outPoint(0), 25_000, 0));
+        hub.channel.awaitAssert(Duration.ofMinutes(1), () -> assertThat(hub.chain.published).hasSize(2));
+        ChainTransaction child = ChainTransaction.parse(hub.chain.published.getLast());
+        haveOnly(parent.outPoint(1));
+        CompletionStage<Bytes32> second = transactions.raiseFee(raise(parent.outPoint(1), 25_000, 0));
+        // It reads the list twice before it asks the mempool.
+        hub.awaitWritten();
+        hub.awaitWritten();
+        waits(child, 100_000);
+        taken.complete(null);
+
+        assertRefused(second, Code.FAILED_PRECONDITION, TestHub.get(first).reversed() + " pays for it already");
+        assertThat(hub.chain.published).hasSize(2);
+    }
+
     private ChainTransaction withTwoOutputs() throws Exception {
         String output = "a086010000000000" + "16" + TestStates.CLOSE_SCRIPT.toHex();
         Bytes raw = Bytes.fromHex(RAW.toHex().replace("01" + output, "02" + output + output));
@@ -218,7 +242,11 @@ class TransactionCallsTest {
     private ChainTransaction raised(OutPoint coin, long sat, int feerate) throws Exception {
         haveOnly(coin);
         TestHub.get(transactions.raiseFee(raise(coin, feerate, 0)));
-        ChainTransaction child = ChainTransaction.parse(hub.chain.published.getLast());
+        return waits(ChainTransaction.parse(hub.chain.published.getLast()), sat);
+    }
+
+    private ChainTransaction waits(ChainTransaction child, long sat) throws Exception {
+        OutPoint coin = child.inputs().getFirst().outPoint();
         long feeSat = sat - child.outputs().getFirst().amountSat();
         hub.tables.transactions().put(new WalletTransactions.Row(child.txid(), 0, Bytes32.ZEROES, 1_001, -feeSat,
                 feeSat, false, BitSet.valueOf(new long[] {1}), BitSet.valueOf(new long[] {1}), child.raw()));
