@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.actors.NodeApi.Refused;
@@ -43,6 +44,9 @@ final class TransactionCalls implements TransactionApi {
     private final ApiServices services;
     private final WalletQueries wallet;
     private final JointPayment joint;
+    /** Ends when the fee that was asked for last is raised, or is not: only then the mempool shows what is paid. */
+    private final AtomicReference<CompletionStage<Void>> raising =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
 
     TransactionCalls(ApiServices services, WalletQueries wallet, PsbtApi psbts) {
         this.services = services;
@@ -118,6 +122,15 @@ final class TransactionCalls implements TransactionApi {
                 : services.chain().view().feeratePerKw());
         Refusals.within("the fee rate in sat per 1000 weight units", feerate, FeeRates.FLOOR_PER_KW,
                 MAX_FEERATE_PER_KW);
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        CompletionStage<Bytes32> raised = raising.getAndSet(over).thenCompose(before -> raiseFee(request, feerate));
+        // Not in this call, which would go as deep as there are requests.
+        raised.whenCompleteAsync((txid, failure) -> over.complete(null));
+        // Who stops waiting does not end the turn.
+        return raised.thenApply(txid -> txid);
+    }
+
+    private CompletionStage<Bytes32> raiseFee(RaiseFee request, int feerate) {
         return Refusals.ofWallet(services.chain().wallet().utxos().thenCompose(coins -> {
             Unspent coin = coins.stream().filter(each -> !each.locked()).map(Wallet.Coin::output)
                     .filter(output -> output.outPoint().equals(request.coin())).findFirst()
