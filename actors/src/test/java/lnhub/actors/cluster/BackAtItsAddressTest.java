@@ -31,18 +31,20 @@ class BackAtItsAddressTest extends ProcessesFixture {
     /** Nobody is let in while there is no porter: that makes a moment last. */
     private static final Config WAITS = ConfigFactory.parseString("akka.cluster.role.porter.min-nr-of-members = 1");
     private static final Config PORTER = ConfigFactory.parseString("akka.cluster.roles = [porter]").withFallback(WAITS);
+    private static final DirectoryTiming PATIENT = new DirectoryTiming(DirectoryTiming.DEFAULT.interval(),
+            DirectoryTiming.DEFAULT.check(), Duration.ofMinutes(10));
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theOthersForwardOverItsChannels(boolean sameAddress) throws Exception {
         ActorSystem<Void> stays = undecided(WAITS);
-        NodeChannels picture = directory(stays);
+        NodeChannels picture = directory(stays, DirectoryTiming.DEFAULT);
         join(stays, address(stays));
         int port = comesAndDies(stays).getPort().orElseThrow();
 
         ActorSystem<Void> back = undecided(ConfigFactory.parseString("akka.remote.artery.canonical.port = "
                 + (sameAddress ? port : 0)).withFallback(WAITS));
-        NodeChannels hosted = directory(back);
+        NodeChannels hosted = directory(back, DirectoryTiming.DEFAULT);
         CompletableFuture<Object> letIn = join(back, address(stays));
         TestProbe<Receptionist.Listing> probe = TestProbe.create(stays);
         stays.receptionist().tell(Receptionist.subscribe(DIRECTORIES, probe.ref()));
@@ -52,6 +54,29 @@ class BackAtItsAddressTest extends ProcessesFixture {
         hosted.update(TestStates.ref(1), TestStates.normal(1), true, 1);
 
         probe.awaitAssert(Duration.ofSeconds(20), () ->
+                assertThat(picture.get(TestStates.ref(1)).map(NodeChannel::usable)).contains(true));
+    }
+
+    /** After five seconds of silence it asks again in production: here no slow machine can be taken for that. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void itGoesOnHearingOfTheChannelsOfTheOthers(boolean sameAddress) throws Exception {
+        ActorSystem<Void> stays = undecided(WAITS);
+        NodeChannels hosted = directory(stays, PATIENT);
+        hosted.update(TestStates.ref(1), TestStates.normal(1), false, 1);
+        join(stays, address(stays));
+        int port = comesAndDies(stays).getPort().orElseThrow();
+
+        ActorSystem<Void> back = undecided(ConfigFactory.parseString("akka.remote.artery.canonical.port = "
+                + (sameAddress ? port : 0)).withFallback(WAITS));
+        NodeChannels picture = directory(back, PATIENT);
+        CompletableFuture<Object> letIn = join(back, address(stays));
+        await(() -> picture.get(TestStates.ref(1)).isPresent());
+        join(undecided(PORTER), address(stays));
+        letIn.join();
+        hosted.update(TestStates.ref(1), TestStates.normal(1), true, 2);
+
+        TestProbe.create(back).awaitAssert(Duration.ofSeconds(20), () ->
                 assertThat(picture.get(TestStates.ref(1)).map(NodeChannel::usable)).contains(true));
     }
 
@@ -67,10 +92,9 @@ class BackAtItsAddressTest extends ProcessesFixture {
         return address;
     }
 
-    private static NodeChannels directory(ActorSystem<Void> system) {
+    private static NodeChannels directory(ActorSystem<Void> system, DirectoryTiming timing) {
         NodeChannels channels = new NodeChannels(new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE));
-        system.systemActorOf(SharedDirectory.create(channels, DirectoryTiming.DEFAULT), "shared-directory",
-                Props.empty());
+        system.systemActorOf(SharedDirectory.create(channels, timing), "shared-directory", Props.empty());
         return channels;
     }
 }
