@@ -3,7 +3,6 @@ package lnhub.actors.directory;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
-import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -42,8 +41,8 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
     private final NodeChannels channels;
     private final DirectoryTiming timing;
     private final AtomicLong sequence;
-    /** Those who have asked; members of this node, so they are few. */
-    private final Set<ActorRef<DirectoryMessage>> listeners = new HashSet<>();
+    /** Those who have asked, and when; members of this node, so they are few. */
+    private final Map<ActorRef<DirectoryMessage>, Long> listeners = new HashMap<>();
     private final Map<ActorRef<DirectoryMessage>, OtherMember> members = new HashMap<>();
     /** As the others know it. */
     private final Map<ChannelRef, HostedChannel> told = new HashMap<>();
@@ -77,8 +76,7 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
 
     @Override
     public Receive<DirectoryMessage> createReceive() {
-        return newReceiveBuilder().onMessage(DirectoryMessage.class, this::onMessage)
-                .onSignal(Terminated.class, this::terminated).build();
+        return newReceiveBuilder().onMessage(DirectoryMessage.class, this::onMessage).build();
     }
 
     private Behavior<DirectoryMessage> onMessage(DirectoryMessage message) {
@@ -118,9 +116,7 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
         } else {
             tell();
         }
-        if (listeners.add(by)) {
-            getContext().watch(by);
-        }
+        listeners.put(by, System.nanoTime());
         DirectoryBatch.of(List.copyOf(told.values()), getContext().getSelf(), sequence.get()).forEach(by::tell);
     }
 
@@ -160,7 +156,7 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
 
     private void send(DirectoryBatch batch) {
         DirectoryMessage message = batch.changes(getContext().getSelf(), sequence.incrementAndGet());
-        listeners.forEach(listener -> listener.tell(message));
+        listeners.keySet().forEach(listener -> listener.tell(message));
     }
 
     private void check() {
@@ -168,8 +164,9 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
         // Which channels have left goes first: else the others take what those weighed for settled.
         tell();
         DirectoryMessage mark = new DirectoryMessage.Mark(getContext().getSelf(), sequence.get(), claimWeight);
-        listeners.forEach(listener -> listener.tell(mark));
+        listeners.keySet().forEach(listener -> listener.tell(mark));
         members.values().forEach(member -> member.check(timing.silence()));
+        forgetUnlisted();
         if (loadAgain) {
             load();
         }
@@ -191,16 +188,20 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
     }
 
     /**
-     * Akka says so also of one that is not let in yet, if a former member had its address. A listener asks again then;
-     * but who is a member only the listing says, which may not come again.
+     * Only the listing says who is a member. Listeners are not watched: Akka calls one dead that is not let in yet, if
+     * a former member had its address. One may ask before it is listed here, or be heard when it is gone.
      */
-    private Behavior<DirectoryMessage> terminated(Terminated gone) {
-        ActorRef<DirectoryMessage> ref = gone.getRef().unsafeUpcast();
-        if (listeners.remove(ref) && listeners.isEmpty()) {
+    private void forgetUnlisted() {
+        long now = System.nanoTime();
+        List.copyOf(listeners.keySet()).stream().filter(listener -> !members.containsKey(listener)
+                && now - listeners.get(listener) >= timing.silence().toNanos()).forEach(this::forget);
+    }
+
+    private void forget(ActorRef<DirectoryMessage> listener) {
+        if (listeners.remove(listener) != null && listeners.isEmpty()) {
             channels.share(false);
             told.clear();
         }
-        return this;
     }
 
     private void removed(ActorRef<DirectoryMessage> gone) {
@@ -208,6 +209,7 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
         if (member != null) {
             member.removed();
         }
+        forget(gone);
     }
 
     // --- policies ---
