@@ -34,6 +34,7 @@ public final class PlacedById<M> extends ShardingMessageExtractor<ShardingEnvelo
         int shards = system.settings().config().getInt("akka.cluster.sharding.number-of-shards");
         PlacementStrategy placement = new PlacementStrategy(system, shards, moves,
                 Settled.in(system)::addresses, Settled.in(system)::missesOne);
+        AbandonedWrites.endIn(system);
         return entity.withMessageExtractor(new PlacedById<M>(shards))
                 .withAllocationStrategy(new AbandonedMoves(system, entity.typeKey().name(), placement));
     }
