@@ -201,6 +201,21 @@ class SharedDirectoryTest {
         assertThat(next(DirectoryMessage.Mark.class).sequence()).isEqualTo(all.sequence());
     }
 
+    /** Its question may be heard after it was removed. */
+    @Test
+    void nothingIsGatheredForAListenerThatIsNoMember() {
+        start(new DirectoryTiming(LONG, LONG, Duration.ZERO));
+        shown();
+
+        directory.tell(new DirectoryMessage.Check());
+        next(DirectoryMessage.Ask.class);
+
+        other.awaitAssert(Duration.ofSeconds(60), () -> {
+            channels.funding(TestStates.ref(1));
+            return assertThat(channels.takeChanged()).hasSize(0);
+        });
+    }
+
     /** Else the wallet would not keep the coins for a channel that is on its way. */
     @Test
     void thatAChannelHasLeftIsToldBeforeTheWeightWithoutIt() {
