@@ -18,6 +18,8 @@ final class SimWallet {
     private final CoinTurns turns = new CoinTurns();
     private final Map<Bytes32, List<OutPoint>> reserved = new HashMap<>();
     SimChainFault fault = SimChainFault.NONE;
+    /** Where it is known, as to the node's wallets, a coin that another claim spends there is not free. */
+    Optional<SimLedger> mempool = Optional.empty();
 
     SimWallet(Bytes script, Ledgerbook book) {
         this.script = script;
@@ -44,10 +46,16 @@ final class SimWallet {
         }
         given.retainAll(coins.keySet());
         List<OutPoint> free = coins.keySet().stream().sorted()
-                .filter(coin -> reserved.values().stream().noneMatch(taken -> taken.contains(coin))).toList();
+                .filter(coin -> reserved.values().stream().noneMatch(taken -> taken.contains(coin)))
+                .filter(coin -> !isSpentByAnother(coin, wanted.purpose())).toList();
         FeeCoins.missing(inputs(given, coins), inputs(free, coins), wanted.amountSat(), wanted.feeratePerKw())
                 .forEach(coin -> given.add(coin.outPoint()));
         return inputs(given, coins);
+    }
+
+    private boolean isSpentByAnother(OutPoint coin, Bytes32 purpose) {
+        return mempool.stream().flatMap(ledger -> ledger.waitingSpends(List.of(coin)).stream())
+                .anyMatch(waiting -> !FeeCoins.isFor(purpose, waiting));
     }
 
     private static List<FeeInput> inputs(List<OutPoint> outPoints, Map<OutPoint, Long> coins) {
