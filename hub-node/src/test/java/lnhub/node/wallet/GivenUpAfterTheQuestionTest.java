@@ -43,6 +43,7 @@ class GivenUpAfterTheQuestionTest {
     private final List<ChainTransaction> idle = List.of(ChainTransaction.parse(TestMoney.raw(new Transaction(2,
             List.of(TestMoney.input(ANCHOR), TestMoney.input(COIN)), List.of(TestMoney.pay(299_930)), 0))));
     private Unconfirmed paid = new Unconfirmed(700, 400);
+    private int estimatePerKw = 10_000;
 
     /** No block has the commitment. */
     private Object answer(String method, Object[] arguments) {
@@ -50,7 +51,7 @@ class GivenUpAfterTheQuestionTest {
             case "unspentOutput" -> Optional.of(new Unspent(COIN, 300_000, TestMoney.SCRIPT, 1, 1))
                     .filter(coin -> coin.outPoint().equals(arguments[0]));
             case "unmined" -> Optional.of(new Unmined(paid, paid));
-            case "feeRates" -> new FeeRates(new TreeMap<>(Map.of(1, 10_000)), FeeRates.FLOOR_PER_KW);
+            case "feeRates" -> new FeeRates(new TreeMap<>(Map.of(1, estimatePerKw)), FeeRates.FLOOR_PER_KW);
             case "publish" -> {
                 published.add((Bytes) arguments[0]);
                 yield new Published.Accepted();
@@ -88,6 +89,19 @@ class GivenUpAfterTheQuestionTest {
             assertThat(published.poll(200, TimeUnit.MILLISECONDS)).as("what outbids it").isNull();
             stuck.newBlock();
         }
+    }
+
+    /**
+     * A channel hears of a block before the estimates after it are known, and gives its coins back once more. The
+     * wallet asks anew: the claim pays enough now, but no block has passed over it since it does.
+     */
+    @Test
+    void whatHadFallenBehindIsNotTakenForPinnedWhenFeesHaveJustFallen() throws InterruptedException {
+        whatHasFallenBehindStaysWhereItPaysMostOfItsCoin();
+        estimatePerKw = 6_000;
+        stuck.givenBack(FeeCoins.purpose(ANCHOR));
+        stuck.bringBack(Bytes32.ZEROES, 20_000, 10_000, idle);
+        assertThat(published.poll(1, TimeUnit.SECONDS)).as("what outbids it").isNull();
     }
 
     private void askUntilItComesBack() throws InterruptedException {
