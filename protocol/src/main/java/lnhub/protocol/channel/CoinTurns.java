@@ -11,9 +11,9 @@ import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.units.Bytes32;
 
 /**
- * Who of several channels gets a coin that comes free. While something that is due finds none, expired HTLCs of ours
- * that are worth less ask for none: each wants a coin of its own, and they would take one after the other. And what is
- * worth less and has waited for blocks gives its coins back while that has too few. Any thread may call.
+ * Who of several channels gets a coin that comes free. While an HTLC has too few, expired HTLCs of ours that are worth
+ * less ask for none: each wants a coin of its own, and they would take one after the other. And what is worth less and
+ * may be pinned gives its coins back. Any thread may call.
  */
 public final class CoinTurns {
     /** Times the estimate for the next block: what has had to rise so far waits for no fee. */
@@ -41,9 +41,8 @@ public final class CoinTurns {
     /**
      * @param belowSat only claims that take less yield to it: a larger one may be about to outbid its pin, and would
      *                 never get a coin again
-     * @param ofAll    whether it is due and has got no coin at all
      */
-    private record Lack(long worthSat, long belowSat, int height, boolean ofAll) {
+    private record Lack(long worthSat, long belowSat, int height) {
     }
 
     /** Only those of this block and the last: who still lacks a coin has asked again. */
@@ -81,10 +80,10 @@ public final class CoinTurns {
     /** Whether the wallet is not asked now. The channel repeats its request every few seconds. */
     public synchronized boolean mustWait(Effect.ReserveCoins request, int height) {
         lacks.values().removeIf(lack -> Math.abs(height - lack.height) > 1);
-        return lacks.entrySet().stream().filter(lack -> !lack.getKey().equals(request.purpose()))
+        boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED;
+        return yields && lacks.entrySet().stream().filter(lack -> !lack.getKey().equals(request.purpose()))
                 .map(Map.Entry::getValue)
-                .filter(lack -> lack.worthSat > request.worthSat() && lack.belowSat > request.sumSat())
-                .anyMatch(lack -> request.need() == Need.OVERDUE || request.need() == Need.EXPIRED && lack.ofAll);
+                .anyMatch(lack -> lack.worthSat > request.worthSat() && lack.belowSat > request.sumSat());
     }
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
@@ -93,9 +92,9 @@ public final class CoinTurns {
                 || FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
             lacks.remove(request.purpose());
         } else if (request.need() == Need.DUE) {
-            lacks.put(request.purpose(), new Lack(request.worthSat(), Long.MAX_VALUE, height, given.isEmpty()));
+            lacks.put(request.purpose(), new Lack(request.worthSat(), Long.MAX_VALUE, height));
         } else {
-            lacks.put(request.purpose(), new Lack(request.worthSat() / EXPIRED_SHARE, request.sumSat(), height, false));
+            lacks.put(request.purpose(), new Lack(request.worthSat() / EXPIRED_SHARE, request.sumSat(), height));
         }
     }
 }
