@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
@@ -52,7 +51,9 @@ final class StuckCoins {
     private final Set<Case> judged = ConcurrentHashMap.newKeySet();
     /** Purposes whose coins were given back since then: a claim that has fallen behind does so every few seconds. */
     private final Set<Bytes32> givenBack = ConcurrentHashMap.newKeySet();
-    /** Transactions that were given up before the last block, which has left them where they are. */
+    /** Transactions that were found since then to be given up, though they pay enough for the next block. */
+    private final Set<Bytes32> payingEnough = ConcurrentHashMap.newKeySet();
+    /** Those of before the last block, which has left them where they are. */
     private volatile Set<Bytes32> passedOver = Set.of();
     /** What is being brought back since the last block, by the purpose that lacks it. */
     private final Map<Bytes32, Long> comingSat = new HashMap<>();
@@ -74,7 +75,8 @@ final class StuckCoins {
     }
 
     synchronized void newBlock() {
-        passedOver = judged.stream().filter(Case::givenUp).map(Case::txid).collect(Collectors.toSet());
+        passedOver = Set.copyOf(payingEnough);
+        payingEnough.clear();
         judged.clear();
         givenBack.clear();
         comingSat.clear();
@@ -158,14 +160,22 @@ final class StuckCoins {
                     FeeCoins.isP2wpkh(input.scriptPubkey()) || input.amountSat() <= Trimming.ANCHOR_SAT);
             return chain.unmined(stuck.txid()).thenCombine(chain.feeRates(), (waiting, rates) -> waiting
                     .filter(paid -> !own.isEmpty() && (isIdle || givenUp))
-                    // What pays enough and is in no block may have a rival that only the miners see.
-                    .filter(paid -> isBehind(paid, rates.within(1)) || givenUp && passedOver.contains(stuck.txid()))
+                    .filter(paid -> isBehind(paid, rates.within(1)) || givenUp && wasPassedOver(stuck.txid()))
                     .map(paid -> cheapestFirst(coins, paid, own.getFirst().scriptPubkey(), rates.within(1)))
                     .orElse(List.of()))
                     // Anybody's coin looks like ours. Not under our lock, as with signing.
                     .thenComposeAsync(better -> better.isEmpty() ? CompletableFuture.completedStage(better)
                             : areOwn.apply(own).thenApply(so -> so ? better : List.<Bytes>of()));
         });
+    }
+
+    /**
+     * Of what pays enough now. If it did so before the last block too, it may have a rival that only the miners see.
+     * Else fees have just fallen, and its channel may not have heard of that yet.
+     */
+    private boolean wasPassedOver(Bytes32 txid) {
+        payingEnough.add(txid);
+        return passedOver.contains(txid);
     }
 
     /**
