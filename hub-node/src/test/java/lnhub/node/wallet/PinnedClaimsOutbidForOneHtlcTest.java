@@ -28,8 +28,8 @@ import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Claims that are pinned unseen hold all coins, and have risen to half of their HTLCs. One HTLC is due that is worth a
@@ -68,9 +68,18 @@ class PinnedClaimsOutbidForOneHtlcTest {
         };
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 4})
-    void noMoreIsPaidThanItIsWorth(int commitments) throws InterruptedException {
+    @Test
+    void aloneItHasOneOfThemOutbid() throws InterruptedException {
+        noMoreIsPaidThanItIsWorth(0);
+    }
+
+    @Test
+    @Tag("found")
+    void besideOthersThatLackCoinsToo() throws InterruptedException {
+        noMoreIsPaidThanItIsWorth(PINNED - 1);
+    }
+
+    private void noMoreIsPaidThanItIsWorth(int commitments) throws InterruptedException {
         for (int height = 1; height <= 2; height++) {
             stuck.newBlock();
             for (int look = 0; look < 2; look++) {
