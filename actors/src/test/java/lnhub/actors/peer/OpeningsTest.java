@@ -139,4 +139,18 @@ class OpeningsTest {
         channels.left(ref(0));
         assertThat(openings.admits(TestStates.NODE)).isTrue();
     }
+
+    /** An output of a few satoshi puts two names into the graph, and two others each time that it was pruned. */
+    @Test
+    void namesInTheGraphAreTooCheapToHavePlacesWithoutEnd() {
+        Openings allKnown = new Openings(OpeningsTest::accept, this::newScript, channels, any -> true, () -> now);
+        ChannelState unfunded = TestStates.awaitingReady(1);
+        int opened = 0;
+        while (opened < 10 * Openings.MAX_UNCONFIRMED && allKnown.admits(known)) {
+            channels.update(ref(opened++), unfunded, true, 1);
+        }
+        assertThat(opened).isEqualTo(2 * Openings.MAX_UNCONFIRMED);
+        changed(TestStates.normal(1));
+        assertThat(allKnown.admits(TestStates.PEER)).as("it has paid for a channel with us").isTrue();
+    }
 }
