@@ -77,4 +77,24 @@ class ForgedGossipTest extends GossipFixture {
         assertThat(attacked.graph.peerUpdate(ID)).contains(A.updates(ID, US, NOW, false));
         assertThat(updates(alice.settled())).as("ours is not outdone").hasSize(1);
     }
+
+    /** The peer says it once, as soon as both have signed the announcement. */
+    @Test
+    void whatWaitsUnderAFalseAnnouncementDoesNotOutdateTheWordOfOurPeer() {
+        TestNode attacked = node(US);
+        TestNode hosting = node(US);
+        RawPeer alice = peer(attacked, A);
+        hosting.has(ID, A, false, true, Party.POLICY, Optional.empty());
+        eventually(() -> assertThat(attacked.graph.ownUpdate(ID, US.id())).isPresent());
+        forges(attacked);
+        alice.sends(A.updates(ID, US, NOW));
+        alice.settled();
+        hosting.announces(ID, A);
+        answer.complete(null);
+        eventually(() -> assertThat(attacked.graph().channel(ID)).isPresent());
+        alice.settled();
+        assertThat(attacked.graph.peerUpdate(ID)).contains(A.updates(ID, US, NOW));
+        eventually(() -> assertKnown(hosting, ID));
+        eventually(() -> assertKnown(attacked, ID));
+    }
 }
