@@ -60,6 +60,20 @@ class GossipQueriesTest extends GossipFixture {
         assertThat(next.settled()).anyMatch(QueryChannelRange.class::isInstance);
     }
 
+    /** After a start the graph is empty but for our own channels, and strangers may be the first to connect. */
+    @Test
+    void aPeerWithAChannelIsAskedBeforeStrangersWhoCameEarlier() {
+        TestNode node = node(US);
+        for (int i = 0; i < 30; i++) {
+            peer(node, Party.of(10 + i));
+        }
+        node.announces(ID, A);
+        RawPeer alice = peer(node, A);
+        assertThat(alice.settled()).noneMatch(QueryChannelRange.class::isInstance);
+        passes(TestNode.LIMITS.syncTimeout());
+        assertThat(alice.settled()).anyMatch(QueryChannelRange.class::isInstance);
+    }
+
     /** lnd sends 100 kB of gossip a second to all its peers together: an answer may come after we have given it up. */
     @Test
     void answersThatComeTooLateAreNoReasonToPart() {
