@@ -80,10 +80,13 @@ public final class Openings {
         channels.stateChanges().listen(this::changed);
     }
 
-    /** Whether the peer may open a channel: one that has paid for an open one, with us or with others, always may. */
+    /**
+     * Whether the peer may open a channel: one that has an open one with us always may. For nodes of the graph there
+     * are as many places again, and no more: one small output can be announced under new names after every block.
+     */
     boolean admits(PublicKey peer) {
-        return begun.size() + channels.unconfirmed() + givenUp().size() < MAX_UNCONFIRMED
-                || !channels.with(peer).isEmpty() || isKnown.test(peer);
+        int places = isKnown.test(peer) ? 2 * MAX_UNCONFIRMED : MAX_UNCONFIRMED;
+        return begun.size() + channels.unconfirmed() + givenUp().size() < places || !channels.with(peer).isEmpty();
     }
 
     void begun(ChannelRef ref) {
