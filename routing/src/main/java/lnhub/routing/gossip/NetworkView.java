@@ -281,17 +281,18 @@ public final class NetworkView {
 
     /**
      * Until the chain has confirmed the announcement it may be a forger's, who put his own keys to a channel of others:
-     * then it is not the update that is wrong, nor who sends it.
+     * then it is not the update that is wrong, nor who sends it. Nor is it old for what the forger has signed.
      */
     private Outcome update(Waiting asked, ChannelUpdate m) {
-        if (!asked.isNews(m)) {
+        if (asked.updates().contains(m)) {
             return new Ignored(IgnoreReason.NOT_NEWER);
         }
         ChannelAnnouncement announcement = asked.announcement();
         if (!GossipSignatures.isValid(m, Direction.of(m) == 0 ? announcement.nodeId1() : announcement.nodeId2())) {
             return new Ignored(IgnoreReason.UNKNOWN_CHANNEL);
         }
-        return new Accepted(with(graph, waiting.with(m.shortChannelId(), asked.with(m))), List.of());
+        return asked.isNews(m) ? new Accepted(with(graph, waiting.with(m.shortChannelId(), asked.with(m))), List.of())
+                : new Ignored(IgnoreReason.NOT_NEWER);
     }
 
     private Optional<IgnoreReason> useless(ChannelAnnouncement m, int blockHeight) {
