@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import lnhub.actors.messages.ConnectionCommand;
@@ -29,7 +30,7 @@ final class PeerSyncs {
 
     private final GossipServices services;
     private final Supplier<Graph> graph;
-    private final Set<GossipPeer> queued = new LinkedHashSet<>();
+    private final SequencedSet<GossipPeer> queued = new LinkedHashSet<>();
     private final Set<GossipPeer> active = new LinkedHashSet<>();
     private long lastSyncMs;
     private int blockHeight = -1;
@@ -106,6 +107,9 @@ final class PeerSyncs {
 
     /** Gives up on peers that do not answer, and looks now and then for what we have missed. */
     void tick(Collection<GossipPeer> peers) {
+        // Nodes with a channel first: strangers may be thousands, and each can sit out its turn.
+        queued.stream().filter(peer -> graph.get().node(peer.nodeId).isPresent()).toList().reversed()
+                .forEach(queued::addFirst);
         long now = services.clock().millis();
         long timeoutMs = services.limits().syncTimeout().toMillis();
         for (GossipPeer peer : List.copyOf(active)) {
