@@ -32,12 +32,13 @@ final class PeerSyncs {
     private final Supplier<Graph> graph;
     private final SequencedSet<GossipPeer> queued = new LinkedHashSet<>();
     private final Set<GossipPeer> active = new LinkedHashSet<>();
-    private long lastSyncMs;
+    private long resyncedMs;
     private int blockHeight = -1;
 
     PeerSyncs(GossipServices services, Supplier<Graph> graph) {
         this.services = services;
         this.graph = graph;
+        this.resyncedMs = services.clock().millis();
     }
 
     /** Nothing is asked for before the height is known: no channel could be judged. */
@@ -107,10 +108,14 @@ final class PeerSyncs {
 
     /** Gives up on peers that do not answer, and looks now and then for what we have missed. */
     void tick(Collection<GossipPeer> peers) {
-        // Nodes with a channel first: strangers may be thousands, and each can sit out its turn.
-        queued.stream().filter(peer -> graph.get().node(peer.nodeId).isPresent()).toList().reversed()
-                .forEach(queued::addFirst);
         long now = services.clock().millis();
+        if (now - resyncedMs >= services.limits().resync().toMillis()) {
+            resyncedMs = now;
+            peers.stream().filter(peer -> peer.queries && !peer.closing && !active.contains(peer))
+                    .min(Comparator.comparing(this::isStranger).thenComparingLong(peer -> peer.syncedAtMs))
+                    .ifPresent(queued::add);
+        }
+        queued.stream().filter(peer -> !isStranger(peer)).toList().reversed().forEach(queued::addFirst);
         long timeoutMs = services.limits().syncTimeout().toMillis();
         for (GossipPeer peer : List.copyOf(active)) {
             boolean silent = peer.heldEnd.isEmpty() && now - peer.syncedAtMs >= timeoutMs;
@@ -119,13 +124,12 @@ final class PeerSyncs {
                 finished(peer);
             }
         }
-        boolean idle = active.isEmpty() && queued.isEmpty();
-        if (idle && now - lastSyncMs >= services.limits().resync().toMillis()) {
-            peers.stream().filter(peer -> peer.queries && !peer.closing)
-                    .min(Comparator.comparingLong(peer -> peer.syncedAtMs))
-                    .ifPresent(queued::add);
-        }
         next();
+    }
+
+    /** Nodes with a channel come first: strangers may be thousands, and each can sit out its turn. */
+    private boolean isStranger(GossipPeer peer) {
+        return graph.get().node(peer.nodeId).isEmpty();
     }
 
     private void next() {
@@ -161,7 +165,6 @@ final class PeerSyncs {
         peer.sync = new SyncState.Idle();
         peer.heldEnd = Optional.empty();
         peer.syncedAtMs = services.clock().millis();
-        lastSyncMs = peer.syncedAtMs;
         active.remove(peer);
         next();
     }

@@ -74,6 +74,22 @@ class GossipQueriesTest extends GossipFixture {
         assertThat(alice.settled()).anyMatch(QueryChannelRange.class::isInstance);
     }
 
+    @Test
+    void strangersWhoAreBeingAskedDoNotKeepItFromLookingAgain() {
+        TestNode node = node(US);
+        node.announces(ID, A);
+        RawPeer alice = peer(node, A);
+        QueryChannelRange query = alice.awaits(QueryChannelRange.class);
+        alice.sends(new ReplyChannelRange(Party.CHAIN, 0, query.numberOfBlocks(), true, Bytes.wrap(new byte[1]),
+                TlvStream.EMPTY));
+        alice.settled();
+        for (int i = 0; i < 30; i++) {
+            peer(node, Party.of(10 + i)).settled();
+        }
+        passes(TestNode.LIMITS.resync());
+        assertThat(alice.settled()).anyMatch(QueryChannelRange.class::isInstance);
+    }
+
     /** lnd sends 100 kB of gossip a second to all its peers together: an answer may come after we have given it up. */
     @Test
     void answersThatComeTooLateAreNoReasonToPart() {
