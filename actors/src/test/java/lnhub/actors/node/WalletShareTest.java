@@ -44,7 +44,11 @@ class WalletShareTest {
             Map.of("unseen", List.of(), "leases", List.of(), "utxos", List.of()));
 
     private static ChainView view(int feeratePerKw) {
-        return new ChainView(new Tip(HEIGHT, Bytes32.ZEROES),
+        return view(HEIGHT, feeratePerKw);
+    }
+
+    private static ChainView view(int height, int feeratePerKw) {
+        return new ChainView(new Tip(height, Bytes32.ZEROES),
                 new FeeRates(new TreeMap<>(Map.of(1, feeratePerKw)), FEERATE_PER_KW), InstantSource.system(),
                 Duration.ofHours(1));
     }
@@ -82,6 +86,31 @@ class WalletShareTest {
         counted.set(true);
         look.run();
         assertThat(view.claimSat(0)).isEqualTo(WALLET_SAT);
+    }
+
+    /** It was left behind in another bitcoind, or lacks pruned blocks. Then no claim gets a coin. */
+    @Test
+    void nothingIsAssumedOfAWalletThatHasNotAnsweredForSomeBlocks() {
+        open(1);
+        AtomicBoolean away = new AtomicBoolean(true);
+        answers.put("balance", new Wallet.Balance(WALLET_SAT, 0, 0, 0));
+        Wallet wallet = (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
+                (proxy, method, none) -> away.get() ? CompletableFuture.failedFuture(new IllegalStateException("away"))
+                        : CompletableFuture.completedFuture(answers.get(method.getName())));
+        share.follow(view, wallet, () -> true).run();
+        assertThat(view.claimSat(0)).as("it may be moving to another process: the reserve is assumed").isZero();
+
+        view = view(HEIGHT + 3, FEERATE_PER_KW);
+        Runnable look = share.follow(view, wallet, () -> true);
+        look.run();
+        assertThat(view.claimSat(0)).as("as of an empty one").isEqualTo(1);
+
+        away.set(false);
+        look.run();
+        assertThat(view.claimSat(0)).isEqualTo(WALLET_SAT);
+        away.set(true);
+        look.run();
+        assertThat(view.claimSat(0)).as("blocks are counted anew").isZero();
     }
 
     /** Every peer sees the payment in its mempool, and the next block may be an hour away. */
