@@ -5,11 +5,13 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
@@ -30,6 +32,8 @@ final class WalletShare {
     private static final long UNKNOWN = -1;
     /** In blocks. Claims have no more time than that, and spend only what is in a block. */
     private static final int SOON = FeePolicy.SECURITY_DELAY;
+    /** In blocks: a wallet that is not opened or moved by then may stay away, and pay for no claim. */
+    private static final int SILENT = 3;
 
     private final NodeChannels channels;
     private final long reserveSat;
@@ -43,6 +47,7 @@ final class WalletShare {
     /** What was in blocks, lately. */
     private final Deque<Sure> lately = new ArrayDeque<>();
     private boolean scarce;
+    private OptionalInt silentSince = OptionalInt.empty();
 
     private record Sure(int height, long sat) {
     }
@@ -76,12 +81,24 @@ final class WalletShare {
     private void ask(Wallet wallet, ChainView view, int height, BooleanSupplier counted) {
         wallet.balance().thenCompose(all -> wallet.utxos().thenCompose(coins -> staying(wallet,
                 useful(all, coins, view.feerateWithin(SOON)), coins))).whenComplete((has, failure) -> {
-            if (failure == null && counted.getAsBoolean()) {
+            if (failure != null) {
+                silent(height, StageFailure.cause(failure));
+            } else if (counted.getAsBoolean()) {
                 has(height, has);
             } else {
                 walletSat = UNKNOWN;
             }
         });
+    }
+
+    private synchronized void silent(int height, Throwable why) {
+        silentSince = OptionalInt.of(silentSince.orElse(height));
+        boolean stays = height - silentSince.getAsInt() >= SILENT;
+        if (stays && walletSat == UNKNOWN) {
+            LOG.error("the wallet pays for no claims, and few large payments are accepted and forwarded: {}",
+                    why.getMessage());
+        }
+        walletSat = stays ? 0 : UNKNOWN;
     }
 
     /**
@@ -152,6 +169,7 @@ final class WalletShare {
                     + " payments are accepted and forwarded until it has {} sat", allSat, reserveSat);
         }
         scarce = now;
+        silentSince = OptionalInt.empty();
         walletSat = allSat;
     }
 
