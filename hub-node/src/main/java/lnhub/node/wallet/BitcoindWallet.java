@@ -169,6 +169,7 @@ public final class BitcoindWallet implements Wallet {
     @Override
     public CompletionStage<Balance> balance() {
         return turn.run(() -> {
+            rpc.requireUnlocked();
             List<Coin> coins = coins();
             Set<OutPoint> mature = new HashSet<>();
             rpc.unlocked(false).forEach(coin -> mature.add(coin.outPoint()));

@@ -105,6 +105,14 @@ final class BitcoindWalletRpc implements AutoCloseable {
         }
     }
 
+    /** HTLCs are taken on for what the wallet has. It is opened all the same: some claims need only an address. */
+    void requireUnlocked() throws InterruptedException {
+        if (call("getwalletinfo").path("unlocked_until").asLong(1) == 0) {
+            throw new ChainException(Kind.REFUSED, "bitcoind's wallet " + name + " is locked and signs no claim:"
+                    + " give it its passphrase with walletpassphrase, after each start of bitcoind");
+        }
+    }
+
     /** What is kept of it goes by its keys: each bitcoind may have a wallet of that name. */
     WalletState state(WalletStore store) throws InterruptedException {
         List<Bytes> ids = Stream.concat(fingerprints().stream().map(each -> name + " " + each), Stream.of(name))
