@@ -14,6 +14,10 @@ sealed interface ReestablishNumbers {
     record WeAreBehind(String reason) implements ReestablishNumbers {
     }
 
+    /** The peer has lost data, or has said this long ago. */
+    record PeerIsBehind(String reason) implements ReestablishNumbers {
+    }
+
     static ReestablishNumbers of(Commitments ours, ChannelReestablish theirs, Signer signer) {
         long sentRevocations = ours.local().number();
         long expected = theirs.nextRevocationNumber();
@@ -30,9 +34,9 @@ sealed interface ReestablishNumbers {
         }
         checkLastSecret(theirs, signer, expected);
         if (expected < sentRevocations - 1) {
-            throw Violation.fail("next_revocation_number " + expected + " is too old, we are at " + sentRevocations);
+            return new PeerIsBehind("next_revocation_number " + expected + " is too old, we are at " + sentRevocations);
         }
-        return new Resume(expected == sentRevocations - 1, mustResendCommitment(ours, theirs));
+        return byCommitment(ours, theirs, expected == sentRevocations - 1);
     }
 
     /** Only we can have given away the secret of our current commitment, or of a later one. */
@@ -42,11 +46,11 @@ sealed interface ReestablishNumbers {
                 && theirs.yourLastPerCommitmentSecret().equals(signer.commitmentSecret(expected - 1));
     }
 
-    private static boolean mustResendCommitment(Commitments ours, ChannelReestablish theirs) {
+    private static ReestablishNumbers byCommitment(Commitments ours, ChannelReestablish theirs, boolean revokeAgain) {
         long signed = ours.remote().signedNumber();
         long next = theirs.nextCommitmentNumber();
         if (next == signed && ours.remote().awaitingRevocation()) {
-            return true;
+            return new Resume(revokeAgain, true);
         }
         if (Long.compareUnsigned(next, signed + 1) > 0) {
             // Either it lies or we have lost data: in doubt nothing is published.
@@ -54,9 +58,9 @@ sealed interface ReestablishNumbers {
                     + " is ahead of the " + (signed + 1) + " that we would sign next");
         }
         if (next != signed + 1) {
-            throw Violation.fail("next_commitment_number " + next + " is too old, we would sign " + (signed + 1));
+            return new PeerIsBehind("next_commitment_number " + next + " is too old, we would sign " + (signed + 1));
         }
-        return false;
+        return new Resume(revokeAgain, false);
     }
 
     private static void checkLastSecret(ChannelReestablish theirs, Signer signer, long expected) {

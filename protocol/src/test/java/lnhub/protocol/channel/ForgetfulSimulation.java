@@ -75,7 +75,7 @@ final class ForgetfulSimulation extends ChainSimulation {
 
     @Override
     void disconnects(SimNode node, Entity entity, String reason) {
-        if (node != forgetful) {
+        if (node != forgetful && !(reason.contains("too old") && cableOf(node, entity.ref()).has(forgetful))) {
             super.disconnects(node, entity, reason);
         }
         unplug(cableOf(node, entity.ref()));

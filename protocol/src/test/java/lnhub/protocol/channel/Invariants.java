@@ -197,8 +197,8 @@ final class Invariants {
                     new Settlement.Failed(fail.reason()));
             case UpdateFailMalformedHtlc fail -> failedOnlyWhenDead(journal.ref, fail.id(),
                     new Settlement.FailedMalformed(fail.failureCode(), fail.sha256OfOnion()));
-            case Warning warning -> check(hasForgotten(journal), "no violation", journal.ref,
-                    new String(warning.data().toArray()));
+            case Warning warning -> check(hasForgotten(journal) || isToForgetful(journal, warning), "no violation",
+                    journal.ref, new String(warning.data().toArray()));
             case ErrorMessage error -> check(onChain, "no violation", journal.ref,
                     new String(error.data().toArray()));
             default -> { }
@@ -255,6 +255,11 @@ final class Invariants {
 
     private boolean hasForgotten(Journal journal) {
         return forgetful.filter(journal.node::equals).isPresent();
+    }
+
+    private boolean isToForgetful(Journal journal, Warning warning) {
+        return Expect.text(warning).contains("too old") && journal.durable() instanceof Live live
+                && forgetful.filter(node -> node.id.equals(live.funded().params().remoteNodeId())).isPresent();
     }
 
     private static void check(boolean holds, String invariant, ChannelRef ref, String what) {

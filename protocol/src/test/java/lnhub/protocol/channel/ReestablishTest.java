@@ -131,7 +131,14 @@ class ReestablishTest {
     @ValueSource(longs = {1, 3})
     void anOldCommitmentNumberFails(long number) {
         advance();
-        Expect.fails(pair.alice, Records.with(bobsReestablish(), "nextCommitmentNumber", number), "too old");
+        failsWhenRepeated(pair.alice, Records.with(bobsReestablish(), "nextCommitmentNumber", number));
+    }
+
+    /** The first may have come over a connection that had stalled. */
+    private static void failsWhenRepeated(End end, ChannelReestablish old) {
+        Expect.warns(end, old, "too old");
+        end.tell(new Command.Connected(TestNode.FEATURES));
+        Expect.fails(end, old, "too old");
     }
 
     /** The peer may lie or we may have lost data: nothing is published. */
@@ -177,8 +184,8 @@ class ReestablishTest {
     void aRevocationNumberFarBehindFails() {
         advance();
         ChannelReestablish old = Records.with(bobsReestablish(), "nextRevocationNumber", 1L);
-        Expect.fails(pair.alice, Records.with(old, "yourLastPerCommitmentSecret",
-                pair.alice.node.signer(pair.alice.ref).commitmentSecret(0)), "too old");
+        failsWhenRepeated(pair.alice, Records.with(old, "yourLastPerCommitmentSecret",
+                pair.alice.node.signer(pair.alice.ref).commitmentSecret(0)));
     }
 
     /** A backup from before the last payment: our commitment is revoked, and must never be published. */
@@ -222,9 +229,7 @@ class ReestablishTest {
         End old = aliceFromABackup();
         old.tell(new Command.Connected(TestNode.FEATURES));
         pair.bob.tell(new Command.Connected(TestNode.FEATURES));
-        Decision decision = pair.bob.tell(
-                new Command.FromPeer((ChannelReestablish) End.decode(old.wire.remove())));
-        Expect.failed(pair.bob, decision);
+        failsWhenRepeated(pair.bob, (ChannelReestablish) End.decode(old.wire.remove()));
     }
 
     /** Our database is older than what we may have signed: whatever the peer says, nothing of ours is published. */
