@@ -77,9 +77,11 @@ public enum Dialect {
     },
 
     POSTGRESQL("PostgreSQL", Duration.ofSeconds(10)) {
-        /** Whoever may not see a standby's state sees at least that there is one. */
+        /** Whoever may not see their states sees at least that there are more standbys than a commit waits for. */
         private static final String LATE_STANDBY = """
                 SELECT 1 FROM pg_stat_replication WHERE sync_state IN ('async', 'potential')
+                OR (SELECT COUNT(*) FROM pg_stat_replication) > COALESCE(CAST(
+                    SUBSTRING(current_setting('synchronous_standby_names') FROM '([0-9]+) *[(]') AS INTEGER), 1)
                 OR current_setting('synchronous_standby_names') = ''
                 OR current_setting('synchronous_commit') IN ('off', 'local')
                 """;
@@ -144,7 +146,7 @@ public enum Dialect {
             }
             if (!Sql.query(connection, LATE_STANDBY, row -> true).isEmpty()) {
                 warnings.add("PostgreSQL has a standby that may lack the latest commits: if it takes over, a channel's "
-                        + "balance can be lost. Name it in synchronous_standby_names, or never let it take over.");
+                        + "balance can be lost. Wait for it (synchronous_standby_names), or never let it take over.");
             }
             return warnings;
         }
