@@ -383,7 +383,7 @@ final class ClaimPlan {
         }
         ClaimRequest request = new ClaimRequest(wanted.claims(), given, script, rate, Long.MAX_VALUE, minimumFeeSat,
                 wanted.unconfirmed());
-        if (!(ClaimTransaction.build(request) instanceof ClaimTransaction built)) {
+        if (!(NextChild.built(request, wanted, state.claims()) instanceof ClaimTransaction built)) {
             return false;
         }
         Bytes transaction = built.signed(context.signer()::signClaim);

@@ -2,6 +2,9 @@ package lnhub.protocol.channel;
 
 import java.util.Comparator;
 import java.util.List;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.ClaimResult;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
@@ -34,6 +37,25 @@ record NextChild(List<FeeInput> coins, long feeratePerKw) {
             }
         }
         return new NextChild(given, feeratePerKw);
+    }
+
+    /** The rest of a child stays in one output where a second one would weigh more than its step pays for. */
+    static ClaimResult built(ClaimRequest request, ClaimBatch batch, List<PublishedClaim> published) {
+        ClaimResult result = ClaimTransaction.build(request);
+        if (batch.parent().isPresent() && request.minimumFeeSat() > 0 && result instanceof ClaimTransaction halves
+                && halves.outputs().size() > 1 && published.stream().anyMatch(old -> keepsOut(old, halves, batch))) {
+            return ClaimTransaction.build(new ClaimRequest(request.claims(), request.feeInputs(),
+                    request.scriptPubkey(), request.feeratePerKw(), halves.feeSat() - 1, request.minimumFeeSat(),
+                    request.unconfirmed()));
+        }
+        return result;
+    }
+
+    private static boolean keepsOut(PublishedClaim old, ClaimTransaction next, ClaimBatch child) {
+        return old.spends(child.claims().getFirst().outPoint())
+                && ChainTransaction.parse(old.transaction()).outputs().size() == 1
+                && next.feeSat() * ownWeight(child, old.coins().size())
+                        <= (old.feeSat() + old.feeSat() / 100) * next.weight();
     }
 
     private static long ownWeight(ClaimBatch child, int coins) {
