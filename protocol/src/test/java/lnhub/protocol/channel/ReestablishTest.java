@@ -134,6 +134,23 @@ class ReestablishTest {
         failsWhenRepeated(pair.alice, Records.with(bobsReestablish(), "nextCommitmentNumber", number));
     }
 
+    /** A peer whose connections stall tries several, and each may be heard late. */
+    @Test
+    void oldNumbersAreForgottenOnceAConnectionHasShownTheLatest() {
+        advance();
+        ChannelReestablish stalled = bobsReestablish();
+        pair.reconnect();
+        pair.pay(pair.alice, 3, 1_000_000);
+        pair.exchange();
+        for (int late = 0; late < 2; late++) {
+            pair.alice.tell(new Command.Connected(TestNode.FEATURES));
+            Expect.warns(pair.alice, stalled, "too old");
+            pair.reconnect();
+            assertThat(pair.alice.entity.link.isUp()).isTrue();
+        }
+        Expect.healthy(pair);
+    }
+
     /** The first may have come over a connection that had stalled. */
     private static void failsWhenRepeated(End end, ChannelReestablish old) {
         Expect.warns(end, old, "too old");
