@@ -1,0 +1,87 @@
+package lnhub.actors.gossip;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.ChannelAnnouncement;
+import lnhub.protocol.wire.QueryChannelRange;
+import lnhub.protocol.wire.QueryShortChannelIds;
+import lnhub.protocol.wire.ReplyChannelRange;
+import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
+import lnhub.protocol.wire.TlvStream;
+import lnhub.routing.gossip.GossipRules;
+import lnhub.routing.gossip.SyncState;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Anybody can announce channels under keys of his own, the same ones again and again, and much faster than a bitcoind
+ * reads the blocks that they name.
+ */
+class ForgedFloodTest extends GossipFixture {
+    private static final ShortChannelId OURS = ShortChannelId.of(ID.blockHeight(), 9, 1);
+    private static final List<ChannelAnnouncement> FORGED = forged();
+
+    private final CompletableFuture<Void> chainAnswers = new CompletableFuture<>();
+    private final TestNode node = node(US);
+    private RawPeer partner;
+
+    private static List<ChannelAnnouncement> forged() {
+        Party accomplice = Party.of(5);
+        return IntStream.range(0, GossipRules.standard(Party.CHAIN, US.id()).maxWaiting())
+                .mapToObj(i -> C.announces(ShortChannelId.of(100, i, 0), accomplice)).toList();
+    }
+
+    @BeforeEach
+    void weHaveAChannelWithA() {
+        node.announces(OURS, A);
+        new RawPeer(kit, node, B, false).settled();
+        partner = peer(node, A);
+        chain.slow = Optional.of(chainAnswers);
+    }
+
+    private void aStrangerForges(int channels) {
+        RawPeer stranger = new RawPeer(kit, node, C, false);
+        for (int i = 0; i < channels; i++) {
+            stranger.sends(FORGED.get(i));
+            if (i % 50 == 0) {
+                stranger.settled();
+            }
+        }
+        stranger.settled();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 5_000})
+    void aStrangerLeavesPlacesForWhatOurPeersAnnounce(int forged) {
+        aStrangerForges(forged);
+        tellsOfAb(partner);
+        partner.settled();
+        chainAnswers.complete(null);
+        for (int i = 0; i < 200 && node.graph().channel(ID).isEmpty(); i++) {
+            partner.settled();
+        }
+        assertKnown(node, ID);
+    }
+
+    @Test
+    void aStrangerDoesNotKeepUsFromAskingOurPeersForTheGraph() {
+        QueryChannelRange query = partner.awaits(QueryChannelRange.class);
+        ByteBuffer ids = ByteBuffer.allocate(1 + Long.BYTES * (SyncState.BATCH + 1)).put((byte) 0);
+        IntStream.rangeClosed(0, SyncState.BATCH).forEach(i -> ids.putLong(ShortChannelId.of(150, i, 0).value()));
+        partner.sends(new ReplyChannelRange(Party.CHAIN, 0, query.numberOfBlocks(), true,
+                Bytes.wrap(ids.array()), TlvStream.EMPTY));
+        assertThat(partner.settled()).anyMatch(QueryShortChannelIds.class::isInstance);
+        aStrangerForges(1_001);
+        partner.sends(new ReplyShortChannelIdsEnd(Party.CHAIN, true, TlvStream.EMPTY));
+        assertThat(partner.settled()).anyMatch(QueryShortChannelIds.class::isInstance);
+    }
+}
