@@ -16,6 +16,11 @@ sealed interface ReestablishNumbers {
 
     /** The peer has lost data, or has said this long ago. */
     record PeerIsBehind(String reason) implements ReestablishNumbers {
+        private static final String TOO_OLD = " is too old, we ";
+
+        static boolean isReason(String refused) {
+            return refused.contains(TOO_OLD);
+        }
     }
 
     static ReestablishNumbers of(Commitments ours, ChannelReestablish theirs, Signer signer) {
@@ -34,7 +39,8 @@ sealed interface ReestablishNumbers {
         }
         checkLastSecret(theirs, signer, expected);
         if (expected < sentRevocations - 1) {
-            return new PeerIsBehind("next_revocation_number " + expected + " is too old, we are at " + sentRevocations);
+            return new PeerIsBehind("next_revocation_number " + expected + PeerIsBehind.TOO_OLD + "are at "
+                    + sentRevocations);
         }
         return byCommitment(ours, theirs, expected == sentRevocations - 1);
     }
@@ -58,7 +64,8 @@ sealed interface ReestablishNumbers {
                     + " is ahead of the " + (signed + 1) + " that we would sign next");
         }
         if (next != signed + 1) {
-            return new PeerIsBehind("next_commitment_number " + next + " is too old, we would sign " + (signed + 1));
+            return new PeerIsBehind("next_commitment_number " + next + PeerIsBehind.TOO_OLD + "would sign "
+                    + (signed + 1));
         }
         return new Resume(revokeAgain, false);
     }
