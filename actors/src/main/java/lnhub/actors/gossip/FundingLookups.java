@@ -2,11 +2,13 @@ package lnhub.actors.gossip;
 
 import akka.actor.typed.ActorRef;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.ShortChannelId;
@@ -26,6 +28,8 @@ final class FundingLookups {
     private final Map<ShortChannelId, Lookup> underWay = new HashMap<>();
     /** The chain has answered, and the rules have not spoken yet: more may still be heard of them. */
     private final Map<ShortChannelId, Lookup> answered = new HashMap<>();
+    /** What of the pending ones no partner has announced: to forge them costs nothing. */
+    private final Set<ShortChannelId> ofOthers = new HashSet<>();
     private boolean paused;
     private int blocks;
 
@@ -42,8 +46,14 @@ final class FundingLookups {
         this.chain = chain;
     }
 
-    int pending() {
-        return waiting.size() + underWay.size();
+    /** How many this peer is to wait for: a partner not for those of others, who can keep theirs coming. */
+    int pending(GossipPeer peer) {
+        return waiting.size() + underWay.size() - (peer.partner ? ofOthers.size() : 0);
+    }
+
+    /** Two of five places are for partners alone. */
+    boolean hasPlaceFor(GossipPeer peer, int places) {
+        return peer.partner || ofOthers.size() < places * 3 / 5;
     }
 
     /**
@@ -52,8 +62,11 @@ final class FundingLookups {
      *
      * @return what waited for the same answer until now: this has taken its place
      */
-    Optional<Lookup> ask(ChannelAnnouncement announcement, ActorRef<ConnectionCommand> from) {
-        Lookup lookup = new Lookup(announcement, Optional.of(from), NOT_ASKED);
+    Optional<Lookup> ask(ChannelAnnouncement announcement, GossipPeer from) {
+        Lookup lookup = new Lookup(announcement, Optional.of(from.connection), NOT_ASKED);
+        if (!from.partner) {
+            ofOthers.add(lookup.shortChannelId());
+        }
         Lookup before = (underWay.containsKey(lookup.shortChannelId()) ? underWay : waiting)
                 .put(lookup.shortChannelId(), lookup);
         next();
@@ -83,6 +96,7 @@ final class FundingLookups {
         boolean isTrue = lookup.blocks() == blocks;
         if (isTrue) {
             answered.put(shortChannelId, lookup);
+            ofOthers.remove(shortChannelId);
         } else {
             waiting.putFirst(shortChannelId, lookup);
         }

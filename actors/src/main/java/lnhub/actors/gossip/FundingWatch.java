@@ -14,6 +14,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.routing.gossip.FundingOutput;
+import lnhub.routing.gossip.IgnoreReason;
 import lnhub.routing.gossip.NetworkView;
 import lnhub.routing.gossip.Outcome;
 import org.slf4j.Logger;
@@ -86,6 +87,13 @@ final class FundingWatch {
     /** They have entered. */
     void tookOver() {
         beingJudged--;
+    }
+
+    /** How an announcement is judged now, which may lead to a question to the chain. */
+    GossipValidation.Step step(GossipPeer sender, ChannelAnnouncement m) {
+        int height = blockHeight;
+        return lookups.hasPlaceFor(sender, services.rules().maxWaiting()) ? view -> view.receive(m, height)
+                : view -> new Outcome.Ignored(IgnoreReason.TOO_MANY_WAITING);
     }
 
     FundingLookups lookups() {

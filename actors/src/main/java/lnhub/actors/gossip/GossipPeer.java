@@ -36,6 +36,8 @@ final class GossipPeer {
     /** How often it broke a rule. */
     int wrongs;
     boolean closing;
+    /** Whether it had a public channel with us when that was last looked at. */
+    boolean partner;
 
     GossipPeer(ActorRef<ConnectionCommand> connection, PublicKey nodeId, boolean queries, EarlyChannels.Room room) {
         this.connection = connection;

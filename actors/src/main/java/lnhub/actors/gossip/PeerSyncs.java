@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.GossipTimestampFilter;
@@ -49,6 +50,7 @@ final class PeerSyncs {
 
     /** Without a filter a peer relays nothing; one without gossip_queries is not worth listening to. */
     void connected(GossipPeer peer) {
+        peer.partner = isPartner(peer);
         GossipFilter all = new GossipFilter(Math.max(services.nowSeconds() - LOOK_BACK_SECONDS, 0), 0xFFFF_FFFFL);
         GossipFilter filter = peer.queries ? all : GossipFilter.NOTHING;
         send(peer, new GossipTimestampFilter(services.chainHash(), filter.firstTimestamp(), filter.timestampRange(),
@@ -95,9 +97,9 @@ final class PeerSyncs {
     }
 
     /** Goes on where it had to wait for the chain. */
-    void resume(int lookups) {
-        if (lookups <= MAX_LOOKUPS) {
-            for (GossipPeer peer : List.copyOf(active)) {
+    void resume(ToIntFunction<GossipPeer> lookups) {
+        for (GossipPeer peer : List.copyOf(active)) {
+            if (lookups.applyAsInt(peer) <= MAX_LOOKUPS) {
                 peer.heldEnd.ifPresent(end -> {
                     peer.heldEnd = Optional.empty();
                     go(peer, peer.sync.receive(end));
@@ -108,6 +110,7 @@ final class PeerSyncs {
 
     /** Gives up on peers that do not answer, and looks now and then for what we have missed. */
     void tick(Collection<GossipPeer> peers) {
+        peers.forEach(peer -> peer.partner = isPartner(peer));
         long now = services.clock().millis();
         if (now - resyncedMs >= services.limits().resync().toMillis()) {
             resyncedMs = now;
@@ -130,6 +133,13 @@ final class PeerSyncs {
     /** Nodes with a channel come first: strangers may be thousands, and each can sit out its turn. */
     private boolean isStranger(GossipPeer peer) {
         return graph.get().node(peer.nodeId).isEmpty();
+    }
+
+    private boolean isPartner(GossipPeer peer) {
+        Graph known = graph.get();
+        return known.node(peer.nodeId).stream().flatMap(node -> node.channels().stream())
+                .flatMap(id -> known.channel(id).stream()).anyMatch(channel ->
+                        channel.nodeId(0).equals(services.nodeId()) || channel.nodeId(1).equals(services.nodeId()));
     }
 
     private void next() {
