@@ -227,6 +227,54 @@ class TransactionCallsTest {
         assertThat(hub.chain.published).hasSize(2);
     }
 
+    /** Its sender has paid us again from its change, and the child of that one pays for all that it waits for. */
+    @Test
+    void aDepositIsNotPaidForAgainAfterTheNextOneOfItsSender() throws Exception {
+        ChainTransaction first = deposit(List.of(TestStates.funding(1)));
+        ChainTransaction second = deposit(List.of(first.outPoint(1)));
+        ChainTransaction child = raised(second.outPoint(0), 100_000, 5_000);
+        haveOnly(first.outPoint(0));
+
+        assertRefused(transactions.raiseFee(raise(first.outPoint(0), 5_000, 0)), Code.FAILED_PRECONDITION,
+                child.txid().reversed() + " pays for it already");
+    }
+
+    @Test
+    void norWithTheNextOneThatSpendsAnotherCoinToo() throws Exception {
+        ChainTransaction first = deposit(List.of(TestStates.funding(1)));
+        ChainTransaction second = deposit(List.of(TestStates.funding(2), first.outPoint(1)));
+        ChainTransaction child = raised(first.outPoint(0), 100_000, 5_000);
+        haveOnly(second.outPoint(0));
+
+        assertRefused(transactions.raiseFee(raise(second.outPoint(0), 5_000, 0)), Code.FAILED_PRECONDITION,
+                child.txid().reversed() + " pays for it already");
+    }
+
+    /** He may replace that at any time. */
+    @Test
+    void whatItsSenderPaysWithTheNextOneIsNoObstacle() throws Exception {
+        ChainTransaction first = deposit(List.of(TestStates.funding(1)));
+        ChainTransaction second = deposit(List.of(first.outPoint(1)));
+        hub.chain.mempool.put(second.txid(), new Unmined(new Unconfirmed(4_000, 23_000),
+                new Unconfirmed(8_000, 24_000)));
+        raised(first.outPoint(0), 100_000, 5_000);
+    }
+
+    /** Somebody else's, at 1 sat/vB: it pays the wallet first, then his change. */
+    private ChainTransaction deposit(List<OutPoint> coins) throws Exception {
+        StringBuilder hex = new StringBuilder("020000000" + coins.size());
+        coins.forEach(coin -> hex.append(coin.txid().toHex() + "0" + coin.index() + "000000" + "00" + "ffffffff"));
+        ChainTransaction tx = ChainTransaction.parse(Bytes.fromHex(hex + "02" + "a086010000000000" + "16"
+                + TestStates.CLOSE_SCRIPT.toHex() + "40420f0000000000" + "160014" + "dd".repeat(20) + "00000000"));
+        hub.tables.transactions().put(new WalletTransactions.Row(tx.txid(), 0, Bytes32.ZEROES, 1_000, 100_000, 0,
+                false, new BitSet(), BitSet.valueOf(new long[] {1}), tx.raw()));
+        long waiting = 1 + coins.stream().filter(coin -> hub.chain.mempool.containsKey(coin.txid())).count();
+        hub.chain.mempool.put(tx.txid(), new Unmined(new Unconfirmed(4_000, 1_000),
+                new Unconfirmed(waiting * 4_000, waiting * 1_000)));
+        hub.chain.children.add(tx);
+        return tx;
+    }
+
     private ChainTransaction withTwoOutputs() throws Exception {
         String output = "a086010000000000" + "16" + TestStates.CLOSE_SCRIPT.toHex();
         Bytes raw = Bytes.fromHex(RAW.toHex().replace("01" + output, "02" + output + output));
