@@ -1,10 +1,13 @@
 package lnhub.node.wallet;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -46,6 +49,10 @@ final class BitcoindPayments {
         private long leastFeeSat(int inputs) {
             return CoinSelection.leastFeeSat(Math.max(1, inputs), script.length(), feeratePerKw)
                     + Math.ceilDiv(WEIGHT_PER_VBYTE * feeratePerKw, 1000L);
+        }
+
+        private CoinChoice from(Collection<OutPoint> chosen) {
+            return new CoinChoice(List.copyOf(chosen), coins.leastConfirmations());
         }
     }
 
@@ -89,6 +96,31 @@ final class BitcoindPayments {
                 .filter(coin -> choice.allows(coin.outPoint(), coin.confirmations())).toList());
     }
 
+    /**
+     * As {@link CoinSelection} chooses. bitcoind draws at random: it would take dozens of the reserve's coins out of
+     * their blocks, and pay for splitting them anew.
+     *
+     * @return none where the reserve may be kept only if coins of other kinds pay
+     */
+    private static List<OutPoint> few(Order order, List<Listed> payers, long keptSat) {
+        List<Listed> bySize = payers.stream().filter(coin -> !FeeCoins.isCrumb(coin.script(), coin.amountSat()))
+                .sorted(Comparator.comparingLong(Listed::amountSat)).toList();
+        if (sumSat(bySize) - keptSat < order.amountSat + order.leastFeeSat(1)) {
+            return List.of();
+        }
+        Optional<Listed> alone = bySize.stream()
+                .filter(coin -> coin.amountSat() >= order.amountSat + order.leastFeeSat(1)).findFirst();
+        List<OutPoint> chosen = new ArrayList<>();
+        long chosenSat = 0;
+        for (Listed coin : alone.map(List::of).orElseGet(bySize::reversed)) {
+            if (chosenSat < order.amountSat + order.leastFeeSat(chosen.size())) {
+                chosen.add(coin.outPoint());
+                chosenSat += coin.amountSat();
+            }
+        }
+        return chosen;
+    }
+
     private static long sumSat(List<Listed> coins) {
         return coins.stream().mapToLong(Listed::amountSat).sum();
     }
@@ -102,7 +134,9 @@ final class BitcoindPayments {
         String change = changeAddress();
         long neededSat;
         try {
-            Made made = rpc.make(Map.of(order.address, order.amountSat), change, order.feeratePerKw, order.coins);
+            boolean any = order.coins.coins().isEmpty();
+            CoinChoice coins = any && keptSat > 0 ? order.from(few(order, payers, keptSat)) : order.coins;
+            Made made = rpc.make(Map.of(order.address, order.amountSat), change, order.feeratePerKw, coins, any);
             neededSat = order.amountSat + made.feeSat();
             if (keptSat == 0) {
                 return made;
@@ -149,6 +183,6 @@ final class BitcoindPayments {
         // With new ones, ten openings that come to nothing would leave a gap that no backup looks past.
         List<String> addresses = new ArrayList<>(rpc.closingAddresses(partsSat.size()));
         partsSat.forEach(partSat -> outputs.putIfAbsent(addresses.removeLast(), partSat));
-        return rpc.make(outputs, change, order.feeratePerKw, order.coins);
+        return rpc.make(outputs, change, order.feeratePerKw, order.from(spent), false);
     }
 }

@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The hub's coins in a wallet of the bitcoind that shows us the chain: its keys, its coin selection. What bitcoind
+ * The hub's coins in a wallet of the bitcoind that shows us the chain: its keys and transactions. What bitcoind
  * cannot know is in a store of ours ({@link ReservedCoins}): transactions made and not published yet, and coins kept
  * for fees. These coins are locked in bitcoind, over its restarts too; locks of coins that are not reserved are the
  * traces of a crash and are removed. So nothing else may use that wallet.

@@ -181,14 +181,18 @@ final class BitcoindWalletRpc implements AutoCloseable {
         return sat(call("getreceivedbyaddress", address, 0)) > 0;
     }
 
-    /** In a wallet that only we use, called by one thread at a time, what it chose is free until we lock it. */
-    Made make(Map<String, Long> payments, String change, int feeratePerKw, CoinChoice coins)
+    /**
+     * In a wallet that only we use, called by one thread at a time, what it chose is free until we lock it.
+     *
+     * @param more whether it may add coins where those that are named do not suffice
+     */
+    Made make(Map<String, Long> payments, String change, int feeratePerKw, CoinChoice coins, boolean more)
             throws InterruptedException {
         ArrayNode outputs = JSON.arrayNode();
         payments.forEach((address, amountSat) -> outputs.addObject().put(address, bitcoin(amountSat)));
         ObjectNode options = JSON.objectNode()
                 .put("fee_rate", BigDecimal.valueOf(feeratePerKw * 4L, 3))
-                .put("minconf", coins.leastConfirmations()).put("add_inputs", coins.coins().isEmpty())
+                .put("minconf", coins.leastConfirmations()).put("add_inputs", more)
                 .put("include_unsafe", false).put("replaceable", true).put("change_address", change);
         JsonNode made = call("walletcreatefundedpsbt", json(coins.coins()), outputs, 0, options);
         String signed = call("walletprocesspsbt", made.path("psbt").asText()).path("psbt").asText();
