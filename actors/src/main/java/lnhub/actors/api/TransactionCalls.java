@@ -1,8 +1,12 @@
 package lnhub.actors.api;
 
 import java.nio.ByteBuffer;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -156,20 +160,47 @@ final class TransactionCalls implements TransactionApi {
      */
     private CompletionStage<Void> requireNoChild(WalletTransactions.Row parent, int feerate) {
         WalletTransactions table = services.tables().transactions();
-        return services.tables().ask(() -> {
-            // It may be a child itself, and then what it was made for is paid for with it.
-            List<WalletTransactions.Row> line = new ArrayList<>();
-            Optional<WalletTransactions.Row> next = Optional.of(parent);
-            while (next.isPresent()) {
-                line.add(next.get());
-                List<ChainTransaction.Input> inputs = ChainTransaction.parse(next.get().raw()).inputs();
-                next = inputs.size() > 1 ? Optional.empty()
-                        : table.find(inputs.getFirst().outPoint().txid()).filter(row -> row.height() == 0);
+        return services.tables().ask(() -> line(parent, table)).thenCompose(line -> descendants(line.values().stream()
+                .map(row -> ChainTransaction.parse(row.raw())).toList(), new HashSet<>(line.keySet()))
+                .thenCompose(later -> services.tables().ask(() -> {
+                    // A sender may have paid us again from his change: a child of that pays for both.
+                    List<WalletTransactions.Row> all = new ArrayList<>(line.values());
+                    for (Bytes32 txid : later) {
+                        table.find(txid).ifPresent(all::add);
+                    }
+                    return all.stream().flatMap(row -> row.ourOutputs().stream()
+                            .mapToObj(index -> new OutPoint(row.txid(), index))).collect(Collectors.toSet());
+                })).thenCompose(ours -> requireCheapSpends(ours, line.keySet(), feerate)));
+    }
+
+    /** With those of the wallet's transactions that it waits for: they are paid for with it. */
+    private static Map<Bytes32, WalletTransactions.Row> line(WalletTransactions.Row last, WalletTransactions table)
+            throws SQLException {
+        Map<Bytes32, WalletTransactions.Row> line = new HashMap<>();
+        Set<Bytes32> asked = new HashSet<>();
+        List<WalletTransactions.Row> left = new ArrayList<>(List.of(last));
+        while (!left.isEmpty()) {
+            WalletTransactions.Row next = left.removeLast();
+            line.put(next.txid(), next);
+            for (ChainTransaction.Input input : ChainTransaction.parse(next.raw()).inputs()) {
+                if (asked.add(input.outPoint().txid())) {
+                    table.find(input.outPoint().txid()).filter(row -> row.height() == 0).ifPresent(left::add);
+                }
             }
-            return line;
-        }).thenCompose(line -> requireCheapSpends(line.stream().flatMap(row -> row.ourOutputs().stream()
-                        .mapToObj(index -> new OutPoint(row.txid(), index))).collect(Collectors.toSet()),
-                line.stream().map(WalletTransactions.Row::txid).collect(Collectors.toSet()), feerate));
+        }
+        return line;
+    }
+
+    /** @return what is known, with all in the mempool that descends from these */
+    private CompletionStage<Set<Bytes32>> descendants(List<ChainTransaction> parents, Set<Bytes32> known) {
+        return parents.isEmpty() ? CompletableFuture.completedFuture(known)
+                : services.chain().blocks().unconfirmedSpends(outputs(parents)).thenCompose(spends ->
+                        descendants(spends.stream().filter(tx -> known.add(tx.txid())).toList(), known));
+    }
+
+    private static Set<OutPoint> outputs(List<ChainTransaction> all) {
+        return all.stream().flatMap(tx -> IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint))
+                .collect(Collectors.toSet());
     }
 
     /** Their descendants too: a fee that was raised again is paid by the child's child. */
@@ -179,9 +210,7 @@ final class TransactionCalls implements TransactionApi {
         }
         return services.chain().blocks().unconfirmedSpends(outputs).thenCompose(spends -> {
             List<ChainTransaction> children = spends.stream().filter(tx -> !line.contains(tx.txid())).toList();
-            Set<OutPoint> theirs = children.stream().flatMap(child -> IntStream.range(0, child.outputs().size())
-                    .mapToObj(child::outPoint)).collect(Collectors.toSet());
-            return requireCheapSpends(theirs, line, feerate).thenCompose(none -> CompletableFuture.allOf(
+            return requireCheapSpends(outputs(children), line, feerate).thenCompose(none -> CompletableFuture.allOf(
                     children.stream().map(child -> requireCheap(child.txid(), feerate).toCompletableFuture())
                             .toArray(CompletableFuture<?>[]::new)));
         });
