@@ -30,13 +30,14 @@ public final class NodeClient implements AutoCloseable {
     /** A graph of 50,000 channels takes about 30 MB. */
     private static final int MAX_ANSWER_BYTES = 256 << 20;
 
-    /** For the others of a cluster to take over. */
-    private static final Map<String, ?> ASK_AGAIN = Map.of("maxAttempts", 8.0, "initialBackoff", "1s",
+    /** A minute's worth: for the others of a cluster to take over, or for its only process to start again. */
+    private static final int ATTEMPTS = 16;
+    private static final Map<String, ?> ASK_AGAIN = Map.of("maxAttempts", (double) ATTEMPTS, "initialBackoff", "1s",
             "maxBackoff", "5s", "backoffMultiplier", 2.0, "retryableStatusCodes", List.of("UNAVAILABLE"));
-    /** To ask again changes nothing; who closes a channel that closes already is told how that goes on. */
+    /** To ask again does no harm: who closes a channel that closes already is told how that goes on. */
     private static final Map<String, List<String>> REPEATABLE = Map.of(
             LightningGrpc.SERVICE_NAME, List.of("GetInfo", "ListChannels", "ListPeers", "PendingChannels",
-                    "WalletBalance", "DescribeGraph", "ForwardingHistory", "CloseChannel"),
+                    "WalletBalance", "DescribeGraph", "ForwardingHistory", "CloseChannel", "NewAddress"),
             HubGrpc.SERVICE_NAME, List.of("Stats", "ChannelBalancesMsat"));
 
     private final ManagedChannel channel;
@@ -73,7 +74,7 @@ public final class NodeClient implements AutoCloseable {
         List<Map<String, ?>> names = new ArrayList<>();
         REPEATABLE.forEach((service, methods) ->
                 methods.forEach(method -> names.add(Map.of("service", service, "method", method))));
-        return new NodeClient(builder(address, access).maxRetryAttempts(8).defaultServiceConfig(
+        return new NodeClient(builder(address, access).maxRetryAttempts(ATTEMPTS).defaultServiceConfig(
                 Map.of("methodConfig", List.of(Map.of("name", names, "retryPolicy", ASK_AGAIN)))));
     }
 

@@ -1,6 +1,5 @@
 package lnhub.node.sandbox.demo;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -14,12 +13,9 @@ import lnhub.ops.lnrpc.ChannelGraphRequest;
 import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.ops.lnrpc.CloseChannelRequest;
 import lnhub.ops.lnrpc.CloseStatusUpdate;
-import lnhub.ops.lnrpc.ConnectPeerRequest;
-import lnhub.ops.lnrpc.LightningAddress;
 import lnhub.ops.lnrpc.ListChannelsRequest;
 import lnhub.ops.lnrpc.ListPeersRequest;
 import lnhub.ops.lnrpc.NewAddressRequest;
-import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.ops.lnrpc.PendingChannelsRequest;
 import lnhub.ops.lnrpc.PendingChannelsResponse;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
@@ -45,6 +41,7 @@ final class ChannelSteps {
     private final DemoNode alice;
     private final DemoNode hub;
     private final Await await;
+    private final Takeover takeover;
     private long minedSat;
     private long feesSat;
 
@@ -54,6 +51,7 @@ final class ChannelSteps {
         this.chain = chain;
         this.options = options;
         this.await = await;
+        this.takeover = new Takeover(network.processes(), story);
         this.alice = network.node("alice");
         this.hub = network.node("hub");
     }
@@ -62,7 +60,8 @@ final class ChannelSteps {
     void fund() throws IOException, InterruptedException {
         story.chapter("Alice and the hub make addresses, and blocks are mined for them");
         mineFor(alice, options.aliceChannels());
-        mineFor(hub, 2 * options.spokeChannels());
+        // A process that dies in an opening may leave a coin locked for some minutes.
+        mineFor(hub, 2 * options.spokeChannels() + (network.isCluster() ? 1 : 0));
         mine(COINBASE_MATURITY);
         for (DemoNode node : List.of(alice, hub)) {
             await.until(node.alias() + "'s wallet to see its coins",
@@ -88,17 +87,22 @@ final class ChannelSteps {
 
     void connect() throws IOException, InterruptedException {
         story.chapter("The nodes connect, over BOLT 8");
+        takeover.outlast(this::connectAll);
+        story.tell("the hub lists three peers");
+    }
+
+    /** All anew: nobody dials a peer again with which it has no channel. */
+    private Void connectAll() throws IOException, InterruptedException {
         connect(alice, hub);
         connect(hub, network.node("bob"));
         connect(hub, network.node("carol"));
         await.until("the hub to list three peers", () -> hub.client().lightning()
                 .listPeers(ListPeersRequest.getDefaultInstance()).getPeersCount() == 3);
-        story.tell("the hub lists three peers");
+        return null;
     }
 
     private void connect(DemoNode from, DemoNode to) {
-        from.client().lightning().connectPeer(ConnectPeerRequest.newBuilder().setAddr(LightningAddress.newBuilder()
-                .setPubkey(to.nodeId().toHex()).setHost(to.address())).build());
+        Opener.connect(from, to);
         story.tell(from.alias() + " connected to " + to.alias() + ", " + to.nodeId() + "@" + to.address());
     }
 
@@ -126,13 +130,13 @@ final class ChannelSteps {
         }
     }
 
-    private void open(DemoNode from, DemoNode to, int channels, long totalSat) {
+    private void open(DemoNode from, DemoNode to, int channels, long totalSat)
+            throws IOException, InterruptedException {
+        Opener opener = new Opener(from, to, chain, takeover, await);
         for (int i = 0; i < channels; i++) {
-            ChannelPoint point = from.client().lightning().openChannelSync(OpenChannelRequest.newBuilder()
-                    .setNodePubkey(ByteString.copyFrom(to.nodeId().toArray()))
-                    .setLocalFundingAmount(totalSat / channels).build());
+            String point = opener.open(totalSat / channels);
             story.tell(from.alias() + " opens " + totalSat / channels + " sat to " + to.alias() + ", funding "
-                    + Bytes32.wrap(point.getFundingTxidBytes().toByteArray()).reversed());
+                    + point.substring(0, point.indexOf(':')));
         }
     }
 
@@ -161,7 +165,7 @@ final class ChannelSteps {
         Map<String, Long> before = walletsSat();
         for (ChannelEnd end : ends) {
             if (end.initiator()) {
-                close(network.node(end.node()), end.channelPoint());
+                close(end);
             }
         }
         mine(BURIED_BLOCKS);
@@ -178,14 +182,29 @@ final class ChannelSteps {
         return wrong;
     }
 
-    private void close(DemoNode node, String channelPoint) {
+    /** Who closes a channel that closes already is told how that goes on, maybe before the chain knows of it. */
+    private void close(ChannelEnd end) throws IOException, InterruptedException {
+        DemoNode node = network.node(end.node());
+        String point = end.channelPoint();
+        Bytes32 txid = takeover.outlast(() -> close(node, point), () -> {
+            await.until(point + " to have its peer back", () -> !isWithoutPeer(node, point));
+            return close(node, point);
+        });
+        await.until("the chain to know that " + point + " closes", () -> !chain.isUnspent(point));
+        story.tell(node.alias() + " closes " + point + ", closing transaction " + txid.reversed());
+    }
+
+    private static Bytes32 close(DemoNode node, String channelPoint) {
         int colon = channelPoint.indexOf(':');
-        Iterator<CloseStatusUpdate> updates = node.client().lightning().closeChannel(CloseChannelRequest.newBuilder()
+        Iterator<CloseStatusUpdate> updates = Takeover.ask(node).closeChannel(CloseChannelRequest.newBuilder()
                 .setChannelPoint(ChannelPoint.newBuilder().setFundingTxidStr(channelPoint.substring(0, colon))
                         .setOutputIndex(Integer.parseInt(channelPoint.substring(colon + 1)))).build());
-        CloseStatusUpdate first = updates.next();
-        story.tell(node.alias() + " closes " + channelPoint + ", closing transaction "
-                + Bytes32.wrap(first.getClosePending().getTxid().toByteArray()).reversed());
+        return Bytes32.wrap(updates.next().getClosePending().getTxid().toByteArray());
+    }
+
+    private static boolean isWithoutPeer(DemoNode node, String channelPoint) {
+        return node.client().lightning().listChannels(ListChannelsRequest.newBuilder().setInactiveOnly(true).build())
+                .getChannelsList().stream().anyMatch(channel -> channel.getChannelPoint().equals(channelPoint));
     }
 
     private static boolean allClosed(DemoNode node) {

@@ -30,6 +30,9 @@ public interface DemoChain extends AutoCloseable {
     /** Mines blocks with all of the mempool, whose reward goes to an address. */
     Mined mine(int blocks, String address) throws IOException;
 
+    /** Whether the chain or its mempool has this output, and neither spends it. @param outPoint as txid:index */
+    boolean isUnspent(String outPoint) throws IOException;
+
     @Override
     void close() throws IOException;
 

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import lnhub.node.NodeFile;
 import lnhub.node.RunningNode;
@@ -24,6 +25,8 @@ import lnhub.ops.command.NodeClient;
 final class DemoNetwork implements AutoCloseable {
     private static final long START_SECONDS = 120;
     private static final long STOP_SECONDS = 15;
+    /** A process loses its connections before anybody is told of its end. */
+    private static final long END_KNOWN_SECONDS = 2;
     private static final List<String> HUB_OPTIONS = List.of("-Xmx1g");
 
     private final List<RunningNode> here = new ArrayList<>();
@@ -33,6 +36,7 @@ final class DemoNetwork implements AutoCloseable {
     private AutoCloseable hub;
     private InetSocketAddress page;
     private Optional<Supervisor> supervisor = Optional.empty();
+    private BooleanSupplier lostProcess = () -> false;
     private boolean closed;
 
     private DemoNetwork(Consumer<String> story) {
@@ -40,8 +44,9 @@ final class DemoNetwork implements AutoCloseable {
     }
 
     /** Nodes that run already, and that somebody else stops. The second one is the hub. */
-    static DemoNetwork of(List<DemoNode> running) {
+    static DemoNetwork of(List<DemoNode> running, BooleanSupplier lostProcess) {
         DemoNetwork network = new DemoNetwork(line -> { });
+        network.lostProcess = lostProcess;
         network.nodes.addAll(running);
         network.hubProcesses.add(running.get(1));
         return network;
@@ -90,6 +95,7 @@ final class DemoNetwork implements AutoCloseable {
         LocalCluster cluster = LocalCluster.start(main, wanted.processes(), folder,
                 new LocalCluster.Settings(chain.settings(), "", HUB_OPTIONS), wanted.database());
         hub = cluster;
+        lostProcess = cluster::hasLostProcess;
         page = cluster.page();
         hubProcesses(cluster.address(), cluster.running());
         Path first = cluster.folder(0);
@@ -111,7 +117,22 @@ final class DemoNetwork implements AutoCloseable {
 
     /** Whether a process of the hub has ended since it was started. */
     boolean hasLostProcess() {
-        return hub instanceof LocalCluster cluster && cluster.hasLostProcess();
+        return lostProcess.getAsBoolean();
+    }
+
+    /** For who has just been failed by the hub. */
+    Takeover.Processes processes() {
+        return new Takeover.Processes() {
+            @Override
+            public boolean haveLostOne() throws IOException, InterruptedException {
+                return new Await(isCluster() ? END_KNOWN_SECONDS : 0).holds("a process's end", () -> hasLostProcess());
+            }
+
+            @Override
+            public void awaitSettled() throws IOException, InterruptedException {
+                DemoNetwork.this.awaitSettled();
+            }
+        };
     }
 
     /** Until the hub's channels stay where they are: while one moves, nobody can pay over it. */

@@ -115,13 +115,13 @@ final class DemoSteps {
     }
 
     /** Of all the processes that it began with and that have not ended. */
-    private Map<DemoNode, Long> hubCpuMs() {
+    private Map<DemoNode, Long> hubCpuMs() throws IOException, InterruptedException {
         Map<DemoNode, Long> cpuMs = new HashMap<>();
         for (DemoNode process : network.hubProcesses()) {
             try {
                 cpuMs.put(process, process.client().hub().stats(StatsRequest.getDefaultInstance()).getCpuMs());
             } catch (StatusRuntimeException ended) {
-                if (!network.hasLostProcess()) {
+                if (!network.processes().haveLostOne()) {
                     throw ended;
                 }
             }

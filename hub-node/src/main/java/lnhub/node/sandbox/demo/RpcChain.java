@@ -76,6 +76,12 @@ public final class RpcChain implements DemoChain {
         return new Mined(rewardSat, feesSat, height);
     }
 
+    @Override
+    public boolean isUnspent(String outPoint) throws IOException {
+        String[] parts = outPoint.split(":");
+        return call("gettxout", parts[0], Integer.parseInt(parts[1]), true).isObject();
+    }
+
     static long subsidySat(int height) {
         int halvings = height / REGTEST_HALVING_BLOCKS;
         return halvings >= Long.SIZE ? 0 : FIRST_SUBSIDY_SAT >> halvings;

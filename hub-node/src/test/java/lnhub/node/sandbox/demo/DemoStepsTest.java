@@ -1,6 +1,7 @@
 package lnhub.node.sandbox.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,11 +23,13 @@ import lnhub.ops.api.ApiServer;
 import lnhub.ops.command.NodeClient;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The whole story over real gRPC, told of nodes that are mere books; and of books that somebody has cooked. */
 class DemoStepsTest {
@@ -74,7 +77,8 @@ class DemoStepsTest {
             }
             DemoOptions options = new DemoOptions(payments, 30, 1_000, 3, true, false);
             Story story = new Story(new PrintWriter(told, true), false);
-            return new DemoSteps(story, DemoNetwork.of(nodes), simulated, options, new Await(1)).tell();
+            DemoNetwork network = DemoNetwork.of(nodes, () -> simulated.lostProcess);
+            return new DemoSteps(story, network, simulated, options, new Await(fault.isDeath() ? 60 : 1)).tell();
         } finally {
             nodes.forEach(node -> node.client().close());
             servers.forEach(ApiServer::close);
@@ -117,6 +121,20 @@ class DemoStepsTest {
         assertThat(report.conserved()).isFalse();
         assertThat(report.held()).isFalse();
         assertThat(report.wrong()).as(told.toString()).anyMatch(wrong -> wrong.contains(says));
+    }
+
+    /** A channel too many, or too few, ends the story: the nodes must list exactly those that it tells of. */
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "DIES_.*")
+    void theStoryGoesOnWhenTheProcessDiesThatItAsks(Fault death) throws Exception {
+        Report report = tell(death, 0);
+        assertThat(report.held()).as(told + "" + report.wrong()).isTrue();
+        assertThat(told.toString()).containsOnlyOnce("taken up again").doesNotContain(Bytes32.ZEROES.toHex());
+    }
+
+    @Test
+    void nothingIsRepeatedWhileAllProcessesLive() {
+        assertThatThrownBy(() -> tell(Fault.HUB_REFUSES_TO_OPEN, 0)).hasMessageContaining("no answer");
     }
 
     @Tag("proof")

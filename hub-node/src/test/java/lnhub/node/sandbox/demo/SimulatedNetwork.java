@@ -23,7 +23,15 @@ final class SimulatedNetwork implements DemoChain {
     private static final long CLOSE_FEE_SAT = 150;
 
     /** What goes wrong with the books, once. */
-    enum Fault { NONE, HUB_LOSES_A_MILLISATOSHI, FORWARD_IS_NOT_RECORDED, WALLET_LOSES_A_SATOSHI, PAYS_WITHOUT_INVOICE }
+    enum Fault {
+        NONE, HUB_LOSES_A_MILLISATOSHI, FORWARD_IS_NOT_RECORDED, WALLET_LOSES_A_SATOSHI, PAYS_WITHOUT_INVOICE,
+        HUB_REFUSES_TO_OPEN, DIES_AFTER_CONNECTING, DIES_BEFORE_FUNDING, DIES_BEFORE_THE_SIGNATURE,
+        DIES_AFTER_FUNDING, DIES_WHILE_ANOTHER_FUNDS, DIES_AFTER_CLOSING;
+
+        boolean isDeath() {
+            return name().startsWith("DIES");
+        }
+    }
 
     static final class Link {
         final OutPoint funding;
@@ -63,6 +71,11 @@ final class SimulatedNetwork implements DemoChain {
     final Map<PublicKey, String> aliases = new HashMap<>();
     final Set<String> connected = new HashSet<>();
     final Set<Bytes32> invoices = new HashSet<>();
+    /** Listed by its funder once more, and then given up. */
+    Optional<Link> unsigned = Optional.empty();
+    /** An opening that is listed nowhere yet, and is funded with the next one unless the connection ends before. */
+    Optional<Runnable> underWay = Optional.empty();
+    volatile boolean lostProcess;
     int height;
     private long feesSat;
     private Fault fault;
@@ -71,7 +84,14 @@ final class SimulatedNetwork implements DemoChain {
         this.fault = fault;
     }
 
-    private boolean strikes(Fault which) {
+    /** Whether a process of the hub dies now, which fails this node's call. */
+    synchronized boolean dies(String alias, Fault when) {
+        boolean now = alias.equals("hub") && strikes(when);
+        lostProcess |= now;
+        return now;
+    }
+
+    synchronized boolean strikes(Fault which) {
         if (fault == which) {
             fault = Fault.NONE;
             return true;
@@ -89,8 +109,31 @@ final class SimulatedNetwork implements DemoChain {
         return link.funding;
     }
 
+    /** @return empty when there is no answer */
+    synchronized Optional<OutPoint> openOrDie(String from, String to, long capacitySat) {
+        if (dies(from, Fault.DIES_BEFORE_THE_SIGNATURE)) {
+            unsigned = Optional.of(new Link(new OutPoint(Bytes32.ZEROES, 1), from, to, capacitySat, height));
+        } else if (dies(from, Fault.DIES_WHILE_ANOTHER_FUNDS)) {
+            underWay = Optional.of(() -> open(from, to, capacitySat));
+        } else if (!dies(from, Fault.DIES_BEFORE_FUNDING)
+                && !(from.equals("hub") && strikes(Fault.HUB_REFUSES_TO_OPEN))) {
+            underWay.ifPresent(Runnable::run);
+            underWay = Optional.empty();
+            return Optional.of(open(from, to, capacitySat)).filter(funded -> !dies(from, Fault.DIES_AFTER_FUNDING));
+        }
+        return Optional.empty();
+    }
+
+    synchronized void disconnect(String a, String b) {
+        connected.removeAll(Set.of(a + b, b + a));
+        underWay = Optional.empty();
+    }
+
     synchronized Bytes32 close(OutPoint funding) {
         Link link = links.stream().filter(l -> l.funding.equals(funding)).findFirst().orElseThrow();
+        if (link.closed) {
+            return funding.txid();
+        }
         link.closed = true;
         long opener = link.msat.get(link.opener) / 1000 - CLOSE_FEE_SAT;
         long other = link.msat.get(link.other) / 1000;
@@ -144,6 +187,12 @@ final class SimulatedNetwork implements DemoChain {
                     Long::sum);
         }
         return new Mined(rewardSat + collectedSat, collectedSat, height);
+    }
+
+    @Override
+    public synchronized boolean isUnspent(String outPoint) {
+        return links.stream().anyMatch(link -> !link.closed
+                && outPoint.equals(link.funding.txid().reversed() + ":" + link.funding.index()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package lnhub.node.sandbox.demo;
 
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import lnhub.actors.AcceptorApi;
 import lnhub.actors.ChainEventApi;
 import lnhub.actors.ChannelBackupApi;
@@ -29,6 +31,7 @@ import lnhub.actors.PsbtApi;
 import lnhub.actors.RoutingApi;
 import lnhub.actors.TransactionApi;
 import lnhub.actors.WalletApi;
+import lnhub.node.sandbox.demo.SimulatedNetwork.Fault;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
@@ -61,6 +64,10 @@ final class SimulatedNode implements NodeApi {
         return new IllegalStateException("the story does not ask for this");
     }
 
+    private static Refused gone() {
+        return new Refused(Refused.Code.UNAVAILABLE, "no answer");
+    }
+
     private PublicKey id(String of) {
         return network.aliases.entrySet().stream().filter(entry -> entry.getValue().equals(of)).findFirst()
                 .orElseThrow().getKey();
@@ -68,7 +75,14 @@ final class SimulatedNode implements NodeApi {
 
     @Override
     public NetworkApi network() {
-        throw notTold();
+        return (NetworkApi) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {NetworkApi.class},
+                (proxy, method, arguments) -> {
+                    if (!method.getName().equals("disconnect")) {
+                        throw notTold();
+                    }
+                    network.disconnect(alias, network.aliases.get((PublicKey) arguments[0]));
+                    return now(null);
+                });
     }
 
     @Override
@@ -213,7 +227,13 @@ final class SimulatedNode implements NodeApi {
     @Override
     public CompletionStage<Void> connect(PublicKey peer, String host, int port, Duration timeout) {
         synchronized (network) {
-            network.connected.add(alias + network.aliases.get(peer));
+            if (!network.connected.add(alias + network.aliases.get(peer))) {
+                throw new Refused(Refused.Code.ALREADY_EXISTS, "already connected");
+            }
+            if (network.dies(alias, Fault.DIES_AFTER_CONNECTING)) {
+                network.disconnect("alice", alias);
+                throw gone();
+            }
             return now(null);
         }
     }
@@ -228,14 +248,18 @@ final class SimulatedNode implements NodeApi {
 
     @Override
     public Subscription openChannel(OpenChannel request, Updates<OpenUpdate> updates) {
-        updates.next(new OpenUpdate.Pending(
-                network.open(alias, network.aliases.get(request.nodeId()), request.capacitySat())));
+        updates.next(new OpenUpdate.Pending(network.openOrDie(alias, network.aliases.get(request.nodeId()),
+                request.capacitySat()).orElseThrow(SimulatedNode::gone)));
         return () -> { };
     }
 
     @Override
     public Subscription closeChannel(CloseChannel request, Updates<CloseUpdate> updates) {
-        updates.next(new CloseUpdate.Pending(network.close(request.channelPoint())));
+        Bytes32 txid = network.close(request.channelPoint());
+        if (network.dies(alias, Fault.DIES_AFTER_CLOSING)) {
+            throw gone();
+        }
+        updates.next(new CloseUpdate.Pending(txid));
         return () -> { };
     }
 
@@ -258,7 +282,15 @@ final class SimulatedNode implements NodeApi {
 
     @Override
     public CompletionStage<List<PendingChannel>> pendingChannels() {
-        return now(List.of());
+        synchronized (network) {
+            Stream<SimulatedNetwork.Link> opening = Stream.concat(network.unsigned.stream(),
+                    network.links.stream().filter(link -> network.height == link.publishedAt));
+            network.unsigned = Optional.empty();
+            return now(opening.filter(link -> link.opener.equals(alias)).map(link -> new PendingChannel(
+                    PendingState.OPENING, link.funding, id(link.other), link.capacitySat, 0, 0, 0, 0, true, true,
+                    CommitmentFormat.ANCHORS, 0, 0, 0, Optional.empty(), Optional.empty(), CONFIRMATIONS, 0, 0, 0,
+                    List.of(), List.of())).toList());
+        }
     }
 
     @Override
