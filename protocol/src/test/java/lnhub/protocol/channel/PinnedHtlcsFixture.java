@@ -58,7 +58,8 @@ abstract class PinnedHtlcsFixture {
         ledger.pin(Set.of(ChainTransaction.parse(pin).txid()));
         hub.hearsRefusals = shown;
         if (shown) {
-            outputs.forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, pin)));
+            outputs.stream().filter(output -> ChainTransaction.parse(pin).inputSpending(output).isPresent())
+                    .forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, pin)));
         }
     }
 
