@@ -41,8 +41,14 @@ public final class CoinTurns {
     /**
      * @param belowSat only claims that take less yield to it: a larger one may be about to outbid its pin, and would
      *                 never get a coin again
+     * @param paidPerKw what the coins pay that it has got, where it may be pinned
      */
-    private record Lack(long worthSat, long belowSat, int height) {
+    private record Lack(long worthSat, long belowSat, long paidPerKw, int height) {
+        /** No first transaction waits for what pays far more already: the free coins may be too small for that. */
+        boolean comesBefore(Effect.ReserveCoins request) {
+            return worthSat > request.worthSat() && belowSat > request.sumSat()
+                    && (request.need() == Need.OVERDUE || paidPerKw < IN_VAIN * request.feeratePerKw());
+        }
     }
 
     /** Only those of this block and the last: who still lacks a coin has asked again. */
@@ -62,14 +68,20 @@ public final class CoinTurns {
 
     /**
      * For what is surely pinned only its fee, which the wallet pays to get the coins back: else larger HTLCs that the
-     * peer gets anyway would hold them.
+     * peer gets anyway would hold them. Nothing for ours whose preimages he has shown: upstream pays for those.
      */
     static long worthSat(Need need, ClaimBatch wanted, OnChain state, Context context) {
         long inVainPerKw = IN_VAIN * context.feerateWithin().applyAsInt(1);
         boolean isPinned = need == Need.OVERDUE
                 && published(wanted, state).anyMatch(made -> made.feeratePerKw() >= inVainPerKw);
         return isPinned ? published(wanted, state).mapToLong(PublishedClaim::feeSat).sum()
-                : need == Need.DUE ? wanted.deadlines().dueSat() : wanted.sumSat();
+                : need == Need.DUE ? wanted.deadlines().dueSat() : atStakeSat(wanted);
+    }
+
+    private static long atStakeSat(ClaimBatch wanted) {
+        return wanted.claims().stream()
+                .filter(claim -> claim.kind() != Claim.Kind.HTLC_TIMEOUT || claim.deadline() != Claim.NO_DEADLINE)
+                .mapToLong(Claim::amountSat).sum();
     }
 
     private static Stream<PublishedClaim> published(ClaimBatch wanted, OnChain state) {
@@ -82,8 +94,7 @@ public final class CoinTurns {
         lacks.values().removeIf(lack -> Math.abs(height - lack.height) > 1);
         boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED;
         return yields && lacks.entrySet().stream().filter(lack -> !lack.getKey().equals(request.purpose()))
-                .map(Map.Entry::getValue)
-                .anyMatch(lack -> lack.worthSat > request.worthSat() && lack.belowSat > request.sumSat());
+                .anyMatch(lack -> lack.getValue().comesBefore(request));
     }
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
@@ -92,9 +103,16 @@ public final class CoinTurns {
                 || FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
             lacks.remove(request.purpose());
         } else if (request.need() == Need.DUE) {
-            lacks.put(request.purpose(), new Lack(request.worthSat(), Long.MAX_VALUE, height));
+            lacks.put(request.purpose(), new Lack(request.worthSat(), Long.MAX_VALUE, 0, height));
         } else {
-            lacks.put(request.purpose(), new Lack(request.worthSat() / EXPIRED_SHARE, request.sumSat(), height));
+            lacks.put(request.purpose(), new Lack(request.worthSat() / EXPIRED_SHARE, request.sumSat(),
+                    request.need() == Need.OVERDUE ? paidPerKw(request, given) : 0, height));
         }
+    }
+
+    private static long paidPerKw(Effect.ReserveCoins request, List<FeeInput> given) {
+        long weight = request.amountSat() * 1000 / request.feeratePerKw()
+                + (long) ClaimBatch.COIN_WEIGHT * given.size();
+        return given.stream().mapToLong(FeeInput::amountSat).sum() * 1000 / Math.max(1, weight);
     }
 }
