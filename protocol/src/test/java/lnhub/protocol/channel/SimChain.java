@@ -53,7 +53,7 @@ final class SimChain {
     void earn(TestNode node, int coins, long coinSat) {
         Bytes script = node.coinScript();
         node.walletScript = Optional.of(script);
-        wallets.putIfAbsent(node, new SimWallet(script, book));
+        wallets.putIfAbsent(node, new SimWallet(node, book, ledger));
         for (OutPoint outPoint : ledger.pay(script, coinSat, coins)) {
             book.paid(outPoint, coinSat, script);
         }

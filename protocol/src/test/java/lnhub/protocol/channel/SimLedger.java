@@ -132,6 +132,11 @@ final class SimLedger implements TestLedger {
                 .toList();
     }
 
+    /** What waits in the mempool, and pays less than this by itself. */
+    List<SimMempool.Entry> waitingBelow(long feeratePerKw) {
+        return mempool.entries().stream().filter(entry -> !entry.pays(feeratePerKw)).toList();
+    }
+
     /** The chain with what is in the mempool and would stay there beside these. */
     private TestChain view(Bytes... transactions) {
         Set<Bytes32> without = new HashSet<>();

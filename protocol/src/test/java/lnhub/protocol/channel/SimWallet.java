@@ -5,25 +5,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.ReturnTransaction;
+import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** The wallet of a simulated node: what the chain has for its script, some of it reserved for claims. */
 final class SimWallet {
+    private final TestNode node;
     private final Bytes script;
     private final Ledgerbook book;
+    private final SimLedger ledger;
     private final CoinTurns turns = new CoinTurns();
     private final Map<Bytes32, List<OutPoint>> reserved = new HashMap<>();
     SimChainFault fault = SimChainFault.NONE;
-    /** Where it is known, as to the node's wallets, a coin that another claim spends there is not free. */
-    Optional<SimLedger> mempool = Optional.empty();
 
-    SimWallet(Bytes script, Ledgerbook book) {
-        this.script = script;
+    SimWallet(TestNode node, Ledgerbook book, SimLedger ledger) {
+        this.node = node;
+        this.script = node.coinScript();
         this.book = book;
+        this.ledger = ledger;
     }
 
     Optional<Command> reserve(Effect.ReserveCoins wanted, int height) {
@@ -46,16 +51,41 @@ final class SimWallet {
         }
         given.retainAll(coins.keySet());
         List<OutPoint> free = coins.keySet().stream().sorted()
-                .filter(coin -> reserved.values().stream().noneMatch(taken -> taken.contains(coin)))
-                .filter(coin -> !isSpentByAnother(coin, wanted.purpose())).toList();
+                .filter(coin -> !isReserved(coin) && !isSpentByAnother(coin, wanted.purpose())).toList();
         FeeCoins.missing(inputs(given, coins), inputs(free, coins), wanted.amountSat(), wanted.feeratePerKw())
                 .forEach(coin -> given.add(coin.outPoint()));
+        if (!FeeCoins.isEnough(inputs(given, coins), List.of(), wanted.amountSat(), wanted.feeratePerKw())) {
+            bringBack(wanted.purpose(), coins);
+        }
         return inputs(given, coins);
     }
 
+    /** As the node's wallets do: another claim that has fallen behind, and has given its coins back, is replaced. */
+    private void bringBack(Bytes32 purpose, Map<OutPoint, Long> coins) {
+        int perKw = node.context(node.ref(0)).feerateWithin().applyAsInt(1);
+        for (SimMempool.Entry stuck : ledger.waitingBelow(perKw)) {
+            List<OutPoint> own = stuck.parsed().inputs().stream().skip(1).map(ChainTransaction.Input::outPoint)
+                    .filter(coins::containsKey).toList();
+            if (!own.isEmpty() && own.stream().noneMatch(this::isReserved)
+                    && !FeeCoins.isFor(purpose, stuck.parsed())) {
+                ReturnTransaction.of(inputs(own, coins), stuck.feeSat(), script, perKw).ifPresent(this::publish);
+            }
+        }
+    }
+
+    private void publish(Bytes unsigned) {
+        Bytes signed = TestChain.signCoins(unsigned, node.key, book::paidSat);
+        book.madeBy(ChainTransaction.parse(signed).txid(), node);
+        ledger.publish(List.of(signed));
+    }
+
+    private boolean isReserved(OutPoint coin) {
+        return reserved.values().stream().anyMatch(taken -> taken.contains(coin));
+    }
+
+    /** As in the node's wallets, a coin that another claim spends in the mempool is not free. */
     private boolean isSpentByAnother(OutPoint coin, Bytes32 purpose) {
-        return mempool.stream().flatMap(ledger -> ledger.waitingSpends(List.of(coin)).stream())
-                .anyMatch(waiting -> !FeeCoins.isFor(purpose, waiting));
+        return ledger.waitingSpends(List.of(coin)).stream().anyMatch(waiting -> !FeeCoins.isFor(purpose, waiting));
     }
 
     private static List<FeeInput> inputs(List<OutPoint> outPoints, Map<OutPoint, Long> coins) {

@@ -25,7 +25,6 @@ class SmallExpiriesTakeEveryCoinTest {
     @CsvSource({"1, 0", "1, 1", "3, 0", "3, 1"})
     void whatIsDueHasTheNextCoin(int coins, int crumbs) {
         hub.earn(coins, 90_000);
-        hub.chain.wallet(hub.hub).mempool = Optional.of(hub.chain.ledger);
         IntStream.range(0, coins).forEach(channel -> closeWithSmallOnes(EXPIRIES));
         Pair due = hub.open(5_000_000);
         due.pay(due.alice, 1, 3_000_000_000L, EXPIRY);
@@ -48,7 +47,6 @@ class SmallExpiriesTakeEveryCoinTest {
     @CsvSource({"10, 0", "90, 0", "90, 1"})
     void soHasALargeOneThatHasExpired(int small, int crumbs) {
         hub.earn(1, 150_000);
-        hub.chain.wallet(hub.hub).mempool = Optional.of(hub.chain.ledger);
         IntStream.range(0, 2).forEach(channel -> closeWithSmallOnes(small));
         Pair large = hub.open(5_000_000);
         large.pay(large.bob, 1, 3_000_000_000L, FIRST_EXPIRED + 5);
