@@ -23,6 +23,11 @@ public final class CoinTurns {
      * worth each further HTLC of the peer's choosing would have the fee of the one before it paid.
      */
     private static final long EXPIRED_SHARE = 10;
+    /**
+     * In blocks, for what is not due. By then that has had the coins which were in the mempool; if it still lacks some
+     * it is pinned, or has no use for those that are free, and may go on so until all others are lost.
+     */
+    private static final int LONGEST_WAIT = 2 * FeePolicy.PATIENCE;
 
     /** What a request for coins is for. */
     public enum Need {
@@ -41,18 +46,17 @@ public final class CoinTurns {
     /**
      * @param belowSat only claims that take less yield to it: a larger one may be about to outbid its pin, and would
      *                 never get a coin again
-     * @param paidPerKw what the coins pay that it has got, where it may be pinned
      */
-    private record Lack(long worthSat, long belowSat, long paidPerKw, int height) {
-        /** No first transaction waits for what pays far more already: the free coins may be too small for that. */
-        boolean comesBefore(Effect.ReserveCoins request) {
-            return worthSat > request.worthSat() && belowSat > request.sumSat()
-                    && (request.need() == Need.OVERDUE || paidPerKw < IN_VAIN * request.feeratePerKw());
-        }
+    private record Lack(Need need, long worthSat, long belowSat, int height) {
+    }
+
+    /** The heights at which a first transaction has asked for coins. */
+    private record Asked(int first, int last) {
     }
 
     /** Only those of this block and the last: who still lacks a coin has asked again. */
     private final Map<Bytes32, Lack> lacks = new HashMap<>();
+    private final Map<Bytes32, Asked> expired = new HashMap<>();
 
     static Need need(ClaimBatch wanted, OnChain state, int nextHeight) {
         if (wanted.deadlines().dueSat() > 0) {
@@ -92,9 +96,17 @@ public final class CoinTurns {
     /** Whether the wallet is not asked now. The channel repeats its request every few seconds. */
     public synchronized boolean mustWait(Effect.ReserveCoins request, int height) {
         lacks.values().removeIf(lack -> Math.abs(height - lack.height) > 1);
+        boolean hasWaited = hasWaited(request, height);
         boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED;
         return yields && lacks.entrySet().stream().filter(lack -> !lack.getKey().equals(request.purpose()))
-                .anyMatch(lack -> lack.getValue().comesBefore(request));
+                .map(Map.Entry::getValue).filter(lack -> lack.need == Need.DUE || !hasWaited)
+                .anyMatch(lack -> lack.worthSat > request.worthSat() && lack.belowSat > request.sumSat());
+    }
+
+    private boolean hasWaited(Effect.ReserveCoins request, int height) {
+        expired.values().removeIf(asked -> Math.abs(height - asked.last) > LONGEST_WAIT);
+        return request.need() == Need.EXPIRED && height - expired.merge(request.purpose(), new Asked(height, height),
+                (before, now) -> new Asked(before.first, height)).first >= LONGEST_WAIT;
     }
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
@@ -103,16 +115,10 @@ public final class CoinTurns {
                 || FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
             lacks.remove(request.purpose());
         } else if (request.need() == Need.DUE) {
-            lacks.put(request.purpose(), new Lack(request.worthSat(), Long.MAX_VALUE, 0, height));
+            lacks.put(request.purpose(), new Lack(Need.DUE, request.worthSat(), Long.MAX_VALUE, height));
         } else {
-            lacks.put(request.purpose(), new Lack(request.worthSat() / EXPIRED_SHARE, request.sumSat(),
-                    request.need() == Need.OVERDUE ? paidPerKw(request, given) : 0, height));
+            lacks.put(request.purpose(),
+                    new Lack(request.need(), request.worthSat() / EXPIRED_SHARE, request.sumSat(), height));
         }
-    }
-
-    private static long paidPerKw(Effect.ReserveCoins request, List<FeeInput> given) {
-        long weight = request.amountSat() * 1000 / request.feeratePerKw()
-                + (long) ClaimBatch.COIN_WEIGHT * given.size();
-        return given.stream().mapToLong(FeeInput::amountSat).sum() * 1000 / Math.max(1, weight);
     }
 }

@@ -56,7 +56,6 @@ class ClaimThatWaitsOutASpikeTest {
         chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(1, coinSat, true),
                 ChannelPolicy.DEFAULT);
         hub = chained.bob;
-        hub.takesTurns = true;
         chained.payAndPart(HTLCS, HTLC_SAT * 1000, EXPIRY);
         chained.alice.mute = true;
         hub.tell(new Command.ForceClose("test"));

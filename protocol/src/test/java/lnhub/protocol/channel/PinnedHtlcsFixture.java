@@ -27,7 +27,6 @@ abstract class PinnedHtlcsFixture {
         chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(coins, coinSat, true),
                 ChannelPolicy.DEFAULT);
         hub = chained.bob;
-        hub.takesTurns = true;
         chained.pair.hold = true;
         return chained.pair;
     }
