@@ -77,6 +77,8 @@ abstract class ChannelEntityFixture {
     Publisher publisher = new Publisher(null, null);
     /** How much later it is for the channel. */
     volatile Duration later = Duration.ZERO;
+    /** Run when an incarnation begins, before it reads the journal. */
+    volatile Runnable starting = () -> { };
     final OnionKey onionKey = new OnionKey(SEED.nodeKey());
     /** Whose HTLCs the relay was last asked for. */
     volatile Optional<ChannelRef> relayedFrom = Optional.empty();
@@ -154,6 +156,11 @@ abstract class ChannelEntityFixture {
         kit.stop(writer);
     }
 
+    private LocalSigner signer(ChannelRef ref) {
+        starting.run();
+        return new LocalSigner(ChannelKeys.derive(SEED, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
+    }
+
     private ChannelServices services() {
         Payees nobody = new Payees() {
             @Override
@@ -174,8 +181,7 @@ abstract class ChannelEntityFixture {
         };
         return new ChannelServices(
                 new ChannelServices.Identity(SEED.nodeKey().publicKey(), TestStates.bytes32(8), onionKey,
-                        ref -> new LocalSigner(ChannelKeys.derive(SEED,
-                                ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)))),
+                        this::signer),
                 new ChannelServices.Settings(ChannelPolicy.DEFAULT, Duration.ofMillis(100), Duration.ZERO,
                         () -> Instant.now().plus(later), OPEN_WITHIN),
                 new ChannelServices.ChainAccess(view, chain.ref(), publisher, new FakeWallet()),

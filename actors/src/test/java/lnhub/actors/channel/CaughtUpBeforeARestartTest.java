@@ -1,0 +1,92 @@
+package lnhub.actors.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * After an outage of bitcoind the watcher tells of preimages first, and that this was all when it has read the mempool.
+ * A channel that could not record what it was told starts again in between, and has forgotten it.
+ */
+@Timeout(120)
+class CaughtUpBeforeARestartTest extends ChannelEntityFixture {
+    private ActorRef<ChannelCommand> channel;
+    private Origin origin;
+
+    @BeforeEach
+    void closedByThePeerWithAnHtlcOfOurs() {
+        List<Event> events = new ArrayList<>(TestStates.normalEvents(1));
+        events.addAll(TestStates.offered(500_000_000, 610));
+        Commitments commitments = ((Live) ChannelState.NEW.apply(new Event.Recorded(events))).funded().commitments();
+        origin = commitments.offered().get(0).orElseThrow().origin();
+        Bytes peers = CommitmentTransactions.remote(commitments, commitments.remote().point(),
+                commitments.remote().number(), View.REMOTE).unsignedTransaction();
+        channel = recovered(events);
+        channel.tell(new ChannelCommand.Tell(new Command.OutputSpent(TestStates.funding(1), peers, 600,
+                Bytes32.ZEROES)));
+        state();
+    }
+
+    @Test
+    void whatWasMeantForTheIncarnationBeforeFailsNoHtlcUpstream() {
+        restart(this::caughtUp);
+        assertThat(failedWhenUpstreamExpires()).isEmpty();
+    }
+
+    @Test
+    void theAnswerToItsOwnQuestionDoes() {
+        restart(() -> { });
+        assertThat(failedWhenUpstreamExpires()).isEmpty();
+        caughtUp();
+        assertThat(failedWhenUpstreamExpires()).containsExactly(0L);
+    }
+
+    private void restart(Runnable meanwhile) {
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        starting = () -> {
+            later = Duration.ZERO;
+            meanwhile.run();
+            started.complete(null);
+        };
+        // Its clock throws from now on.
+        later = null;
+        channel.tell(new ChannelCommand.Tick());
+        started.join();
+    }
+
+    private void caughtUp() {
+        localEntities.tell(REF, new Command.CaughtUp(view.heightForDeadlines()));
+    }
+
+    private List<Long> failedWhenUpstreamExpires() {
+        channel.tell(new ChannelCommand.Tell(new Command.UpstreamExpiring(origin, view.height())));
+        return state().failed();
+    }
+
+    private OnChain state() {
+        TestProbe<ChannelCommand.Snapshot> shown = kit.createTestProbe();
+        channel.tell(new ChannelCommand.Query(shown.ref()));
+        return (OnChain) shown.receiveMessage(Duration.ofSeconds(60)).state();
+    }
+}
