@@ -72,6 +72,21 @@ class ForgedFloodTest extends GossipFixture {
         assertKnown(node, ID);
     }
 
+    /** As after each start: the graph is empty, and a channel is announced when its peer has reestablished it. */
+    @Test
+    void aPeerWhoseChannelIsAnnouncedAfterItHasConnectedHasItsPlacesAtOnce() {
+        RawPeer back = peer(node, B);
+        node.announces(ShortChannelId.of(ID.blockHeight(), 10, 1), B);
+        aStrangerForges(3_000);
+        tellsOfAb(back);
+        back.settled();
+        chainAnswers.complete(null);
+        for (int i = 0; i < 200 && node.graph().channel(ID).isEmpty(); i++) {
+            back.settled();
+        }
+        assertKnown(node, ID);
+    }
+
     @Test
     void aStrangerDoesNotKeepUsFromAskingOurPeersForTheGraph() {
         QueryChannelRange query = partner.awaits(QueryChannelRange.class);
