@@ -354,6 +354,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.instance(), this::recovered)
                 .onSignal(PreRestart.class, (state, signal) -> {
+                    services.node().localEntities().restarts(context.getSelf());
                     dropConnection();
                     services.node().channels().restarting(ref).ifPresent(effects::tellGossip);
                 })

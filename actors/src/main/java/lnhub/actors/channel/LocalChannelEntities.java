@@ -3,6 +3,7 @@ package lnhub.actors.channel;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.protocol.channel.CoinTurns;
@@ -15,6 +16,8 @@ import lnhub.protocol.units.ChannelRef;
  */
 public final class LocalChannelEntities {
     private final Map<ChannelRef, ActorRef<ChannelCommand>> channels = new ConcurrentHashMap<>();
+    /** Those that have failed, and have not been read from the journal again. */
+    private final Set<ActorRef<ChannelCommand>> restarting = ConcurrentHashMap.newKeySet();
     private final WakingOrder waking = new WakingOrder();
     private final CoinTurns coinTurns = new CoinTurns();
     private volatile long lastNanos = System.nanoTime();
@@ -31,13 +34,23 @@ public final class LocalChannelEntities {
     /** @param recovered whether it has records: new ones anybody can open, all the time */
     void arrived(ChannelRef ref, ActorRef<ChannelCommand> channel, boolean recovered) {
         channels.put(ref, channel);
+        restarting.remove(channel);
         if (recovered) {
             lastNanos = System.nanoTime();
         }
     }
 
+    /**
+     * It forgets what it was told of the chain and has not recorded, a preimage perhaps: its next incarnation must not
+     * hear that this was all. That one asks anew.
+     */
+    void restarts(ActorRef<ChannelCommand> channel) {
+        restarting.add(channel);
+    }
+
     void left(ChannelRef ref, ActorRef<ChannelCommand> channel) {
         channels.remove(ref, channel);
+        restarting.remove(channel);
         waking.done(ref);
     }
 
@@ -53,7 +66,7 @@ public final class LocalChannelEntities {
     /** Says nothing to one that lives elsewhere, or sleeps: it asks anew when it wakes up. Any thread may call it. */
     public void tell(ChannelRef ref, Command command) {
         ActorRef<ChannelCommand> channel = channels.get(ref);
-        if (channel != null) {
+        if (channel != null && !(command instanceof Command.CaughtUp && restarting.contains(channel))) {
             channel.tell(new ChannelCommand.Tell(command));
         }
     }
