@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.GossipTimestampFilter;
 import lnhub.protocol.wire.ReplyChannelRange;
@@ -59,6 +60,12 @@ final class PeerSyncs {
             queued.add(peer);
             next();
         }
+    }
+
+    /** A channel of ours has entered the graph: after a start that is only when its peer is connected already. */
+    void announced(ChannelAnnouncement ours, Collection<GossipPeer> peers) {
+        peers.stream().filter(peer -> peer.nodeId.equals(ours.nodeId1()) || peer.nodeId.equals(ours.nodeId2()))
+                .forEach(peer -> peer.partner = isPartner(peer));
     }
 
     /** What it said we lack goes with its turn: its connection may last a while yet, and the next one is asked now. */
