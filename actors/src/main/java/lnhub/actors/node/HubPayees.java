@@ -30,7 +30,7 @@ record HubPayees(Invoices invoices, Payments payments, ChainView chain, NodeChan
 
     @Override
     public void refused(Origin.Local payment, ChannelRef channel, Bytes failure) {
-        payments.refused(payment, failure);
+        payments.refused(payment, channel, failure);
     }
 
     @Override

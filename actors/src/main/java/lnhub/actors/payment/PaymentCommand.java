@@ -2,6 +2,7 @@ package lnhub.actors.payment;
 
 import akka.actor.typed.ActorRef;
 import java.util.List;
+import java.util.Optional;
 import lnhub.actors.payment.PaymentEvent.PaymentStarted;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.Bytes;
@@ -46,8 +47,17 @@ public sealed interface PaymentCommand {
     record Taken(long number) implements PaymentCommand {
     }
 
-    /** A channel does not take the HTLC of this attempt. @param failure encoded (BOLT 4) */
-    record Refused(long number, Bytes failure) implements PaymentCommand {
+    /**
+     * A channel does not take the HTLC of this attempt.
+     *
+     * @param channel empty from a process of an older build
+     * @param failure encoded (BOLT 4)
+     */
+    record Refused(long number, Optional<ChannelRef> channel, Bytes failure) implements PaymentCommand {
+        /** Where a failover has lost an attempt its number is given anew, and its channel may still answer. */
+        boolean isOfItsChannel(PaymentState state) {
+            return channel.isEmpty() || state.attempt(number).filter(open -> open.isOpenIn(channel.get())).isPresent();
+        }
     }
 
     /** How the HTLC of this attempt ended; told again until it is acknowledged. */

@@ -284,7 +284,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     /** From a channel that will never take anything. One that might records the refusal and settles with it. */
     private Effect<PaymentEvent, PaymentState> refused(PaymentState state, Refused refused) {
-        if (offers.getOrDefault(refused.number(), true)) {
+        if (offers.getOrDefault(refused.number(), true) || !refused.isOfItsChannel(state)) {
             return run(() -> rest(state));
         }
         Attempt attempt = state.attempt(refused.number()).orElseThrow();

@@ -76,6 +76,12 @@ public final class PaymentRegistrations {
         }
     }
 
+    private record RefusedV1(long number, Bytes failure) {
+        PaymentCommand.Refused now() {
+            return new PaymentCommand.Refused(number, Optional.empty(), failure);
+        }
+    }
+
     private record FinalV1(long amountMsat, long outgoingCltv, Optional<Bytes32> paymentSecret, long totalMsat,
             Optional<Bytes> paymentMetadata, Optional<Bytes32> keysendPreimage) {
         HopPayload.Final now() {
@@ -153,7 +159,8 @@ public final class PaymentRegistrations {
         table.former(PaymentCommand.Pay.class, 1, PayV1.class, PayV1::now);
         table.register(561, PaymentCommand.Track.class, 1);
         table.register(562, PaymentCommand.Taken.class, 1);
-        table.register(563, PaymentCommand.Refused.class, 1);
+        table.register(563, PaymentCommand.Refused.class, 2);
+        table.former(PaymentCommand.Refused.class, 1, RefusedV1.class, RefusedV1::now);
         table.register(564, PaymentCommand.Settled.class, 1);
         table.register(565, PaymentCommand.Wake.class, 1);
         table.register(566, PaymentCommand.Stop.class, 1);

@@ -96,8 +96,9 @@ public final class Payments {
     }
 
     /** @param failure encoded (BOLT 4) */
-    public void refused(Origin.Local origin, Bytes failure) {
-        entityRef(origin.paymentHash()).tell(new PaymentCommand.Refused(origin.attempt(), failure));
+    public void refused(Origin.Local origin, ChannelRef channel, Bytes failure) {
+        entityRef(origin.paymentHash())
+                .tell(new PaymentCommand.Refused(origin.attempt(), Optional.of(channel), failure));
     }
 
     /** @param channel that tells it, and gets {@code SettleAcked} once the outcome is durable here */

@@ -159,7 +159,7 @@ class PaymentCrashTest extends PaymentHarness {
     @Test
     void aPreimageThatComesDuringTheNextSearchEndsIt() {
         payOver(route);
-        entity.tell(new PaymentCommand.Refused(1, BUSY.encode()));
+        refuse(1);
         assertThat(last().failure()).contains(PaymentFailure.NO_ROUTE);
         CompletableFuture<RouteFinder.Answer> search = new CompletableFuture<>();
         searching = search;
@@ -198,7 +198,7 @@ class PaymentCrashTest extends PaymentHarness {
         now();
         time.timePasses(PaymentPorts.ASK_AFTER_TAKEN);
         assertThat(nextOffer(route, 1)).isEqualTo(offer);
-        entity.tell(new PaymentCommand.Refused(1, BUSY.encode()));
+        refuse(1);
         assertThat(last().isOver()).isTrue();
     }
 
@@ -220,14 +220,14 @@ class PaymentCrashTest extends PaymentHarness {
         payOver(route, other);
         crash();
         nextOffer(route, 1);
-        entity.tell(new PaymentCommand.Refused(1, BUSY.encode()));
+        refuse(1);
         nextOffer(other, 2);
     }
 
     @Test
     void aPreimageThatComesAfterAllHasBeenGivenUpIsStillAPayment() {
         payOver(route);
-        entity.tell(new PaymentCommand.Refused(1, BUSY.encode()));
+        refuse(1);
         assertThat(last().failure()).contains(PaymentFailure.NO_ROUTE);
         settle(route, 1, new Settlement.Fulfilled(preimage));
         expectAck(route, 1);

@@ -62,7 +62,7 @@ class PaymentEntityTest extends PaymentHarness {
         entity.tell(new PaymentCommand.Pay(order(1), untilMs, answers.ref()));
         assertThat(nextOffer(route, 1).untilMs()).isEqualTo(untilMs);
         clock.advance(1_000);
-        entity.tell(new PaymentCommand.Refused(1, BUSY.encode()));
+        refuse(1);
         assertThat(last().failure()).contains(PaymentFailure.TIMEOUT);
     }
 
@@ -105,7 +105,7 @@ class PaymentEntityTest extends PaymentHarness {
         pay(order(2));
         nextOffer(route, 1);
         assertThat(current().status()).isEqualTo(PaymentStatus.IN_FLIGHT);
-        entity.tell(new PaymentCommand.Refused(1, BUSY.encode()));
+        refuse(1);
         assertThat(last().failure()).contains(PaymentFailure.NO_ROUTE);
         routes.add(other.found());
         pay(order(3));
@@ -194,10 +194,18 @@ class PaymentEntityTest extends PaymentHarness {
     @Test
     void ourChannelsRefusalTakesTheBlameToIt() {
         payOver(route, other);
-        entity.tell(new PaymentCommand.Refused(1, BUSY.encode()));
+        refuse(1);
         nextOffer(other, 2);
         avoided.remove();
         assertThat(avoided.remove()).isEqualTo(new Avoided(Set.of(), Set.of(busy(route, 0))));
+    }
+
+    /** A failover has lost the attempt that went there, and this one has got its number. */
+    @Test
+    void theRefusalOfAnotherChannelEndsNoAttempt() {
+        payOver(route, other);
+        entity.tell(new PaymentCommand.Refused(1, Optional.of(other.channel()), BUSY.encode()));
+        assertThat(now().attempts()).singleElement().matches(Attempt::isOpen);
     }
 
     @Test
@@ -214,11 +222,11 @@ class PaymentEntityTest extends PaymentHarness {
     @Test
     void attemptsAreCounted() {
         payOver(route, other, TestRoute.of(2, 3, AMOUNT), TestRoute.of(2, 4, AMOUNT));
-        entity.tell(new PaymentCommand.Refused(1, BUSY.encode()));
+        refuse(1);
         nextOffer(other, 2);
-        entity.tell(new PaymentCommand.Refused(2, BUSY.encode()));
+        refuse(2);
         nextOffer(TestRoute.of(2, 3, AMOUNT), 3);
-        entity.tell(new PaymentCommand.Refused(3, BUSY.encode()));
+        refuse(3);
         assertThat(now().failure()).contains(PaymentFailure.NO_ROUTE);
         assertThat(channels.isQuiet()).isTrue();
     }
@@ -227,7 +235,7 @@ class PaymentEntityTest extends PaymentHarness {
     void noAttemptBeginsAfterTheTimeout() {
         payOver(route, other);
         clock.advance(60_000);
-        entity.tell(new PaymentCommand.Refused(1, BUSY.encode()));
+        refuse(1);
         assertThat(current().failure()).contains(PaymentFailure.TIMEOUT);
         assertThat(channels.isQuiet()).isTrue();
     }

@@ -8,7 +8,10 @@ import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -25,6 +28,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
@@ -39,6 +43,8 @@ abstract class PaymentHarness {
     static final long AMOUNT = 100_000;
     static final long MAX_FEE = 5_000;
     static final FailureMessage BUSY = new FailureMessage.TemporaryChannelFailure(Bytes.EMPTY);
+
+    private final Map<Long, ChannelRef> offeredTo = new HashMap<>();
 
     Fixtures.Clock clock;
     Fixtures.Channels channels;
@@ -139,6 +145,7 @@ abstract class PaymentHarness {
         assertThat(sent.channel()).isEqualTo(over.channel());
         Offer offer = ((Command.OfferHtlc) sent.command()).offer();
         assertThat(offer.origin()).isEqualTo(new Origin.Local(paymentHash, number));
+        offeredTo.put(number, over.channel());
         assertThat(offer.wasSentBefore(clock.millis() + 1)).isTrue();
         return offer.sentAt(0);
     }
@@ -146,6 +153,11 @@ abstract class PaymentHarness {
     void expectAck(TestRoute over, long number) {
         assertThat(channels.next()).isEqualTo(new Fixtures.Channels.Sent(over.channel(),
                 new Command.SettleAcked(new Origin.Local(paymentHash, number))));
+    }
+
+    /** As the channel that was offered it. */
+    void refuse(long number) {
+        entity.tell(new PaymentCommand.Refused(number, Optional.of(offeredTo.get(number)), BUSY.encode()));
     }
 
     void settle(TestRoute over, long number, Settlement settlement) {

@@ -52,7 +52,7 @@ class PaymentInPartsTest extends PaymentHarness {
         payInTwo();
         TestRoute anew = TestRoute.of(3, 3, AMOUNT / 4);
         routes.add(anew.found());
-        entity.tell(new PaymentCommand.Refused(2, BUSY.encode()));
+        refuse(2);
         nextOffer(anew, 3);
         wanted.remove();
         RouteFinder.Wanted again = wanted.remove();
@@ -93,7 +93,7 @@ class PaymentInPartsTest extends PaymentHarness {
     @Test
     void withoutAWayForTheRestThePartUnderWayIsWaitedFor() {
         List<Offer> offers = payInTwo();
-        entity.tell(new PaymentCommand.Refused(2, BUSY.encode()));
+        refuse(2);
         assertThat(now().status()).isEqualTo(PaymentStatus.IN_FLIGHT);
         routes.add(route.found());
         settle(most, 1, most.failure(offers.getFirst(), 2, new FailureMessage.MppTimeout()));

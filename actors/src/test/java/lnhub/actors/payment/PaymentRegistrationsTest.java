@@ -76,7 +76,8 @@ class PaymentRegistrationsTest {
         List.of(new PaymentStarted(order, 9), start, unreadable, paid, new PaymentFailed(PaymentFailure.TIMEOUT, 13),
                 new PaymentAnswer.Current(view), new PaymentAnswer.AlreadyExists(), new PaymentAnswer.Unknown(),
                 new PaymentAnswer.AlreadyPaid(),
-                new PaymentCommand.Taken(1), new PaymentCommand.Refused(1, Bytes.EMPTY), new PaymentCommand.Wake(),
+                new PaymentCommand.Taken(1), new PaymentCommand.Wake(),
+                new PaymentCommand.Refused(1, Optional.of(Fixtures.channel(1)), Bytes.EMPTY),
                 new PaymentCommand.Settled(1, Fixtures.channel(1), new Settlement.Fulfilled(Fixtures.bytes(4))),
                 new PaymentCommand.Stop()).forEach(PaymentRegistrationsTest::survives);
     }
