@@ -62,9 +62,33 @@ class SmallExpiriesTakeEveryCoinTest {
                 .anyMatch(sat -> sat == 3_000_000)).as("taken back before the HTLC upstream expires").isTrue();
     }
 
+    /** Small ones have asked for many blocks by then. All is over before a balance comes to the wallet. */
+    @ParameterizedTest
+    @CsvSource({"5", "30"})
+    void alsoWhereSmallOnesHaveQueuedUpBeforeIt(int blocksLater) {
+        int firstExpiry = TestNode.HEIGHT + 20;
+        hub.earn(1, 90_000);
+        IntStream.range(0, 2).forEach(channel -> closeWithSmallOnes(70, firstExpiry));
+        Pair large = hub.open(5_000_000);
+        large.pay(large.bob, 1, 3_000_000_000L, firstExpiry + blocksLater);
+        large.exchange();
+        hub.close(large);
+        hub.mineUntil(firstExpiry - 1);
+        hub.blocksAsk(600);
+
+        hub.mineUntil(firstExpiry + blocksLater + UPSTREAM_LEFT);
+
+        assertThat(hub.chain.book.chain().stream().map(mined -> mined.transaction().outputs().getFirst().amountSat())
+                .anyMatch(sat -> sat == 3_000_000)).as("taken back before the HTLC upstream expires").isTrue();
+    }
+
     private void closeWithSmallOnes(int count) {
+        closeWithSmallOnes(count, FIRST_EXPIRED);
+    }
+
+    private void closeWithSmallOnes(int count, int firstExpiry) {
         Pair small = hub.open(5_000_000);
-        IntStream.range(0, count).forEach(i -> small.pay(small.bob, 2 + i, 5_000_000, FIRST_EXPIRED + i));
+        IntStream.range(0, count).forEach(i -> small.pay(small.bob, 2 + i, 5_000_000, firstExpiry + i));
         small.exchange();
         hub.close(small);
     }
