@@ -46,6 +46,36 @@ class ExpiredBehindAPinnedClaimTest extends PinnedHtlcsFixture {
         assertThat(leftOfTheOthers(90_000)).as("what the peer can still take").isZero();
     }
 
+    /** Blocks pass over their first transactions, which must be raised. */
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void norWhenFeesRiseAfterTheyHaveBegun(boolean takesTurns) {
+        openWith(1, 1_000_000);
+        hub.takesTurns = takesTurns;
+        closeWith(1, 3_000_000, 90_000);
+        pin(1, 1, 1_100_000, false);
+        chained.mine(LATER - 1 - ledger.height());
+        hub.earn(10, 100_000);
+        ledger.fullBelowPerKw = PER_KW * 6L / 5;
+
+        assertThat(leftOfTheOthers(90_000)).as("what the peer can still take").isZero();
+    }
+
+    /** The wallet has twice what is pinned, most of it in the coins that the reserve is split into. */
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void norBesideAFullReserve(boolean takesTurns) {
+        openWith(1, 1_000_000);
+        hub.earn(100, 50_000);
+        hub.takesTurns = takesTurns;
+        closeWith(1, 3_000_000, 90_000);
+        pin(1, 1, 1_600_000, false);
+        chained.mine(LATER - 1 - ledger.height());
+        ledger.fullBelowPerKw = PER_KW * 6L / 5;
+
+        assertThat(leftOfTheOthers(90_000)).as("what the peer can still take").isZero();
+    }
+
     private void closeWith(int large, long largeSat, long otherSat) {
         Pair pair = chained.pair;
         IntStream.range(0, large).forEach(id -> pair.pay(pair.bob, id + 1, largeSat * 1000, FIRST_EXPIRY));
