@@ -24,8 +24,9 @@ public final class CoinTurns {
      */
     private static final long EXPIRED_SHARE = 10;
     /**
-     * In blocks, for what is not due. By then that has had the coins which were in the mempool; if it still lacks some
-     * it is pinned, or has no use for those that are free, and may go on so until all others are lost.
+     * In blocks, for what is overdue. By then that has had the coins which were in the mempool; if it still lacks some
+     * it is pinned, or has no use for those that are free, and may go on so until all others are lost. What has no
+     * transaction yet is neither.
      */
     private static final int LONGEST_WAIT = 2 * FeePolicy.PATIENCE;
 
@@ -46,8 +47,12 @@ public final class CoinTurns {
     /**
      * @param belowSat only claims that take less yield to it: a larger one may be about to outbid its pin, and would
      *                 never get a coin again
+     * @param since    the height from which it has lacked coins for this need
      */
-    private record Lack(Need need, long worthSat, long belowSat, int height) {
+    private record Lack(Need need, long worthSat, long belowSat, int since, int height) {
+        boolean isWaitedFor(boolean hasWaited) {
+            return need != Need.OVERDUE || !hasWaited && height - since < LONGEST_WAIT;
+        }
     }
 
     /** The heights at which a first transaction has asked for coins. */
@@ -99,7 +104,7 @@ public final class CoinTurns {
         boolean hasWaited = hasWaited(request, height);
         boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED;
         return yields && lacks.entrySet().stream().filter(lack -> !lack.getKey().equals(request.purpose()))
-                .map(Map.Entry::getValue).filter(lack -> lack.need == Need.DUE || !hasWaited)
+                .map(Map.Entry::getValue).filter(lack -> lack.isWaitedFor(hasWaited))
                 .anyMatch(lack -> lack.worthSat > request.worthSat() && lack.belowSat > request.sumSat());
     }
 
@@ -115,10 +120,12 @@ public final class CoinTurns {
                 || FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
             lacks.remove(request.purpose());
         } else if (request.need() == Need.DUE) {
-            lacks.put(request.purpose(), new Lack(Need.DUE, request.worthSat(), Long.MAX_VALUE, height));
+            lacks.put(request.purpose(), new Lack(Need.DUE, request.worthSat(), Long.MAX_VALUE, height, height));
         } else {
+            Lack before = lacks.get(request.purpose());
+            int since = before != null && before.need == request.need() ? before.since : height;
             lacks.put(request.purpose(),
-                    new Lack(request.need(), request.worthSat() / EXPIRED_SHARE, request.sumSat(), height));
+                    new Lack(request.need(), request.worthSat() / EXPIRED_SHARE, request.sumSat(), since, height));
         }
     }
 }
