@@ -177,7 +177,7 @@ public sealed interface Command {
     record RevokedHtlcsFound(long commitmentNumber, List<RevokedHtlc> htlcs) implements Command {
     }
 
-    /** So many revoked HTLCs of this channel are stored now. */
+    /** The chunk of revoked HTLCs that ends before this index is stored. Of those before it that says nothing. */
     record RevokedStored(long upTo) implements Command {
     }
 

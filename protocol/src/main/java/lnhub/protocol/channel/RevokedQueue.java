@@ -38,6 +38,16 @@ public record RevokedQueue(long stored, List<RevokedHtlc> pending) {
         return new RevokedQueue(stored + leaving, List.copyOf(pending.subList(leaving, pending.size())));
     }
 
+    /**
+     * Whether a chunk before the one that ends here is not known to be stored: its write may have failed. Then both are
+     * stored again.
+     *
+     * @param heard up to where the store has confirmed all, which is not recorded yet
+     */
+    boolean leavesGap(long upTo, long heard) {
+        return upTo - CHUNK > Math.max(stored, heard);
+    }
+
     /** Nothing of this channel has ever been stored, or all of it is to be forgotten. */
     boolean isEmpty() {
         return stored == 0 && pending.isEmpty();
