@@ -98,7 +98,21 @@ final class ChannelQueries {
 
     CompletionStage<List<PendingChannel>> pending() {
         return new AwakeChannels(services).soon().thenApply(all -> all.stream().flatMap(seen ->
-                seen.state() instanceof Live live ? pending(seen.ref(), live).stream() : Stream.empty()).toList());
+                seen.state() instanceof Live live ? pending(seen.ref(), live).stream() : Stream.empty()).toList())
+                .thenCompose(this::checked);
+    }
+
+    private CompletionStage<List<PendingChannel>> checked(List<PendingChannel> all) {
+        List<PendingClaim> claims = all.stream().flatMap(channel -> channel.claims().stream()).toList();
+        return ClaimsInTheMempool.check(services.chain(), claims).thenApply(checked ->
+                all.stream().map(channel -> with(channel, channel.claims().stream().map(checked).toList())).toList());
+    }
+
+    private static PendingChannel with(PendingChannel c, List<PendingClaim> claims) {
+        return new PendingChannel(c.state(), c.channelPoint(), c.remoteNodeId(), c.capacitySat(), c.localMsat(),
+                c.remoteMsat(), c.localReserveSat(), c.remoteReserveSat(), c.initiator(), c.announced(), c.format(),
+                c.commitFeeSat(), c.commitWeight(), c.feeratePerKw(), c.closingTxid(), c.closingTransaction(),
+                c.confirmationsNeeded(), c.limboSat(), c.recoveredSat(), c.maturityHeight(), c.htlcs(), claims);
     }
 
     private Optional<PendingChannel> pending(ChannelRef ref, Live state) {

@@ -118,7 +118,8 @@ final class ProcessFigures implements FiguresApi {
 
     @Override
     public CompletionStage<List<PendingClaim>> claims() {
-        return services.tables().ask(this::allPending);
+        return services.tables().ask(this::allPending).thenCompose(all -> ClaimsInTheMempool
+                .check(services.chain(), all).thenApply(checked -> all.stream().map(checked).toList()));
     }
 
     private List<PendingClaim> allPending() {
