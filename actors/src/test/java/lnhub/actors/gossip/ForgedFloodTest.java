@@ -3,6 +3,7 @@ package lnhub.actors.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ForgedFloodTest extends GossipFixture {
     private static final ShortChannelId OURS = ShortChannelId.of(ID.blockHeight(), 9, 1);
+    private static final ShortChannelId OURS_WITH_B = ShortChannelId.of(ID.blockHeight(), 10, 1);
     private static final List<ChannelAnnouncement> FORGED = forged();
 
     private final CompletableFuture<Void> chainAnswers = new CompletableFuture<>();
@@ -76,7 +78,40 @@ class ForgedFloodTest extends GossipFixture {
     @Test
     void aPeerWhoseChannelIsAnnouncedAfterItHasConnectedHasItsPlacesAtOnce() {
         RawPeer back = peer(node, B);
-        node.announces(ShortChannelId.of(ID.blockHeight(), 10, 1), B);
+        node.announces(OURS_WITH_B, B);
+        assertHasItsPlaces(back);
+    }
+
+    /** A peer connects to any process, and only one of them hosts its channel. */
+    @Test
+    void soHasOneWhoseChannelAnotherProcessAnnounces() {
+        RawPeer back = peer(node, B);
+        TestNode hosting = node(US);
+        hosting.has(OURS_WITH_B, B, true, true, Party.POLICY, Optional.empty());
+        hosting.announces(OURS_WITH_B, B);
+        // Not by letting time pass: partners are looked for every half minute anyway.
+        kit.createTestProbe().awaitAssert(Duration.ofSeconds(60), () ->
+                assertThat(node.graph().channel(OURS_WITH_B).filter(channel ->
+                        channel.direction(0).or(() -> channel.direction(1)).isPresent())).isPresent());
+        assertHasItsPlaces(back);
+    }
+
+    @Test
+    void soHasOneThatAnnouncesItsChannelBeforeWeDo() {
+        chain.slow = Optional.empty();
+        RawPeer back = peer(node, B);
+        onChain(OURS_WITH_B, US, B);
+        back.sends(B.announces(OURS_WITH_B, US));
+        for (int i = 0; i < 200 && node.graph().channel(OURS_WITH_B).isEmpty(); i++) {
+            back.settled();
+        }
+        assertThat(node.graph().channel(OURS_WITH_B)).isPresent();
+        node.announces(OURS_WITH_B, B);
+        chain.slow = Optional.of(chainAnswers);
+        assertHasItsPlaces(back);
+    }
+
+    private void assertHasItsPlaces(RawPeer back) {
         aStrangerForges(3_000);
         tellsOfAb(back);
         back.settled();
