@@ -2,6 +2,7 @@ package lnhub.actors.gossip;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.GossipTimestampFilter;
@@ -62,10 +64,19 @@ final class PeerSyncs {
         }
     }
 
-    /** A channel of ours has entered the graph: after a start that is only when its peer is connected already. */
-    void announced(ChannelAnnouncement ours, Collection<GossipPeer> peers) {
-        peers.stream().filter(peer -> peer.nodeId.equals(ours.nodeId1()) || peer.nodeId.equals(ours.nodeId2()))
-                .forEach(peer -> peer.partner = isPartner(peer));
+    /** This is in the graph. After a start a channel of ours is only when its peer is connected already. */
+    void announced(List<GossipMessage> news, Collection<GossipPeer> peers) {
+        Set<PublicKey> ends = new HashSet<>();
+        for (GossipMessage message : news) {
+            if (message instanceof ChannelAnnouncement m
+                    && (m.nodeId1().equals(services.nodeId()) || m.nodeId2().equals(services.nodeId()))) {
+                ends.addAll(List.of(m.nodeId1(), m.nodeId2()));
+            }
+        }
+        if (!ends.isEmpty()) {
+            peers.stream().filter(peer -> !peer.partner && ends.contains(peer.nodeId))
+                    .forEach(peer -> peer.partner = isPartner(peer));
+        }
     }
 
     /** What it said we lack goes with its turn: its connection may last a while yet, and the next one is asked now. */
