@@ -7,6 +7,8 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +42,8 @@ import lnhub.protocol.units.ChannelRef;
  * that ends it is buried. It is gone when the node stops; the closing is not.
  */
 final class CloseStream extends AbstractBehavior<CloseStream.Message> {
+    /** Longer than a channel takes to come back in another process. */
+    private static final Duration BEGUN_WITHIN = Duration.ofSeconds(30);
 
     sealed interface Message {
     }
@@ -59,6 +63,9 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private record Found(Optional<ShownChannel> channel, Throwable failure) implements Message {
     }
 
+    private record TooLate() implements Message {
+    }
+
     private record Look() implements Message {
     }
 
@@ -66,6 +73,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     }
 
     private final ApiServices services;
+    private final TimerScheduler<Message> timers;
     private final CloseChannel request;
     private final UpdateStream<CloseUpdate> feed;
     private final Runnable unlistenChanges;
@@ -82,13 +90,14 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     static Behavior<Message> create(ApiServices services, CloseChannel request, Updates<CloseUpdate> updates) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Look(), StreamWatch.EVERY);
-            return new CloseStream(context, services, request, new UpdateStream<>(updates));
+            return new CloseStream(context, timers, services, request, new UpdateStream<>(updates));
         }));
     }
 
-    private CloseStream(ActorContext<Message> context, ApiServices services, CloseChannel request,
-            UpdateStream<CloseUpdate> feed) {
+    private CloseStream(ActorContext<Message> context, TimerScheduler<Message> timers, ApiServices services,
+            CloseChannel request, UpdateStream<CloseUpdate> feed) {
         super(context);
+        this.timers = timers;
         this.services = services;
         this.request = request;
         this.feed = feed;
@@ -141,12 +150,25 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         pending(ClosingTransactions.known(now));
         asked = !(now instanceof Live live) || isWanted(request, live)
                 || hasOtherLimit(request, live) && mayChangeLimit(live);
+        if (isUntouched(now)) {
+            timers.startSingleTimer(new TooLate(), BEGUN_WITHIN);
+        }
         if (asked) {
             Command command = request.force() ? new Command.ForceClose("the operator asked for it")
                     : new Command.Close(request.feeratePerKw(), request.highestPerKw());
             services.channels().entities().apply(channel.ref()).tell(new ChannelCommand.Ask(command,
                     getContext().messageAdapter(Effect.Outcome.class, Told::new)));
         }
+    }
+
+    /**
+     * Whether the order would have changed it. One that it could not write is lost, and not repeated from here: the
+     * database may have lost more than that, and the commitment be revoked.
+     */
+    private boolean isUntouched(ChannelState state) {
+        return state instanceof Live live && (request.force()
+                ? live instanceof Normal || live instanceof AwaitingReady || live instanceof NegotiatingClose
+                : (live instanceof Normal || live instanceof AwaitingReady) && live.funded().localShutdown().isEmpty());
     }
 
     /** Nothing is asked of a channel that is already on the way; it would only refuse. */
@@ -222,6 +244,8 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             case Look again when !searched && !searching -> search();
             case Look early -> { }
             case Looked looked -> looked(looked.answer());
+            case TooLate late -> feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, "the channel has not begun to "
+                    + "close, as far as is known: it may have restarted just then, so look at it and ask again"));
             case Cancel cancel -> feed.cancelled();
         }
         return feed.hasEnded() && searched ? Behaviors.stopped() : this;
@@ -238,6 +262,9 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     }
 
     private void stateChanged(ChannelState state) {
+        if (!isUntouched(state)) {
+            timers.cancel(new TooLate());
+        }
         boolean inChain = state instanceof OnChain onChain && onChain.spentBy().isPresent();
         if (inChain || !asked) {
             pending(ClosingTransactions.known(state));
@@ -246,7 +273,10 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
 
     private void told(Effect.Outcome outcome) {
         switch (outcome) {
-            case Effect.Outcome.ClosePublished closing -> pending(Optional.of(closing.txid()));
+            case Effect.Outcome.ClosePublished closing -> {
+                timers.cancel(new TooLate());
+                pending(Optional.of(closing.txid()));
+            }
             case Effect.Outcome.Refused refused -> feed.failed(Refusals.precondition(refused.reason()));
             case Effect.Outcome.FundingPublished opening -> { }
             case Effect.Outcome.Ready opening -> { }
