@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * After an outage of bitcoind the watcher tells of preimages first, and that this was all when it has read the mempool.
- * A channel that could not record what it was told starts again in between, and has forgotten it.
+ * A channel that fails with an exception in between starts again, and has forgotten what it had not recorded.
  */
 @Timeout(120)
 class CaughtUpBeforeARestartTest extends ChannelEntityFixture {
