@@ -123,8 +123,10 @@ final class OnChainEffects {
 
     private CompletionStage<List<FeeInput>> reserve(Effect.ReserveCoins reserve) {
         CoinTurns turns = services.node().localEntities().coinTurns();
-        if (turns.mustWait(reserve, services.chain().view().height())) {
-            if (accounted.add(reserve.purpose()) || reserve.need() == CoinTurns.Need.OVERDUE) {
+        CoinTurns.Turn turn = turns.turnOf(reserve, services.chain().view().height());
+        if (turn != CoinTurns.Turn.ASK) {
+            if (turn == CoinTurns.Turn.GIVE_BACK
+                    && (accounted.add(reserve.purpose()) || reserve.need() == CoinTurns.Need.OVERDUE)) {
                 // What it waits for may lack just these coins.
                 giveBack(reserve.purpose());
             }

@@ -101,7 +101,7 @@ class PinnedClaimsOutbidForOneHtlcTest {
     }
 
     private void lacks(Effect.ReserveCoins request, int height) {
-        assertThat(turns.mustWait(request, height)).isFalse();
+        assertThat(turns.turnOf(request, height)).isEqualTo(CoinTurns.Turn.ASK);
         stuck.bringBack(request.purpose(), request.amountSat(), PER_KW,
                 idle.stream().filter(stuck::isGivenUp).toList());
         turns.answered(request, List.of(), height);
@@ -111,8 +111,8 @@ class PinnedClaimsOutbidForOneHtlcTest {
         idle.clear();
         for (int i = 0; i < PINNED; i++) {
             OutPoint htlc = new OutPoint(COMMITMENT, i);
-            if (turns.mustWait(new Effect.ReserveCoins(FeeCoins.purpose(htlc), FEE_SAT, PER_KW, CoinTurns.Need.OVERDUE,
-                    FEE_SAT, 2 * FEE_SAT), height)) {
+            if (turns.turnOf(new Effect.ReserveCoins(FeeCoins.purpose(htlc), FEE_SAT, PER_KW, CoinTurns.Need.OVERDUE,
+                    FEE_SAT, 2 * FEE_SAT), height) == CoinTurns.Turn.GIVE_BACK) {
                 stuck.givenBack(FeeCoins.purpose(htlc));
                 idle.add(ChainTransaction.parse(TestMoney.raw(new Transaction(2,
                         List.of(TestMoney.input(htlc), TestMoney.input(new OutPoint(DEPOSIT, i))),

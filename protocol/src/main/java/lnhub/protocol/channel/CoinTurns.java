@@ -1,5 +1,6 @@
 package lnhub.protocol.channel;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +12,10 @@ import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.units.Bytes32;
 
 /**
- * Who of several channels gets a coin that comes free. While an HTLC has too few, expired HTLCs of ours that are worth
- * less ask for none: each wants a coin of its own, and they would take one after the other. And what is worth less and
- * may be pinned gives its coins back. Any thread may call.
+ * Who of several channels gets a coin that comes free. An HTLC that has too few asks first in each block, before
+ * expired HTLCs of ours that are worth less: each wants a coin of its own, and they would take one after the other.
+ * What it leaves is theirs, since it may lack coins for good: pinned, or too heavy for the wallet. And what is worth
+ * less and may be pinned gives its coins back. Any thread may call.
  */
 public final class CoinTurns {
     /** Times the estimate for the next block: what has had to rise so far waits for no fee. */
@@ -23,12 +25,6 @@ public final class CoinTurns {
      * worth each further HTLC of the peer's choosing would have the fee of the one before it paid.
      */
     private static final long EXPIRED_SHARE = 10;
-    /**
-     * In blocks, for what is overdue. By then that has had the coins which were in the mempool; if it still lacks some
-     * it is pinned, or has no use for those that are free, and may go on so until all others are lost. What has no
-     * transaction yet is neither.
-     */
-    private static final int LONGEST_WAIT = 2 * FeePolicy.PATIENCE;
 
     /** What a request for coins is for. */
     public enum Need {
@@ -44,24 +40,36 @@ public final class CoinTurns {
         OTHER
     }
 
+    /** What becomes of a request for now. The channel repeats it every few seconds. */
+    public enum Turn {
+        ASK,
+        /** It keeps the coins that it has. */
+        WAIT,
+        GIVE_BACK
+    }
+
     /**
      * @param belowSat only claims that take less yield to it: a larger one may be about to outbid its pin, and would
      *                 never get a coin again
-     * @param since    the height from which it has lacked coins for this need
+     * @param given    all that the wallet had for it, at this height
      */
-    private record Lack(Need need, long worthSat, long belowSat, int since, int height) {
-        boolean isWaitedFor(boolean hasWaited) {
-            return need != Need.OVERDUE || !hasWaited && height - since < LONGEST_WAIT;
+    private record Lack(Need need, long worthSat, long belowSat, List<FeeInput> given, int height) {
+        Turn turnOf(Effect.ReserveCoins other, int now) {
+            if (worthSat <= other.worthSat() || belowSat <= other.sumSat()) {
+                return Turn.ASK;
+            }
+            boolean hasLess = !FeeCoins.isEnough(given, List.of(), other.amountSat(), other.feeratePerKw());
+            if (other.need() == Need.EXPIRED) {
+                // It may have coins of which it never heard.
+                return hasLess || height != now ? Turn.GIVE_BACK : Turn.ASK;
+            }
+            // Of two that are overdue the larger may be the pinned one.
+            return hasLess || need != Need.OVERDUE ? Turn.GIVE_BACK : height != now ? Turn.WAIT : Turn.ASK;
         }
-    }
-
-    /** The heights at which a first transaction has asked for coins. */
-    private record Asked(int first, int last) {
     }
 
     /** Only those of this block and the last: who still lacks a coin has asked again. */
     private final Map<Bytes32, Lack> lacks = new HashMap<>();
-    private final Map<Bytes32, Asked> expired = new HashMap<>();
 
     static Need need(ClaimBatch wanted, OnChain state, int nextHeight) {
         if (wanted.deadlines().dueSat() > 0) {
@@ -98,20 +106,11 @@ public final class CoinTurns {
                 .filter(made -> wanted.claims().stream().map(Claim::outPoint).anyMatch(made::spends));
     }
 
-    /** Whether the wallet is not asked now. The channel repeats its request every few seconds. */
-    public synchronized boolean mustWait(Effect.ReserveCoins request, int height) {
+    public synchronized Turn turnOf(Effect.ReserveCoins request, int height) {
         lacks.values().removeIf(lack -> Math.abs(height - lack.height) > 1);
-        boolean hasWaited = hasWaited(request, height);
         boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED;
-        return yields && lacks.entrySet().stream().filter(lack -> !lack.getKey().equals(request.purpose()))
-                .map(Map.Entry::getValue).filter(lack -> lack.isWaitedFor(hasWaited))
-                .anyMatch(lack -> lack.worthSat > request.worthSat() && lack.belowSat > request.sumSat());
-    }
-
-    private boolean hasWaited(Effect.ReserveCoins request, int height) {
-        expired.values().removeIf(asked -> Math.abs(height - asked.last) > LONGEST_WAIT);
-        return request.need() == Need.EXPIRED && height - expired.merge(request.purpose(), new Asked(height, height),
-                (before, now) -> new Asked(before.first, height)).first >= LONGEST_WAIT;
+        return lacks.entrySet().stream().filter(lack -> yields && !lack.getKey().equals(request.purpose()))
+                .map(lack -> lack.getValue().turnOf(request, height)).max(Comparator.naturalOrder()).orElse(Turn.ASK);
     }
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
@@ -119,13 +118,10 @@ public final class CoinTurns {
         if (request.need() == Need.OTHER
                 || FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
             lacks.remove(request.purpose());
-        } else if (request.need() == Need.DUE) {
-            lacks.put(request.purpose(), new Lack(Need.DUE, request.worthSat(), Long.MAX_VALUE, height, height));
-        } else {
-            Lack before = lacks.get(request.purpose());
-            int since = before != null && before.need == request.need() ? before.since : height;
-            lacks.put(request.purpose(),
-                    new Lack(request.need(), request.worthSat() / EXPIRED_SHARE, request.sumSat(), since, height));
+            return;
         }
+        boolean isDue = request.need() == Need.DUE;
+        lacks.put(request.purpose(), new Lack(request.need(), request.worthSat() / (isDue ? 1 : EXPIRED_SHARE),
+                isDue ? Long.MAX_VALUE : request.sumSat(), List.copyOf(given), height));
     }
 }

@@ -31,7 +31,11 @@ class ExpiredBehindTooDearOnesTest extends PinnedHtlcsFixture {
         hub.end.node.feeratePerKw = perKw;
         ledger.fullBelowPerKw = perKw * 3L / 4;
 
-        chained.mine(FIRST_EXPIRY + LARGER + UPSTREAM_LEFT - ledger.height());
+        while (ledger.height() < FIRST_EXPIRY + LARGER + UPSTREAM_LEFT) {
+            chained.mine(1);
+            // As a node does every few seconds.
+            hub.tell(new Command.PayDebts());
+        }
 
         assertThat(open(Claim.Kind.HTLC_TIMEOUT).stream().mapToLong(Claim::amountSat).filter(sat -> sat == LARGER_SAT)
                 .sum()).as("what the peer can still take, of %d HTLCs in all", open(Claim.Kind.HTLC_TIMEOUT).size())

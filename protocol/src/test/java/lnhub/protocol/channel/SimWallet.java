@@ -32,8 +32,11 @@ final class SimWallet {
     }
 
     Optional<Command> reserve(Effect.ReserveCoins wanted, int height) {
-        if (turns.mustWait(wanted, height)) {
+        CoinTurns.Turn turn = turns.turnOf(wanted, height);
+        if (turn == CoinTurns.Turn.GIVE_BACK) {
             release(wanted.purpose());
+        }
+        if (turn != CoinTurns.Turn.ASK) {
             return Optional.empty();
         }
         List<FeeInput> given = reserve(wanted);
