@@ -177,9 +177,11 @@ final class BitcoindLocks {
         }
     }
 
-    /** See there; what is free now is not unlocked yet. */
+    /** See there; what is free now is not unlocked yet. It is free also where that could not be stored. */
     void forgetFees(Predicate<OutPoint> inChain, int tipHeight) {
-        known &= !reservedCoins.forgetFees(inChain, tipHeight);
+        boolean wasKnown = known;
+        known = false;
+        known = !reservedCoins.forgetFees(inChain, tipHeight) && wasKnown;
     }
 
     /**
