@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import lnhub.protocol.channel.Command;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,29 @@ class PreimageInALoadingMempoolTest extends ChainWatcherHarness {
         assertThat(told.receiveMessage(Duration.ofSeconds(60)))
                 .isEqualTo(new Command.OutputSpentUnconfirmed(close.outPoint(0), claim.raw()));
         expectCaughtUp();
+    }
+
+    /** The question for all outputs was put before those of the close were among them. */
+    @Test
+    void aLateAnswerAboutOtherOutputsDoesNotEndTheWait() throws Exception {
+        chain.add(funding);
+        Block seen = chain.add(close);
+        chain.untold(claim);
+        start();
+        watchOutputs(funding.outPoint(0), seen.height(), Map.of());
+        expectSpent(close, seen.height());
+        CompletableFuture<Void> late = chain.hold();
+        chain.quiet();
+        chain.hold().complete(null);
+
+        chain.mempoolLoads(true);
+        watchSpent(seen, close.outPoint(0));
+        chain.mine();
+        late.complete(null);
+        chain.mempool(claim);
+
+        assertThat(told.receiveMessage(Duration.ofSeconds(60)))
+                .isEqualTo(new Command.OutputSpentUnconfirmed(close.outPoint(0), claim.raw()));
     }
 
     /** It has no HTLC output that anybody could take. */
