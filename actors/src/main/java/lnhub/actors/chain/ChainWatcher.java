@@ -62,11 +62,11 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private record Unconfirmed(ChainTransaction transaction) implements Message {
     }
 
-    private record MempoolUnknown(Inquiry inquiry) implements Message {
+    private record MempoolUnknown(Inquiry inquiry, long rounds) implements Message {
     }
 
-    /** What it has was told for all outputs. */
-    private record MempoolKnown() implements Message {
+    /** What it has was told for all outputs that were watched when this round began. */
+    private record MempoolKnown(long round) implements Message {
     }
 
     private record Placed(LookUp lookUp, Fundings.Found found) implements Message {
@@ -171,7 +171,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     /** Called by the chain's thread. */
     private void heard(boolean recent, ActorRef<Message> self) {
         view.upToDate(recent);
-        mempool.lookAgain(outputs::all).thenRun(() -> self.tell(new MempoolKnown()));
+        mempool.lookAgain(outputs::all).thenAccept(round -> self.tell(new MempoolKnown(round)));
         if (!view.areCurrent()) {
             view.awaitFeeRates(chain.feeRates());
         }
@@ -202,9 +202,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 mempool.told(seen.transaction());
                 channels.accept(ref, new Command.OutputSpentUnconfirmed(output, seen.transaction().raw()));
             });
-            case MempoolUnknown unknown -> unknown.inquiry().knowsMempool(false);
+            case MempoolUnknown unknown -> unknown.inquiry().lacksMempool(unknown.rounds());
             case MempoolKnown known -> inquiries.forEach((ref, inquiry) -> {
-                inquiry.knowsMempool(true);
+                inquiry.knowsMempool(known.round());
                 tellIfCaughtUp(ref, inquiry);
             });
             case Connected connected -> {
@@ -284,10 +284,11 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     private void tellSelf(LookUp lookUp, CompletionStage<LookedUp> result) {
         ActorRef<Message> self = getContext().getSelf();
+        long rounds = mempool.rounds();
         // A later commitment or a preimage in the mempool must be known before the channel goes on.
         result.thenCompose(found -> mempool.look(lookUp.outputs()).thenApply(known -> {
             if (!known) {
-                self.tell(new MempoolUnknown(lookUp.inquiry()));
+                self.tell(new MempoolUnknown(lookUp.inquiry(), rounds));
             }
             return found;
         })).whenComplete((found, failure) -> {
@@ -374,7 +375,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private void connected(Block block) {
         view.advance(block.tip());
         if (view.isSilent()) {
-            inquiries.values().forEach(inquiry -> inquiry.missed(block.height()));
+            inquiries.values().forEach(inquiry -> inquiry.missed(block.height(), mempool.rounds()));
         }
         for (ChainTransaction transaction : block.transactions()) {
             outputs.spentBy(transaction, (ref, output) -> tellSpent(ref, output, transaction, block.tip()));

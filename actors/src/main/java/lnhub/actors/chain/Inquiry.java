@@ -19,6 +19,8 @@ final class Inquiry {
     private int lookUps;
     /** Whether the mempool could not be asked for some of its outputs, and has not been since. */
     private boolean lacksMempool;
+    /** Up to this one, rounds of questions for all outputs began too early to make up for that. */
+    private long staleRounds;
     /** Its outputs were looked up in a chain of this height, and it was not told that yet. */
     private OptionalInt reached = OptionalInt.empty();
 
@@ -60,14 +62,19 @@ final class Inquiry {
     }
 
     /** It may have a preimage for the outputs of a close. Nobody else waits for it. */
-    void knowsMempool(boolean knows) {
-        lacksMempool = !knows && knowsClose;
+    void lacksMempool(long rounds) {
+        lacksMempool = knowsClose;
+        staleRounds = Math.max(staleRounds, rounds);
+    }
+
+    void knowsMempool(long round) {
+        lacksMempool &= round <= staleRounds;
     }
 
     /** This block is of an outage, in which nothing was heard of the mempool either. */
-    void missed(int height) {
+    void missed(int height, long rounds) {
         if (knowsClose) {
-            lacksMempool = true;
+            lacksMempool(rounds);
             reached = OptionalInt.of(Math.max(height, reached.orElse(height)));
         }
     }

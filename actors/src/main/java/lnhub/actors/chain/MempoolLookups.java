@@ -33,6 +33,7 @@ final class MempoolLookups {
     private CompletableFuture<Boolean> nextTold = new CompletableFuture<>();
     private boolean asking;
     private long askedAgainNanos;
+    private long rounds;
     /** What was there when all were looked up last. */
     private final AtomicReference<Set<Bytes32>> known = new AtomicReference<>(Set.of());
 
@@ -53,17 +54,24 @@ final class MempoolLookups {
      * To be called now and then. Tells of what has come since the last time.
      *
      * @param watched all outputs that are
-     * @return completes when all was told; not where the mempool was not asked, or gave no answer
+     * @return the number of this round, when all was told; never where the mempool was not asked, or gave no answer
      */
-    CompletionStage<Void> lookAgain(Supplier<Set<OutPoint>> watched) {
+    CompletionStage<Long> lookAgain(Supplier<Set<OutPoint>> watched) {
+        long round;
         synchronized (this) {
             if (System.nanoTime() - askedAgainNanos < pause.toNanos()) {
                 return new CompletableFuture<>();
             }
             askedAgainNanos = System.nanoTime();
+            round = ++rounds;
         }
         // Of an outage others tell.
-        return chain.unconfirmedSpends(watched.get()).thenAccept(this::compare);
+        return chain.unconfirmedSpends(watched.get()).thenAccept(this::compare).thenApply(told -> round);
+    }
+
+    /** How often all outputs were asked for. Only a later round is sure to have those that are watched now. */
+    synchronized long rounds() {
+        return rounds;
     }
 
     /** A channel was told of it. If it is news, what it has replaced may be back by the next time, and is news then. */
