@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -212,6 +213,21 @@ class TwoHubsTest {
         host.channels.left(TestStates.ref(1));
         asked.show(1, TestStates.normal(1));
         assertThat(asked.channels.get(TestStates.ref(1))).map(NodeChannel::policy).contains(policy);
+    }
+
+    /** Else it would take effect at some later time, in each process at another. */
+    @Test
+    void aPolicyThatWasStoredWithoutAnAnswerIsTheSameEverywhere() throws Exception {
+        RelayPolicy policy = new RelayPolicy(7, 8, 40, 5_000, 900_000_000);
+        assertThatThrownBy(() -> UnansweredCommit.tables(asked.database, 1).storePolicies(asked.channels,
+                Map.of(TestStates.ref(1), policy))).isInstanceOf(SQLException.class);
+        assertThat(host.tables.policies().page("", 1)).hasSize(1);
+        probe.awaitAssert(Duration.ofSeconds(15), () -> assertThat(host.channels.get(TestStates.ref(1)))
+                .map(NodeChannel::policy).contains(policy));
+        host.channels.left(TestStates.ref(1));
+        asked.show(1, TestStates.normal(1));
+        probe.awaitAssert(SOON, () -> assertThat(asked.channels.get(TestStates.ref(1))).map(NodeChannel::policy)
+                .contains(policy));
     }
 
     @Test
