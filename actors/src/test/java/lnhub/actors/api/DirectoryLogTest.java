@@ -3,7 +3,9 @@ package lnhub.actors.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import lnhub.actors.NodeApi.CloseKind;
@@ -174,6 +176,31 @@ class DirectoryLogTest {
             closingListeners.expectNoMessage();
             hub.chain.reachable = true;
             assertKind(closingListeners, CloseKind.REMOTE_FORCE, 0);
+        }
+    }
+
+    @Test
+    void anEndIsToldOnceWhenTheFirstOfItsWritesIsNotAnswered() throws Exception {
+        endWithUnansweredCommit(1);
+    }
+
+    @Test
+    void anEndIsToldOnceWhenTheLastOfItsWritesIsNotAnswered() throws Exception {
+        endWithUnansweredCommit(2);
+    }
+
+    private void endWithUnansweredCommit(int which) throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
+            ChannelState opening = hub.show(1, TestStates.awaitingSignature(1));
+            ActorRef<DirectoryLog.Message> log = hub.kit.spawn(DirectoryLog.create(
+                    UnansweredCommit.tables(hub.database, which), hub.chain, hub.view, hub.closingListeners,
+                    TestStates::signer, hub.woken.ref()::tell, Duration.ofMillis(20)));
+            hub.channels.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
+            ChannelState ended = hub.show(1, opening.apply(new Event.FundingAbandoned("no")));
+            assertKind(closingListeners, CloseKind.FUNDING_CANCELED, 0);
+            hub.show(1, ended);
+            closingListeners.expectNoMessage();
         }
     }
 
