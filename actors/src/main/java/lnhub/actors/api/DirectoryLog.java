@@ -9,7 +9,9 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -69,6 +71,8 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private final Function<ChannelRef, Signer> signers;
     private final Duration retry;
     private final TimerScheduler<Message> timers;
+    /** Ends whose last write has failed, and may have been done all the same. */
+    private final Map<ChannelRef, ChannelClosings.Closing> untold = new HashMap<>();
 
     /**
      * @param closingListeners told of every channel that has ended, once that is stored
@@ -170,6 +174,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private void ending(ChannelStateChanges.Change change, Closed closed) throws SQLException {
         Optional<ChannelDirectory.Listing> row = tables.directory().get(change.ref().toHex());
         if (row.map(ChannelDirectory.Listing::closed).orElse(false)) {
+            Optional.ofNullable(untold.remove(change.ref())).ifPresent(closingListeners::tell);
             return;
         }
         String before = change.before().map(ChannelState::name)
@@ -219,9 +224,10 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
 
     private void ended(ChannelStateChanges.Change change, ChannelClosings.Closing closing) throws SQLException {
         tables.closings().put(closing);
+        untold.put(change.ref(), closing);
         tables.directory().put(listing(change, ((Closed) change.after()).params(), closing.shortChannelId(),
                 change.after().name(), true));
-        closingListeners.tell(closing);
+        closingListeners.tell(untold.remove(change.ref()));
     }
 
     private static ChannelClosings.Closing closing(ChannelStateChanges.Change change, ChannelParams params,
