@@ -74,7 +74,12 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
             return;
         }
         synchronized (policies) {
-            policies.put(changes.entrySet().stream().map(change -> row(change.getKey(), change.getValue())).toList());
+            try {
+                policies.put(changes.entrySet().stream().map(each -> row(each.getKey(), each.getValue())).toList());
+            } catch (SQLException perhapsDone) {
+                channels.policiesInDoubt().set(true);
+                throw perhapsDone;
+            }
             changes.forEach(channels::setPolicy);
         }
         channels.policiesStored();

@@ -167,6 +167,10 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
         listeners.keySet().forEach(listener -> listener.tell(mark));
         members.values().forEach(member -> member.check(timing.silence()));
         forgetUnlisted();
+        if (channels.policiesInDoubt().getAndSet(false)) {
+            channels.policiesStored();
+            loadAgain = true;
+        }
         if (loadAgain) {
             load();
         }

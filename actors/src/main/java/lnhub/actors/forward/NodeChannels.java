@@ -54,6 +54,7 @@ public final class NodeChannels {
     private final AtomicLong claimWeight = new AtomicLong();
     private final List<Consumer<ChannelRef>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean policiesStored = new AtomicBoolean();
+    private final AtomicBoolean policiesInDoubt = new AtomicBoolean();
     private volatile Supplier<CompletionStage<Void>> storedPolicies = () -> CompletableFuture.completedFuture(null);
 
     public NodeChannels(RelayPolicy defaults) {
@@ -313,6 +314,11 @@ public final class NodeChannels {
     /** Whether policies were stored by this process since this was asked last. */
     public boolean takePoliciesStored() {
         return policiesStored.getAndSet(false);
+    }
+
+    /** Set when a write of policies has failed here, and may have been done all the same: all must read them. */
+    public AtomicBoolean policiesInDoubt() {
+        return policiesInDoubt;
     }
 
     /** @param load reads the stored policies and sets them; it does not block */
