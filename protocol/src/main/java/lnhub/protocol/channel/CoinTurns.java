@@ -51,7 +51,7 @@ public final class CoinTurns {
     /**
      * @param belowSat only claims that take less yield to it: a larger one may be about to outbid its pin, and would
      *                 never get a coin again
-     * @param given    all that the wallet had for it, at this height
+     * @param given    the most that the wallet had for it at this height: another may have had all for a moment
      */
     private record Lack(Need need, long worthSat, long belowSat, List<FeeInput> given, int height) {
         Turn turnOf(Effect.ReserveCoins other, int now) {
@@ -121,7 +121,13 @@ public final class CoinTurns {
             return;
         }
         boolean isDue = request.need() == Need.DUE;
+        Lack before = lacks.get(request.purpose());
+        boolean hadMore = before != null && before.height == height && sumSat(before.given) > sumSat(given);
         lacks.put(request.purpose(), new Lack(request.need(), request.worthSat() / (isDue ? 1 : EXPIRED_SHARE),
-                isDue ? Long.MAX_VALUE : request.sumSat(), List.copyOf(given), height));
+                isDue ? Long.MAX_VALUE : request.sumSat(), hadMore ? before.given : List.copyOf(given), height));
+    }
+
+    private static long sumSat(List<FeeInput> coins) {
+        return coins.stream().mapToLong(FeeInput::amountSat).sum();
     }
 }
