@@ -53,7 +53,7 @@ public final class CoinTurns {
      *                 never get a coin again
      * @param given    the most that the wallet had for it at this height: another may have had all for a moment
      */
-    private record Lack(Need need, long worthSat, long belowSat, List<FeeInput> given, int height) {
+    private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height) {
         Turn turnOf(Effect.ReserveCoins other, int now) {
             if (worthSat <= other.worthSat() || belowSat <= other.sumSat()) {
                 return Turn.ASK;
@@ -64,7 +64,14 @@ public final class CoinTurns {
                 return hasLess || height != now ? Turn.GIVE_BACK : Turn.ASK;
             }
             // Of two that are overdue the larger may be the pinned one.
-            return hasLess || need != Need.OVERDUE ? Turn.GIVE_BACK : height != now ? Turn.WAIT : Turn.ASK;
+            return hasLess || asked.need() != Need.OVERDUE || !pays(other.feeratePerKw()) ? Turn.GIVE_BACK
+                    : height != now ? Turn.WAIT : Turn.ASK;
+        }
+
+        /** It may be far heavier than another claim, and have more than that asks for. */
+        private boolean pays(int feeratePerKw) {
+            return FeeCoins.isEnough(given, List.of(), asked.amountSat() * feeratePerKw / asked.feeratePerKw(),
+                    feeratePerKw);
         }
     }
 
@@ -123,7 +130,7 @@ public final class CoinTurns {
         boolean isDue = request.need() == Need.DUE;
         Lack before = lacks.get(request.purpose());
         boolean hadMore = before != null && before.height == height && sumSat(before.given) > sumSat(given);
-        lacks.put(request.purpose(), new Lack(request.need(), request.worthSat() / (isDue ? 1 : EXPIRED_SHARE),
+        lacks.put(request.purpose(), new Lack(request, request.worthSat() / (isDue ? 1 : EXPIRED_SHARE),
                 isDue ? Long.MAX_VALUE : request.sumSat(), hadMore ? before.given : List.copyOf(given), height));
     }
 
