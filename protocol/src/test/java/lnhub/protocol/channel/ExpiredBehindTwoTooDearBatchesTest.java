@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ExpiredBehindTwoTooDearBatchesTest extends PinnedHtlcsFixture {
     private static final long SMALL_SAT = 25_000;
-    private static final int LARGER = 5;
+    private static final int LARGER = 3;
     private static final long LARGER_SAT = 100_000;
     private static final int UPSTREAM_LEFT = 80;
 
