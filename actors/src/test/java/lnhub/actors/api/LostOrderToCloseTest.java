@@ -15,8 +15,12 @@ import lnhub.actors.NodeApi.CloseUpdate;
 import lnhub.actors.NodeApi.Refused.Code;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A channel that cannot write the order to close, or whose process dies with it, comes back open and says nothing. */
 class LostOrderToCloseTest {
     private static final Duration LONG = Duration.ofMinutes(10);
+    private static final Bytes TX = Bytes.fromHex("0200000001" + "11".repeat(32) + "0000000000ffffffff01"
+            + "e803000000000000160014" + "ab".repeat(20) + "00000000");
 
     private final RecordedUpdates<CloseUpdate> closing = new RecordedUpdates<>();
     private TestHub hub;
@@ -46,8 +52,12 @@ class LostOrderToCloseTest {
     }
 
     private ChannelCommand.Ask close(boolean force) {
+        return close(force, OptionalInt.empty());
+    }
+
+    private ChannelCommand.Ask close(boolean force, OptionalInt highestPerKw) {
         hub.api.closeChannel(new CloseChannel(TestStates.funding(1), force, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.empty()), closing);
+                highestPerKw), closing);
         return hub.channel.expectMessageClass(ChannelCommand.Ask.class);
     }
 
@@ -69,5 +79,41 @@ class LostOrderToCloseTest {
         ask.replyTo().tell(new Outcome.ClosePublished(Bytes32.ZEROES));
         closing.expect(new CloseUpdate.Pending(Bytes32.ZEROES));
         assertThat(closing.isQuiet()).isTrue();
+    }
+
+    @Test
+    void whoForcesAnAgreedCloseIsToldThatTheOrderIsLost() throws Exception {
+        ChannelState agreed = hub.show(1, new Closing(((Live) TestStates.normal(1)).funded(), TX));
+        close(true);
+        closing.next(CloseUpdate.Pending.class);
+        hub.channels.left(TestStates.ref(1));
+        hub.show(1, agreed);
+        ManualTime.get(hub.kit.system()).timePasses(LONG);
+        closing.expectRefused(Code.DEADLINE_EXCEEDED, "ask again");
+    }
+
+    @Test
+    void whoRaisesTheFeeLimitIsToldThatTheOrderIsLost() throws Exception {
+        hub.show(1, shuttingDown(10_000));
+        close(false, OptionalInt.of(20_000));
+        hub.channels.left(TestStates.ref(1));
+        hub.show(1, shuttingDown(10_000));
+        ManualTime.get(hub.kit.system()).timePasses(LONG);
+        closing.expectRefused(Code.DEADLINE_EXCEEDED, "ask again");
+    }
+
+    @Test
+    void aFeeLimitThatWasRecordedMayWaitAsLongAsItTakes() throws Exception {
+        hub.show(1, shuttingDown(10_000));
+        ChannelCommand.Ask ask = close(false, OptionalInt.of(20_000));
+        hub.show(1, shuttingDown(20_000));
+        ManualTime.get(hub.kit.system()).timePasses(LONG);
+        ask.replyTo().tell(new Outcome.ClosePublished(Bytes32.ZEROES));
+        closing.expect(new CloseUpdate.Pending(Bytes32.ZEROES));
+    }
+
+    private static ChannelState shuttingDown(int highestPerKw) {
+        return TestStates.normal(1).apply(new Event.ShutdownDecided(TestStates.CLOSE_SCRIPT,
+                OptionalInt.of(highestPerKw), OptionalInt.empty()));
     }
 }
