@@ -166,9 +166,18 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
      * database may have lost more than that, and the commitment be revoked.
      */
     private boolean isUntouched(ChannelState state) {
-        return state instanceof Live live && (request.force()
-                ? live instanceof Normal || live instanceof AwaitingReady || live instanceof NegotiatingClose
-                : (live instanceof Normal || live instanceof AwaitingReady) && live.funded().localShutdown().isEmpty());
+        if (!(state instanceof Live live)) {
+            return false;
+        }
+        boolean open = live instanceof Normal || live instanceof AwaitingReady;
+        return request.force() ? open || live instanceof NegotiatingClose || live instanceof Closing
+                : open && live.funded().localShutdown().isEmpty()
+                        || hasOtherLimit(request, live) && mayChangeLimit(live);
+    }
+
+    /** That no more than the limit has changed is not told. */
+    private boolean isTouchedHere() {
+        return ref.flatMap(services.channels().all()::seen).filter(seen -> !isUntouched(seen.state())).isPresent();
     }
 
     /** Nothing is asked of a channel that is already on the way; it would only refuse. */
@@ -244,8 +253,10 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             case Look again when !searched && !searching -> search();
             case Look early -> { }
             case Looked looked -> looked(looked.answer());
+            case TooLate needless when isTouchedHere() -> { }
             case TooLate late -> feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, "the channel has not begun to "
-                    + "close, as far as is known: it may have restarted just then, so look at it and ask again"));
+                    + "close as asked, as far as is known: it may have restarted just then, so look at it and ask "
+                    + "again"));
             case Cancel cancel -> feed.cancelled();
         }
         return feed.hasEnded() && searched ? Behaviors.stopped() : this;
