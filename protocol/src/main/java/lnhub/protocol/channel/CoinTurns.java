@@ -25,6 +25,8 @@ public final class CoinTurns {
      * worth each further HTLC of the peer's choosing would have the fee of the one before it paid.
      */
     private static final long EXPIRED_SHARE = 10;
+    /** Blocks in which the wallet has taken back the coins of all that gave way: then it is known what they bring. */
+    private static final int TRIAL = 2 * FeePolicy.PATIENCE;
 
     /** What a request for coins is for. */
     public enum Need {
@@ -52,8 +54,10 @@ public final class CoinTurns {
      * @param belowSat only claims that take less yield to it: a larger one may be about to outbid its pin, and would
      *                 never get a coin again
      * @param given    the most that the wallet had for it at this height: another may have had all for a moment
+     * @param most     the same of all heights since it began to lack them
      */
-    private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height) {
+    private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
+            List<FeeInput> most, int since) {
         Turn turnOf(Effect.ReserveCoins other, int now) {
             if (worthSat <= other.worthSat() || belowSat <= other.sumSat()) {
                 return Turn.ASK;
@@ -64,13 +68,17 @@ public final class CoinTurns {
                 return hasLess || height != now ? Turn.GIVE_BACK : Turn.ASK;
             }
             // Of two that are overdue the larger may be the pinned one.
-            return hasLess || asked.need() != Need.OVERDUE || !pays(other.feeratePerKw()) ? Turn.GIVE_BACK
+            return hasLess || asked.need() != Need.OVERDUE || mayPayWithMore(other.feeratePerKw(), now) ? Turn.GIVE_BACK
                     : height != now ? Turn.WAIT : Turn.ASK;
         }
 
-        /** It may be far heavier than another claim, and have more than that asks for. */
-        private boolean pays(int feeratePerKw) {
-            return FeeCoins.isEnough(given, List.of(), asked.amountSat() * feeratePerKw / asked.feeratePerKw(),
+        /** It may be far heavier than another claim and have more than that asks for, or be too heavy for all. */
+        private boolean mayPayWithMore(int feeratePerKw, int now) {
+            return !pays(given, feeratePerKw) && (now - since < TRIAL || pays(most, feeratePerKw));
+        }
+
+        private boolean pays(List<FeeInput> coins, int feeratePerKw) {
+            return FeeCoins.isEnough(coins, List.of(), asked.amountSat() * feeratePerKw / asked.feeratePerKw(),
                     feeratePerKw);
         }
     }
@@ -128,10 +136,15 @@ public final class CoinTurns {
             return;
         }
         boolean isDue = request.need() == Need.DUE;
-        Lack before = lacks.get(request.purpose());
-        boolean hadMore = before != null && before.height == height && sumSat(before.given) > sumSat(given);
+        List<FeeInput> coins = List.copyOf(given);
+        Lack before = lacks.getOrDefault(request.purpose(), new Lack(request, 0, 0, coins, height, coins, height));
         lacks.put(request.purpose(), new Lack(request, request.worthSat() / (isDue ? 1 : EXPIRED_SHARE),
-                isDue ? Long.MAX_VALUE : request.sumSat(), hadMore ? before.given : List.copyOf(given), height));
+                isDue ? Long.MAX_VALUE : request.sumSat(), before.height == height ? more(before.given, coins) : coins,
+                height, more(before.most, coins), before.since));
+    }
+
+    private static List<FeeInput> more(List<FeeInput> one, List<FeeInput> other) {
+        return sumSat(one) > sumSat(other) ? one : other;
     }
 
     private static long sumSat(List<FeeInput> coins) {
