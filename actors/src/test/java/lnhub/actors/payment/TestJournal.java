@@ -16,6 +16,7 @@ import scala.util.Try;
 public final class TestJournal extends InmemJournal {
     private static final Map<String, Integer> EVENTS = new ConcurrentHashMap<>();
     private static final Set<String> BROKEN = ConcurrentHashMap.newKeySet();
+    private static final Set<String> UNANSWERED = ConcurrentHashMap.newKeySet();
 
     public TestJournal(Config config) {
         super(config);
@@ -34,6 +35,11 @@ public final class TestJournal extends InmemJournal {
         BROKEN.remove(persistenceId);
     }
 
+    /** The next write of this id is done, and its answer gets lost. */
+    static void loseNextAnswerFor(String persistenceId) {
+        UNANSWERED.add(persistenceId);
+    }
+
     @Override
     public Future<Seq<Try<BoxedUnit>>> asyncWriteMessages(Seq<AtomicWrite> writes) {
         for (int i = 0; i < writes.size(); i++) {
@@ -43,6 +49,8 @@ public final class TestJournal extends InmemJournal {
             }
             EVENTS.merge(write.persistenceId(), write.payload().size(), Integer::sum);
         }
-        return super.asyncWriteMessages(writes);
+        Future<Seq<Try<BoxedUnit>>> done = super.asyncWriteMessages(writes);
+        boolean lost = writes.nonEmpty() && UNANSWERED.remove(writes.head().persistenceId());
+        return lost ? Futures.failed(new IllegalStateException("no answer")) : done;
     }
 }
