@@ -60,6 +60,7 @@ import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.payment.ChannelGateway;
 import lnhub.actors.payment.InvoiceIssuer;
 import lnhub.actors.payment.Invoices;
+import lnhub.actors.payment.PaymentNews;
 import lnhub.actors.payment.PaymentPorts;
 import lnhub.actors.payment.PaymentView;
 import lnhub.actors.payment.Payments;
@@ -186,7 +187,7 @@ public final class NodeActors {
                 settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
         this.experience = LearnedPairs.open(outside.database(), system.dispatchers().lookup(ASKING), settings.clock());
         this.payments = Payments.start(system, new PaymentPorts(nodeId, routeFinder(), gateway, secrets,
-                settings.clock(), ledger.paid(), PaymentPorts.Settings.DEFAULT, this::paymentChanged));
+                settings.clock(), ledger.paid(), PaymentPorts.Settings.DEFAULT, new PaymentNews(this::paymentChanged)));
         system.systemActorOf(SharedDirectory.create(directory, DirectoryTiming.DEFAULT), "shared-directory",
                 Props.empty());
         this.members = AllMembers.start(system, directory, peerConnections, codec);

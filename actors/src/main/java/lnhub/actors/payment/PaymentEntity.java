@@ -126,11 +126,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
             case AskAgain again -> askAgain(state, again.number());
             case WatcherGone gone -> left(state, gone);
             case Wake up -> run(() -> rest(state));
-            case Listed done -> run(() -> {
-                if (listing.stored(done.revision())) {
-                    rest(state);
-                }
-            });
+            case Listed done -> listing.stored(done.revision()) ? run(() -> rest(state)) : Effect().none();
             case Stop stop -> stop(state);
             case Next stale -> Effect().none();
         };
@@ -145,6 +141,9 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         if (state.isInFlight()) {
             state.open().forEach(attempt -> makeOffer(attempt.start(), state.offer(attempt)));
             search(state);
+        }
+        if (ports.news().lacks(paymentHash, lastSequenceNumber(context))) {
+            changed(state);
         }
         // What woke it up is still on its way: leaving at once would end it with that in its mailbox.
         timers.startSingleTimer(new Wake(), IDLE);
@@ -365,7 +364,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private void changed(PaymentState state) {
         // The list is told first, and watchers last: they may ask for it, and for what it has taught, at once.
         rest(state);
-        view(state).ifPresent(ports.news().andThen(watchers::tell));
+        view(state).ifPresent(ports.news().about(paymentHash).andThen(watchers::tell));
     }
 
     private Optional<PaymentView> view(PaymentState state) {
@@ -388,6 +387,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
      * that stops, and has nobody to give the shard to, waiting for somebody who takes the call.
      */
     private Effect<PaymentEvent, PaymentState> stop(PaymentState state) {
+        ports.news().left(paymentHash);
         if (leaving && isBusy(state)) {
             wake.run();
         }

@@ -2,17 +2,16 @@ package lnhub.actors.payment;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.function.Consumer;
 import lnhub.protocol.crypto.PublicKey;
 
 /**
  * What payments need of the node around them.
  *
  * @param nodeId this node's
- * @param news told of every change of every payment; never blocks
+ * @param news told of every change of every payment
  */
 public record PaymentPorts(PublicKey nodeId, RouteFinder routes, ChannelGateway channels, SecretSource secrets,
-        InstantSource clock, OperatorList<PaymentView> list, Settings settings, Consumer<PaymentView> news) {
+        InstantSource clock, OperatorList<PaymentView> list, Settings settings, PaymentNews news) {
     /**
      * When a channel that has taken an offer is asked about it again. A standby of the database may take over that
      * lacks it: then nobody else would ever tell how it ends.

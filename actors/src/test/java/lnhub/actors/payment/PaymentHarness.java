@@ -54,6 +54,7 @@ abstract class PaymentHarness {
     Queue<RouteFinder.Wanted> wanted;
     private final SecretSource secrets = Fixtures.secrets();
     List<PaymentView> news;
+    private PaymentNews teller;
     AtomicInteger wakes;
     AtomicInteger passivations;
     TestProbe<PaymentAnswer> answers;
@@ -76,6 +77,7 @@ abstract class PaymentHarness {
         channels = new Fixtures.Channels();
         answers = kit.createTestProbe();
         news = new CopyOnWriteArrayList<>();
+        teller = new PaymentNews(news::add);
         routes = new ConcurrentLinkedQueue<>();
         avoided = new ConcurrentLinkedQueue<>();
         wanted = new ConcurrentLinkedQueue<>();
@@ -105,7 +107,7 @@ abstract class PaymentHarness {
                     answer == null ? new RouteFinder.Answer.None(PaymentFailure.NO_ROUTE) : answer);
         };
         PaymentPorts ports = new PaymentPorts(SELF, finder, channels, secrets, clock, Fixtures.unlisted(), settings,
-                news::add);
+                teller);
         return kit.spawn(PaymentEntity.create(paymentHash, ports, passivations::incrementAndGet,
                 wakes::incrementAndGet));
     }

@@ -92,7 +92,7 @@ class SettlementTest {
         PaymentPorts.Settings settings = new PaymentPorts.Settings(5, Duration.ofMillis(300),
                 Duration.ofMillis(500));
         payments = Payments.start(system, new PaymentPorts(Fixtures.NODE_KEY.publicKey(), this::route, channel,
-                Fixtures.secrets(), clock, Fixtures.unlisted(), settings, news -> { }));
+                Fixtures.secrets(), clock, Fixtures.unlisted(), settings, new PaymentNews(news -> { })));
     }
 
     @AfterEach
