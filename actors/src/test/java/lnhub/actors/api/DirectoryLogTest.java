@@ -12,12 +12,18 @@ import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.NodeApi.ClosedChannel;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.protocol.channel.ChainFacts;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.OnChainBalances;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentNumber;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
@@ -201,6 +207,30 @@ class DirectoryLogTest {
             assertKind(closingListeners, CloseKind.FUNDING_CANCELED, 0);
             hub.show(1, ended);
             closingListeners.expectNoMessage();
+        }
+    }
+
+    /** The append of its end was done and not answered, or the process died just then. */
+    @Test
+    void whatAChannelHasBroughtInIsListedThoughItWakesUpClosed() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
+            hub.startLog();
+            Live open = (Live) hub.show(1, TestStates.normal(1));
+            ChainTransaction spender = ChainTransaction.parse(CommitmentTransactions.signedLocal(
+                    open.funded().commitments(), TestStates.signer(TestStates.ref(1))));
+            hub.chain.with(FakeChain.HEIGHT, spender);
+            OnChain spent = (OnChain) hub.show(1, open.apply(TestStates.spent(spender, FakeChain.HEIGHT,
+                    new FundingSpend.Ours(0, FundingSpend.Age.CURRENT))));
+            OutPoint ours = new OutPoint(spender.txid(), spender.outputs().size() - 1);
+            ChannelState claimed = hub.show(1, spent.apply(new Event.OutputTaken(ours, new ChainFacts.Taken(
+                    TestStates.bytes32(70), FakeChain.HEIGHT, Bytes32.ZEROES, false, Optional.empty()))));
+            long broughtSat = spender.outputs().getLast().amountSat();
+            assertThat(OnChainBalances.of((OnChain) claimed, TestStates.signer(TestStates.ref(1))).orElseThrow()
+                    .recoveredSat()).isEqualTo(broughtSat);
+            hub.channels.left(TestStates.ref(1));
+            hub.show(1, claimed.apply(new Event.ChannelClosed(FakeChain.HEIGHT)));
+            assertKind(closingListeners, CloseKind.LOCAL_FORCE, broughtSat);
         }
     }
 
