@@ -155,7 +155,8 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         Optional<CloseKind> kind = ClosingTransactions.expected(live);
         if (kind.isPresent()) {
             tables.closings().put(closing(change, params, id, kind.get(),
-                    ClosingTransactions.known(live).orElse(Bytes32.ZEROES), 0, 0, false));
+                    ClosingTransactions.known(live).orElse(Bytes32.ZEROES), 0, recoveredSat(change.ref(), live),
+                    false));
         }
         ChannelDirectory.Listing now = listing(change, params, id, live.name(), false);
         if (change.before().isPresent() || !isWritten(now)) {
@@ -202,24 +203,26 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         CloseKind guess = expected.map(row -> CloseKind.valueOf(row.kind())).orElse(CloseKind.REMOTE_FORCE);
         Optional<ShortChannelId> id = before.flatMap(live -> live.funded().shortChannelId())
                 .or(() -> expected.flatMap(ChannelClosings.Closing::shortChannelId));
+        long recoveredSat = before.map(live -> recoveredSat(change.ref(), live))
+                .or(() -> expected.map(ChannelClosings.Closing::settledSat)).orElse(0L);
         if (spender.isEmpty()) {
             LOG.warn("the transaction that ended channel {} is not in the last blocks", change.ref());
             Bytes32 txid = expected.map(ChannelClosings.Closing::txid).orElse(Bytes32.ZEROES);
-            ended(change, closing(change, closed.params(), id, guess, txid, 0, 0, true));
+            ended(change, closing(change, closed.params(), id, guess, txid, 0, recoveredSat, true));
             return;
         }
         var transaction = spender.get().transaction();
         CloseKind kind = ClosingTransactions.kind(transaction, closed.params(), guess, before);
+        long settledSat = kind == CloseKind.COOPERATIVE
+                ? ClosingTransactions.settledSat(transaction, closed.params(), kind) : recoveredSat;
         ended(change, closing(change, closed.params(), id, kind, transaction.txid(), spender.get().height(),
-                settledSat(change, closed, transaction, kind), true));
+                settledSat, true));
     }
 
-    /** Of a channel that ended alone only its last state knows; when the process died just then, 0 is written. */
-    private long settledSat(ChannelStateChanges.Change change, Closed closed, ChainTransaction transaction,
-            CloseKind kind) {
-        return change.before().orElse(null) instanceof OnChain onChain && kind != CloseKind.COOPERATIVE
-                ? OnChainBalances.of(onChain, signers.apply(change.ref())).map(OnChainBalances::recoveredSat).orElse(0L)
-                : ClosingTransactions.settledSat(transaction, closed.params(), kind);
+    /** Written down as it grows: a channel that wakes up closed does not know it any more. */
+    private long recoveredSat(ChannelRef ref, Live live) {
+        return live instanceof OnChain onChain && !onChain.facts().taken().isEmpty()
+                ? OnChainBalances.of(onChain, signers.apply(ref)).map(OnChainBalances::recoveredSat).orElse(0L) : 0;
     }
 
     private void ended(ChannelStateChanges.Change change, ChannelClosings.Closing closing) throws SQLException {
