@@ -34,6 +34,7 @@ final class ScriptedChain implements Chain {
     private boolean reachable = true;
     private boolean slow;
     private boolean mempoolLoads;
+    private Optional<CompletableFuture<Block>> overtaking = Optional.empty();
     private Optional<Published.Rejected> refusal = Optional.empty();
     private CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> blockGate = CompletableFuture.completedFuture(null);
@@ -133,6 +134,12 @@ final class ScriptedChain implements Chain {
     /** As after a start of bitcoind: all but the mempool can be asked. */
     synchronized void mempoolLoads(boolean loads) {
         mempoolLoads = loads;
+    }
+
+    /** Just before the mempool is asked next, a block that nobody is told of yet takes all that it has. */
+    synchronized CompletableFuture<Block> minedBeforeTheMempoolAnswers() {
+        overtaking = Optional.of(new CompletableFuture<>());
+        return overtaking.get();
     }
 
     /** Every answer comes by another thread. */
@@ -240,6 +247,8 @@ final class ScriptedChain implements Chain {
         if (mempoolLoads) {
             return CompletableFuture.failedFuture(new ChainException(ChainException.Kind.BUSY, "still loads"));
         }
+        overtaking.filter(block -> !block.isDone())
+                .ifPresent(block -> block.complete(add(mempool.toArray(ChainTransaction[]::new))));
         return answer(mempool.stream().filter(tx -> tx.inputs().stream()
                 .anyMatch(input -> outputs.contains(input.outPoint()))).toList());
     }
