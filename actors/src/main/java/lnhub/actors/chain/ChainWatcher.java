@@ -65,8 +65,8 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private record MempoolUnknown(Inquiry inquiry, long rounds) implements Message {
     }
 
-    /** What it has was told for all outputs that were watched when this round began. */
-    private record MempoolKnown(long round) implements Message {
+    /** What it has was told for all outputs that were watched when this round began; then the chain was so high. */
+    private record MempoolKnown(long round, int height) implements Message {
     }
 
     private record Placed(LookUp lookUp, Fundings.Found found) implements Message {
@@ -94,6 +94,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private record NotLookedUp(LookUp lookUp) implements Message {
     }
 
+    private final ActorRef<Message> self;
     private final Chain chain;
     private final ChainView view;
     private final BiConsumer<ChannelRef, Command> channels;
@@ -122,14 +123,14 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         this.view = view;
         this.channels = channels;
         this.fundings = new Fundings(channels);
-        ActorRef<Message> self = context.getSelf();
+        this.self = context.getSelf();
         this.mempool = new MempoolLookups(chain, spend -> self.tell(new Unconfirmed(spend)));
         this.missing = new SpendLookups(chain, () -> view.tip().height(), 1);
         this.spent = new SpendLookups(chain, () -> view.tip().height(), MOST_WALKS);
-        chain.resume(view.tip(), listener(self));
+        chain.resume(view.tip(), listener());
     }
 
-    private BlockListener listener(ActorRef<Message> self) {
+    private BlockListener listener() {
         return new BlockListener() {
             @Override
             public CompletionStage<Void> connected(Block block) {
@@ -147,7 +148,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
             @Override
             public void upToDate(boolean recent) {
-                heard(recent, self);
+                heard(recent);
             }
 
             @Override
@@ -169,9 +170,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     /** Called by the chain's thread. */
-    private void heard(boolean recent, ActorRef<Message> self) {
+    private void heard(boolean recent) {
         view.upToDate(recent);
-        mempool.lookAgain(outputs::all).thenAccept(round -> self.tell(new MempoolKnown(round)));
+        mempool.lookAgain(outputs::all)
+                .thenAccept(round -> chain.tip().thenAccept(tip -> self.tell(new MempoolKnown(round, tip.height()))));
         if (!view.areCurrent()) {
             view.awaitFeeRates(chain.feeRates());
         }
@@ -204,7 +206,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             });
             case MempoolUnknown unknown -> unknown.inquiry().lacksMempool(unknown.rounds());
             case MempoolKnown known -> inquiries.forEach((ref, inquiry) -> {
-                inquiry.knowsMempool(known.round());
+                inquiry.knowsMempool(known.round(), known.height());
                 tellIfCaughtUp(ref, inquiry);
             });
             case Connected connected -> {
@@ -237,8 +239,6 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         return inquiries.get(lookUp.ref()) == lookUp.inquiry();
     }
 
-    // --- funding outputs ---
-
     private void watchFunding(WatchFunding request) {
         ChannelRef ref = request.ref();
         OutPoint funding = request.watch().funding();
@@ -256,11 +256,11 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         fundings.watch(ref, request.watch());
         LookUp lookUp = begin(ref, Set.of(funding));
         int told = view.height();
-        tellSelf(lookUp, unspentAt(lookUp, request.watch(), told).thenCompose(height -> height.orElse(-1) >= told
-                ? CompletableFuture.completedFuture(
-                        new LookedUp(lookUp, Optional.empty(), List.of(), height.getAsInt()))
-                : spends(request.watch()).thenCompose(spends ->
-                        chain.tip().thenApply(tip -> new LookedUp(lookUp, Optional.empty(), spends, tip.height())))));
+        CompletionStage<LookedUp> found = unspentAt(lookUp, request.watch(), told).thenCompose(at ->
+                at.orElse(-1) >= told
+                ? CompletableFuture.completedFuture(new LookedUp(lookUp, Optional.empty(), List.of(), at.getAsInt()))
+                : spends(request.watch()).thenCompose(spends -> atTip(lookUp, Optional.empty(), spends)));
+        tellSelf(lookUp, withMempool(lookUp, found));
     }
 
     /** A spent output does not show its block, and nobody tells when a close of which we have not heard is gone. */
@@ -282,16 +282,23 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 .find(Set.of(watch.funding()), watch.sinceHeight(), Set.of());
     }
 
-    private void tellSelf(LookUp lookUp, CompletionStage<LookedUp> result) {
-        ActorRef<Message> self = getContext().getSelf();
+    private CompletionStage<LookedUp> atTip(LookUp lookUp, Optional<Integer> undone, List<SpendSearch.Found> spends) {
+        return chain.tip().thenApply(tip -> new LookedUp(lookUp, undone, spends, tip.height()));
+    }
+
+    /** A later commitment or a preimage in the mempool must be known before the channel goes on. */
+    private <T> CompletionStage<T> withMempool(LookUp lookUp, CompletionStage<T> result) {
         long rounds = mempool.rounds();
-        // A later commitment or a preimage in the mempool must be known before the channel goes on.
-        result.thenCompose(found -> mempool.look(lookUp.outputs()).thenApply(known -> {
+        return result.thenCompose(found -> mempool.look(lookUp.outputs()).thenApply(known -> {
             if (!known) {
                 self.tell(new MempoolUnknown(lookUp.inquiry(), rounds));
             }
             return found;
-        })).whenComplete((found, failure) -> {
+        }));
+    }
+
+    private void tellSelf(LookUp lookUp, CompletionStage<LookedUp> result) {
+        result.whenComplete((found, failure) -> {
             if (failure != null) {
                 // Of an outage one line tells, not one for each channel.
                 boolean away = ChainException.is(failure, ChainException.Kind.UNREACHABLE, ChainException.Kind.BUSY);
@@ -305,12 +312,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     private CompletionStage<OptionalInt> unspentAt(LookUp lookUp, Effect.WatchFunding watch, int told) {
-        ActorRef<Message> self = getContext().getSelf();
         return Fundings.unspentAt(chain, watch, told, place -> self.tell(new Placed(lookUp, place)),
                 () -> self.tell(new Pruned(lookUp.ref())));
     }
-
-    // --- outputs of channels on chain ---
 
     /** What was spent before it was watched is looked up; what the channel has seen is compared with the chain once. */
     private void watchOutputs(ChannelRef ref, Effect.WatchOutputs request) {
@@ -327,10 +331,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         Set<OutPoint> untaken = new HashSet<>(fresh);
         untaken.removeAll(request.taken());
         // What blocks that are gone have created may be in none: pruned ones must not keep the channel from hearing so.
-        tellSelf(lookUp, gone.thenCompose(undone -> spent.find(first && undone.isEmpty() ? untaken : fresh,
-                                request.fromHeight(), undone.isEmpty() ? request.taken() : fresh)
-                        .thenCompose(spends -> chain.tip().thenApply(tip ->
-                                new LookedUp(lookUp, undone, spends, tip.height())))));
+        tellSelf(lookUp, gone.thenCompose(undone -> withMempool(lookUp, spent.find(first && undone.isEmpty() ? untaken
+                        : fresh, request.fromHeight(), undone.isEmpty() ? request.taken() : fresh))
+                // The tip last: what has left the mempool may be in a new block.
+                .thenCompose(spends -> atTip(lookUp, undone, spends))));
     }
 
     private void lookedUp(LookedUp result) {
@@ -369,8 +373,6 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             channels.accept(ref, new Command.CaughtUp(view.height()));
         }
     }
-
-    // --- blocks ---
 
     private void connected(Block block) {
         view.advance(block.tip());

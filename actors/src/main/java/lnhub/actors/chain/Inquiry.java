@@ -67,8 +67,12 @@ final class Inquiry {
         staleRounds = Math.max(staleRounds, rounds);
     }
 
-    void knowsMempool(long round) {
-        lacksMempool &= round <= staleRounds;
+    /** @param height where the chain was afterwards: what has left the mempool may be in a new block */
+    void knowsMempool(long round, int height) {
+        if (lacksMempool && round > staleRounds) {
+            lacksMempool = false;
+            reached = OptionalInt.of(Math.max(height, reached.orElse(height)));
+        }
     }
 
     /** This block is of an outage, in which nothing was heard of the mempool either. */
