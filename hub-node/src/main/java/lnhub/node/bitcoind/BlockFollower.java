@@ -221,7 +221,11 @@ final class BlockFollower implements Subscription {
         Set<Bytes32> told = new HashSet<>();
         for (Bytes32 txid : current) {
             if (!mempool.contains(txid)) {
-                node.unconfirmed(txid).ifPresent(this::tell);
+                Optional<ChainTransaction> fetched = node.unconfirmed(txid);
+                if (fetched.isEmpty()) {
+                    continue; // still news: ZMQ may have a copy, or it may come back
+                }
+                tell(fetched.get());
             }
             told.add(txid);
         }
