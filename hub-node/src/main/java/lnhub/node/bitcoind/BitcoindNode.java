@@ -42,7 +42,7 @@ final class BitcoindNode implements AutoCloseable {
     private static final List<Integer> TARGETS = List.of(2, 6, 12, 144, 1008);
     /** A mempool with more transactions is not watched: asking for each of them would be all that we do. */
     private static final int MAX_WATCHED_MEMPOOL = 5_000;
-
+    private static final int SPEND_ROUNDS = 3;
     private static final int ANY_FEERATE = 0;
     /** Since 26 there is submitpackage, since 27 it can be told to mind no fee rate. */
     private static final int PACKAGE_FEERATE_VERSION = 270_000;
@@ -221,24 +221,34 @@ final class BitcoindNode implements AutoCloseable {
         return new Unconfirmed(Math.min(weight, ClaimTransaction.MAX_STANDARD_WEIGHT), sat(fee));
     }
 
-    /** A transaction that is gone again when it is asked for is left out. */
+    /** What is gone when it is fetched may have been replaced: asked anew, though not as often as a peer likes. */
     List<ChainTransaction> unconfirmedSpends(Set<OutPoint> outputs) throws InterruptedException {
         if (outputs.isEmpty()) {
             return List.of();
         }
         loadedMempool();
+        List<ChainTransaction> found = new ArrayList<>();
+        boolean complete = false;
+        for (int round = 0; round < SPEND_ROUNDS && !complete; round++) {
+            complete = fetchSpends(outputs, found);
+        }
+        return found;
+    }
+
+    /** @param found is added to @return whether it has all that bitcoind has named */
+    private boolean fetchSpends(Set<OutPoint> outputs, List<ChainTransaction> found) throws InterruptedException {
         ArrayNode wanted = JsonNodeFactory.instance.arrayNode();
         outputs.forEach(output -> wanted.addObject().put("txid", output.txid().reversed().toHex())
                 .put("vout", Integer.toUnsignedLong(output.index())));
         Set<Bytes32> spenders = new LinkedHashSet<>();
-        ask("gettxspendingprevout", wanted).forEach(spend ->
-                Optional.of(spend.path("spendingtxid")).filter(JsonNode::isTextual).ifPresent(txid ->
-                        spenders.add(hash(txid))));
-        List<ChainTransaction> found = new ArrayList<>();
+        ask("gettxspendingprevout", wanted).forEach(spend -> Optional.of(spend.path("spendingtxid"))
+                .filter(JsonNode::isTextual).ifPresent(txid -> spenders.add(hash(txid))));
+        found.forEach(known -> spenders.remove(known.txid()));
+        int all = found.size() + spenders.size();
         for (Bytes32 spender : spenders) {
             unconfirmed(spender).ifPresent(found::add);
         }
-        return found;
+        return found.size() == all;
     }
 
     /** Asks only. What is in the mempool, or in a block, is not refused. */
