@@ -177,11 +177,13 @@ final class BitcoindLocks {
         }
     }
 
-    /** See there; what is free now is not unlocked yet. It is free also where that could not be stored. */
+    /**
+     * See there; what is free now is not unlocked yet. It is free also where that could not be stored. The locks are
+     * compared anew even if nothing is: bitcoind may have carried out a call after it was given up.
+     */
     void forgetFees(Predicate<OutPoint> inChain, int tipHeight) {
-        boolean wasKnown = known;
         known = false;
-        known = !reservedCoins.forgetFees(inChain, tipHeight) && wasKnown;
+        reservedCoins.forgetFees(inChain, tipHeight);
     }
 
     /**
