@@ -1,0 +1,63 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Pinned HTLCs of the hub's hold a coin each. Others expire together, get the last coin and need a second. Only when
+ * the estimate has fallen a little do the pinned ones pay four times as much, and count for no more than their fee.
+ */
+class PinsThatGiveWayLateTest extends PinnedHtlcsFixture {
+    private static final int LATER = FIRST_EXPIRY + 20;
+    private static final int UPSTREAM_LEFT = 80;
+    private static final int PINNED = 5;
+    private static final long PINNED_SAT = 56_000;
+    private static final int OTHERS = 10;
+    private static final long OTHER_SAT = 50_000;
+
+    @Test
+    void theOthersGetTheirCoinsWhereTheEstimateFallsSoon() {
+        areTakenBack(10);
+    }
+
+    @Test
+    void andWhereItFallsLate() {
+        areTakenBack(20);
+    }
+
+    private void areTakenBack(int blocksUntilItFalls) {
+        Pair pair = openWith(PINNED + 1, 50_000);
+        hub.end.node.policy = Records.with(hub.end.node.policy, "claimReserveSat", 50_000L);
+        hub.end.node.claimSat = 300_000;
+        IntStream.range(0, PINNED).forEach(id -> pair.pay(pair.bob, id + 1, PINNED_SAT * 1000, FIRST_EXPIRY + id));
+        IntStream.range(0, OTHERS).forEach(i -> pair.pay(pair.bob, PINNED + i + 1, OTHER_SAT * 1000, LATER));
+        close();
+        assertThat(leftSat()).as("what the hub has taken on").isEqualTo(OTHERS * OTHER_SAT);
+        pin(1, PINNED, 40_000, false);
+        mineUntil(LATER - 1);
+        ledger.fullBelowPerKw = 8_000;
+        mineUntil(LATER + 1);
+        hub.end.node.feeratePerKw = 6_800;
+        mineUntil(LATER + blocksUntilItFalls);
+        hub.end.node.feeratePerKw = 5_800;
+
+        mineUntil(LATER + UPSTREAM_LEFT);
+
+        assertThat(leftSat()).as("what the peer can still take").isZero();
+    }
+
+    private void mineUntil(int height) {
+        while (ledger.height() < height && leftSat() > 0) {
+            chained.mine(1);
+            // As a node does every few seconds.
+            IntStream.range(0, 2).forEach(look -> hub.tell(new Command.PayDebts()));
+        }
+    }
+
+    private long leftSat() {
+        return open(Claim.Kind.HTLC_TIMEOUT).stream().mapToLong(Claim::amountSat).filter(sat -> sat == OTHER_SAT).sum();
+    }
+}
