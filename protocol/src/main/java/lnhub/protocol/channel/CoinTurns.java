@@ -25,7 +25,7 @@ public final class CoinTurns {
      * worth each further HTLC of the peer's choosing would have the fee of the one before it paid.
      */
     private static final long EXPIRED_SHARE = 10;
-    /** Blocks in which the wallet has taken back the coins of all that gave way: then it is known what they bring. */
+    /** Blocks in which the wallet has taken back the coins of one that gave way: then it is known what they bring. */
     private static final int TRIAL = 2 * FeePolicy.PATIENCE;
 
     /** What a request for coins is for. */
@@ -55,9 +55,10 @@ public final class CoinTurns {
      *                 never get a coin again
      * @param given    the most that the wallet had for it at this height: another may have had all for a moment
      * @param most     the same of all heights since it began to lack them
+     * @param gaveWay  the height at which each of the others first did so for its rate
      */
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
-            List<FeeInput> most, int since) {
+            List<FeeInput> most, Map<Bytes32, Integer> gaveWay) {
         Turn turnOf(Effect.ReserveCoins other, int now) {
             if (worthSat <= other.worthSat() || belowSat <= other.sumSat()) {
                 return Turn.ASK;
@@ -68,13 +69,15 @@ public final class CoinTurns {
                 return hasLess || height != now ? Turn.GIVE_BACK : Turn.ASK;
             }
             // Of two that are overdue the larger may be the pinned one.
-            return hasLess || asked.need() != Need.OVERDUE || mayPayWithMore(other.feeratePerKw(), now) ? Turn.GIVE_BACK
+            return hasLess || asked.need() != Need.OVERDUE || mayPayWithMore(other, now) ? Turn.GIVE_BACK
                     : height != now ? Turn.WAIT : Turn.ASK;
         }
 
         /** It may be far heavier than another claim and have more than that asks for, or be too heavy for all. */
-        private boolean mayPayWithMore(int feeratePerKw, int now) {
-            return !pays(given, feeratePerKw) && (now - since < TRIAL || pays(most, feeratePerKw));
+        private boolean mayPayWithMore(Effect.ReserveCoins other, int now) {
+            return !pays(given, other.feeratePerKw())
+                    && (now - gaveWay.computeIfAbsent(other.purpose(), purpose -> now) < TRIAL
+                            || pays(most, other.feeratePerKw()));
         }
 
         private boolean pays(List<FeeInput> coins, int feeratePerKw) {
@@ -137,10 +140,11 @@ public final class CoinTurns {
         }
         boolean isDue = request.need() == Need.DUE;
         List<FeeInput> coins = List.copyOf(given);
-        Lack before = lacks.getOrDefault(request.purpose(), new Lack(request, 0, 0, coins, height, coins, height));
+        Lack before = lacks.getOrDefault(request.purpose(),
+                new Lack(request, 0, 0, coins, height, coins, new HashMap<>()));
         lacks.put(request.purpose(), new Lack(request, request.worthSat() / (isDue ? 1 : EXPIRED_SHARE),
                 isDue ? Long.MAX_VALUE : request.sumSat(), before.height == height ? more(before.given, coins) : coins,
-                height, more(before.most, coins), before.since));
+                height, more(before.most, coins), before.gaveWay));
     }
 
     private static List<FeeInput> more(List<FeeInput> one, List<FeeInput> other) {
