@@ -161,7 +161,7 @@ public final class HubNode implements RunningNode {
     private static ActorSystem actorSystem(Config journal, DataFolder.ProcessId process, DatabaseEpoch epoch) {
         Config config = journal.withValue(Survivors.PROCESS_ID, ConfigValueFactory.fromAnyRef(process.id()));
         return ActorSystem.create("hub", ActorSystemSetup.create(BootstrapSetup.create(config),
-                AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest()));
+                AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest(process.id())));
     }
 
     /** @param beside whether there may be other processes, from which channels will move here */

@@ -180,8 +180,9 @@ public final class DatabaseEpoch implements AutoCloseable {
     }
 
     /** For the journal, which cannot wait until the epoch advances next. */
-    public LatestDatabase latest() {
-        return new LatestDatabase(connection -> Epoch.follows(connection, last));
+    public LatestDatabase latest(String processId) {
+        return new LatestDatabase(connection -> Epoch.follows(connection, last),
+                connection -> Processes.isListed(connection, processId));
     }
 
     /** Whether what the database knows of this channel may be older than what was signed. */

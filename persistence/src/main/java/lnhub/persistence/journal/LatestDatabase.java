@@ -4,23 +4,32 @@ import akka.actor.setup.Setup;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Given to an actor system: its entities are read from no database but the one that the process has worked with. */
+/**
+ * Given to an actor system: its entities are read from no database but the one that the process has worked with, and
+ * only while that lists the process. One that was struck off would else read what its successor has written, and could
+ * write on behind it.
+ */
 public final class LatestDatabase extends Setup {
-    private final Check check;
+    private final Check isLatest;
+    private final Check listsProcess;
 
-    /** Asked for each entity that is read. */
+    /** Asked for each entity that is read, once it is known up to which event. */
     public interface Check {
-        boolean isLatest(Connection connection) throws SQLException;
+        boolean holds(Connection connection) throws SQLException;
     }
 
-    public LatestDatabase(Check check) {
-        this.check = check;
+    public LatestDatabase(Check isLatest, Check listsProcess) {
+        this.isLatest = isLatest;
+        this.listsProcess = listsProcess;
     }
 
     void require(Connection connection) {
         try {
-            if (!check.isLatest(connection)) {
+            if (!isLatest.holds(connection)) {
                 throw new IllegalStateException("nothing is read from a database that is an older one");
+            }
+            if (!listsProcess.holds(connection)) {
+                throw new IllegalStateException("nothing is read by a process that the others go on without");
             }
         } catch (SQLException away) {
             throw new IllegalStateException("the database does not say whether it is the latest one", away);

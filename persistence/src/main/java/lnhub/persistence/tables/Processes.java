@@ -129,6 +129,11 @@ public final class Processes {
         Sql.update(connection, "DELETE FROM hub_process WHERE id = ?", id);
     }
 
+    /** @return false when others go on without that process */
+    public static boolean isListed(Connection connection, String id) throws SQLException {
+        return !Sql.query(connection, "SELECT 1 FROM hub_process WHERE id = ?", row -> true, id).isEmpty();
+    }
+
     /** In the order in which they started. */
     public List<Row> all() throws SQLException {
         try (Connection connection = dataSource.getConnection()) {

@@ -30,10 +30,23 @@ public final class Channel {
     public static Decision decide(ChannelState state, Command command, Link link, Context context) {
         Link following = link.following(command);
         try {
-            return recordAcknowledgements(state, state.decide(command, following, context), context);
+            Decision decision = state.decide(command, following, context);
+            boolean takesOver = command instanceof Command.CaughtUp && link.chainHeight().isEmpty();
+            return recordAcknowledgements(state, takesOver ? fencing(state, decision) : decision, context);
         } catch (Violation violation) {
             return recordAcknowledgements(state, answer(state, command, following, context, violation), context);
         }
+    }
+
+    /**
+     * Who had the channel before may still run for a moment, and take on HTLCs or preimages of which we would never
+     * hear while the peer stays away. After one record of ours its next append fails.
+     */
+    private static Decision fencing(ChannelState state, Decision decision) {
+        boolean mayMissOne = state instanceof Live live && !decision.link().acks().latest()
+                && (live.mayForwardLater() || !live.funded().commitments().received().isEmpty());
+        return mayMissOne && decision instanceof Decision.Unrecorded unrecorded ? new Decision.Recorded(
+                unrecorded.link(), List.of(new Event.Connected()), List.copyOf(unrecorded.effects())) : decision;
     }
 
     private static Decision answer(ChannelState state, Command command, Link before, Context context,

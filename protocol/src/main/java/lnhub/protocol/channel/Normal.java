@@ -72,9 +72,6 @@ public record Normal(Funded funded) implements Live {
     @Override
     public Decision decideHere(Command command, Link link, Context context) {
         return switch (command) {
-            // Who had it before may still run, and pay for HTLCs of which we would never hear: its next append fails.
-            case Command.CaughtUp takenOver when !link.acks().latest() ->
-                    Decision.recorded(link, new Event.Connected());
             case Command.Sign sign -> CommitmentDance.sign(this, link, context);
             case Command.OfferTaken taken -> Forwarding.taken(this, link, taken);
             case Command.OfferRefused refused -> Forwarding.refused(this, link, refused, context);
