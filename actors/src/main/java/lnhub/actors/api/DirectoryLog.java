@@ -32,7 +32,6 @@ import lnhub.protocol.channel.OnChainBalances;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Signer;
-import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
