@@ -1,8 +1,10 @@
 package lnhub.protocol.channel;
 
 import java.util.stream.Stream;
-import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.transactions.CommitmentHtlc;
+import lnhub.protocol.transactions.CommitmentSpec;
 import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.wire.ClosingSigned;
 
@@ -20,17 +22,21 @@ final class FeeLimits {
         this.troubles = troubles;
     }
 
+    /** Each commitment that can be published, at its own rate: an HTLC may have come together with a lower one. */
     void check(Entity entity) {
         if (entity.state instanceof Normal open) {
-            Commitments commitments = open.funded().commitments();
-            long trimmedMsat = Stream.<Htlc>concat(commitments.offered().htlcs().stream(),
-                            commitments.received().htlcs().stream()).mapToLong(Htlc::amountMsat)
-                    .filter(amountMsat -> Trimming.isTrimmed(commitments.params().format(), true, amountMsat,
-                            commitments.feeratePerKw(), commitments.params().local().dustLimitSat())).sum();
-            if (trimmedMsat > dustMsat) {
-                Invariants.fail("HTLCs do not become fees", entity.ref() + " has " + trimmedMsat + " msat in dust at "
-                        + commitments.feeratePerKw() + " sat/kw");
-            }
+            Stream.of(View.LOCAL, View.REMOTE, View.REMOTE_SIGNED)
+                    .forEach(view -> check(entity, open.funded().params(), open.funded().commitments().spec(view)));
+        }
+    }
+
+    private void check(Entity entity, ChannelParams params, CommitmentSpec commitment) {
+        long trimmedMsat = commitment.htlcs().stream().mapToLong(CommitmentHtlc::amountMsat)
+                .filter(amountMsat -> Trimming.isTrimmed(params.format(), true, amountMsat,
+                        commitment.feeratePerKw(), params.local().dustLimitSat())).sum();
+        if (trimmedMsat > dustMsat) {
+            Invariants.fail("HTLCs do not become fees", entity.ref() + " has " + trimmedMsat + " msat in dust at "
+                    + commitment.feeratePerKw() + " sat/kw");
         }
     }
 

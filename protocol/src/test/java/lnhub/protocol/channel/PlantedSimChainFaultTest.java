@@ -15,7 +15,7 @@ class PlantedSimChainFaultTest {
     private static final int SCHEDULES = 400;
     /** So many schedules did not notice it when it was last looked for from the first; they are not run each time. */
     private static final Map<SimChainFault, Integer> IN_VAIN = Map.of(SimChainFault.HASTY, 118,
-            SimChainFault.SPENT_COIN, 57, SimChainFault.ANY_RATE, 37, SimChainFault.KEEPS_COINS, 33,
+            SimChainFault.SPENT_COIN, 57, SimChainFault.ANY_RATE, 15, SimChainFault.KEEPS_COINS, 33,
             SimChainFault.URGENT_BY_HEIGHT, 43, SimChainFault.FORGOTTEN_UNDOING, 18);
 
     @ParameterizedTest
