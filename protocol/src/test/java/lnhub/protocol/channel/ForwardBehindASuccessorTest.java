@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.Bytes;
@@ -19,7 +20,7 @@ class ForwardBehindASuccessorTest {
     private static final long AMOUNT = 100_000_000;
     private static final long EXPIRY = TestNode.HEIGHT + 200;
 
-    private final Pair in = Pair.open();
+    private Pair in = Pair.open();
     private final Pair out = new Pair(in.bob.node, new TestNode(2), 1)
             .opened(in.bob.commitments().params().format(), Pair.CAPACITY_SAT, 0);
     private final TestNode hub = in.bob.node;
@@ -47,6 +48,25 @@ class ForwardBehindASuccessorTest {
         forwarded();
         fulfilled();
         whatWasPaidOnIsClaimedBy(successor());
+    }
+
+    @Test
+    void aForwardOverAChannelThatWasNotReadyAtTheTakeoverIsClaimedIfItWasPaidOn() {
+        in = new Pair(in.alice.node, hub, 2);
+        in.negotiate(out.alice.commitments().params().format(), Pair.CAPACITY_SAT, 0, UnaryOperator.identity());
+        in.exchange();
+        in.fund();
+        in.exchange();
+        in.bob.tell(new Command.FundingDeep(in.scid));
+        End successor = successor();
+        assertThat(successor.state()).isInstanceOf(AwaitingReady.class);
+        late(() -> {
+            in.alice.tell(new Command.FundingDeep(in.scid));
+            in.exchange();
+            forwarded();
+            fulfilled();
+        });
+        whatWasPaidOnIsClaimedBy(successor);
     }
 
     private End successor() {
