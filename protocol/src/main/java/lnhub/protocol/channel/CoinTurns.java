@@ -68,8 +68,8 @@ public final class CoinTurns {
                 // It may have coins of which it never heard.
                 return hasLess || height != now ? Turn.GIVE_BACK : Turn.ASK;
             }
-            // Of two that are overdue the larger may be the pinned one.
-            return hasLess || asked.need() != Need.OVERDUE || mayPayWithMore(other, now) ? Turn.GIVE_BACK
+            // What has expired may be pinned itself, or too dear for good: only what is due ends by itself.
+            return hasLess || asked.need() == Need.DUE || mayPayWithMore(other, now) ? Turn.GIVE_BACK
                     : height != now ? Turn.WAIT : Turn.ASK;
         }
 
