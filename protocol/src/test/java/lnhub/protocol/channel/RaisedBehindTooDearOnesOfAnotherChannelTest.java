@@ -32,6 +32,11 @@ class RaisedBehindTooDearOnesOfAnotherChannelTest {
         areTakenBack(1);
     }
 
+    @Test
+    void andWhereSmallOnesExpireAgainAndAgain() {
+        areTakenBack(7);
+    }
+
     /** @param channels with small ones, which expire twelve blocks apart */
     private void areTakenBack(int channels) {
         node.earn(20, 20_000);
