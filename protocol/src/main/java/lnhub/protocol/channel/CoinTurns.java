@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FeeCoins;
@@ -27,6 +28,8 @@ public final class CoinTurns {
     private static final long EXPIRED_SHARE = 10;
     /** Blocks in which the wallet has taken back the coins of one that gave way: then it is known what they bring. */
     private static final int TRIAL = 2 * FeePolicy.PATIENCE;
+    /** From one trial of a claim to its next: a peer can have something new lack coins whenever one ends. */
+    private static final int TRIALS_APART = TRIAL + FeePolicy.PATIENCE;
 
     /** What a request for coins is for. */
     public enum Need {
@@ -55,11 +58,11 @@ public final class CoinTurns {
      *                 never get a coin again
      * @param given    the most that the wallet had for it at this height: another may have had all for a moment
      * @param most     the same of all heights since it began to lack them
-     * @param gaveWay  the height at which each of the others first did so for its rate
+     * @param gaveWay  the height from which each of the others does so for its rate
      */
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
             List<FeeInput> most, Map<Bytes32, Integer> gaveWay) {
-        Turn turnOf(Effect.ReserveCoins other, int now) {
+        Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
             if (worthSat <= other.worthSat() || belowSat <= other.sumSat()) {
                 return Turn.ASK;
             }
@@ -69,15 +72,17 @@ public final class CoinTurns {
                 return hasLess || height != now ? Turn.GIVE_BACK : Turn.ASK;
             }
             // What has expired may be pinned itself, or too dear for good: only what is due ends by itself.
-            return hasLess || asked.need() == Need.DUE || mayPayWithMore(other, now) ? Turn.GIVE_BACK
+            return hasLess || asked.need() == Need.DUE || mayPayWithMore(other, now, nextTrial) ? Turn.GIVE_BACK
                     : height != now ? Turn.WAIT : Turn.ASK;
         }
 
         /** It may be far heavier than another claim and have more than that asks for, or be too heavy for all. */
-        private boolean mayPayWithMore(Effect.ReserveCoins other, int now) {
-            return !pays(given, other.feeratePerKw())
-                    && (now - gaveWay.computeIfAbsent(other.purpose(), purpose -> now) < TRIAL
-                            || pays(most, other.feeratePerKw()));
+        private boolean mayPayWithMore(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
+            if (pays(given, other.feeratePerKw())) {
+                return false;
+            }
+            int from = gaveWay.computeIfAbsent(other.purpose(), nextTrial);
+            return now >= from && now < from + TRIAL || pays(most, other.feeratePerKw());
         }
 
         private boolean pays(List<FeeInput> coins, int feeratePerKw) {
@@ -88,6 +93,8 @@ public final class CoinTurns {
 
     /** Only those of this block and the last: who still lacks a coin has asked again. */
     private final Map<Bytes32, Lack> lacks = new HashMap<>();
+    /** The height at which the latest trial of a claim that gives way begins, for whomever. */
+    private final Map<Bytes32, Integer> trials = new HashMap<>();
 
     static Need need(ClaimBatch wanted, OnChain state, int nextHeight) {
         if (wanted.deadlines().dueSat() > 0) {
@@ -126,9 +133,13 @@ public final class CoinTurns {
 
     public synchronized Turn turnOf(Effect.ReserveCoins request, int height) {
         lacks.values().removeIf(lack -> Math.abs(height - lack.height) > 1);
+        trials.values().removeIf(from -> height - from >= TRIALS_APART);
+        Function<Bytes32, Integer> nextTrial = purpose ->
+                trials.merge(purpose, height, (last, now) -> last >= now ? last : last + TRIALS_APART);
         boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED;
         return lacks.entrySet().stream().filter(lack -> yields && !lack.getKey().equals(request.purpose()))
-                .map(lack -> lack.getValue().turnOf(request, height)).max(Comparator.naturalOrder()).orElse(Turn.ASK);
+                .map(lack -> lack.getValue().turnOf(request, height, nextTrial)).max(Comparator.naturalOrder())
+                .orElse(Turn.ASK);
     }
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
