@@ -1,0 +1,76 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Fees rise as a large HTLC of the hub's expires, and its first transaction pays too little. In one channel after the
+ * other many small ones of peers come due, which are too dear with the wallet's coins. They leave all of them unspent.
+ */
+class RaisedBehindTooDearOnesThatAreDueTest {
+    private static final int EXPIRY = TestNode.HEIGHT + 20;
+    private static final int UPSTREAM_LEFT = 80;
+    private static final int SMALL = 45;
+    private static final long SMALL_SAT = 25_000;
+    private static final long LARGE_SAT = 1_000_000;
+    private static final int DEAR_PER_KW = 16_500;
+    private static final int APART = 16;
+
+    private final HubWithOneWallet node = new HubWithOneWallet();
+
+    @Test
+    void theLargeOneIsTakenBackAfterOneChannel() {
+        isTakenBack(1);
+    }
+
+    @Test
+    void andWhereFiveFollowEachOther() {
+        isTakenBack(5);
+    }
+
+    private void isTakenBack(int channels) {
+        node.earn(20, 20_000);
+        node.hub.policy = Records.with(ChannelPolicy.DEFAULT, "claimReserveSat", 50_000L);
+        node.hub.claimSat = 400_000;
+        List<Pair> others = IntStream.range(0, channels).mapToObj(i -> withSmallOnes(EXPIRY + 2 + APART * (i + 1)))
+                .toList();
+        Pair pair = node.open(5_000_000);
+        pair.pay(pair.bob, SMALL + 1, LARGE_SAT * 1000, EXPIRY);
+        pair.exchange();
+        node.blocksAsk(2_500);
+        others.forEach(node::close);
+        node.close(pair);
+        node.mineUntil(EXPIRY - 1);
+        assertThat(leftSat(pair)).as("what the hub has taken on").isEqualTo(LARGE_SAT);
+        node.chain.ledger.fullBelowPerKw = DEAR_PER_KW * 3L / 4;
+        node.mineUntil(EXPIRY + 2);
+        node.estimates(DEAR_PER_KW);
+        others.forEach(node::learnsPreimage);
+
+        while (node.hub.height < EXPIRY + UPSTREAM_LEFT && leftSat(pair) > 0) {
+            node.mineUntil(node.hub.height + 1);
+        }
+
+        assertThat(leftSat(pair)).as("what the peer can still take, while the wallet has %d sat", walletSat()).isZero();
+    }
+
+    private Pair withSmallOnes(int expiry) {
+        Pair pair = node.open(5_000_000);
+        IntStream.range(0, SMALL).forEach(id -> pair.pay(pair.alice, id + 1, SMALL_SAT * 1000, expiry));
+        pair.exchange();
+        return pair;
+    }
+
+    private long walletSat() {
+        return node.chain.book.unspentSat(node.hub.coinScript()).values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private long leftSat(Pair pair) {
+        return ChainClaims.of(HubWithOneWallet.state(pair), node.hub.signer(pair.bob.ref)).orElseThrow().open().stream()
+                .filter(claim -> claim.kind() == Claim.Kind.HTLC_TIMEOUT).mapToLong(Claim::amountSat).sum();
+    }
+}
