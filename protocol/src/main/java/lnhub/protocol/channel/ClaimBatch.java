@@ -188,8 +188,9 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      *
      * @param replacedFeeSat of the transaction that it is to take the place of
      */
-    Effect.ReserveCoins coins(long feeratePerKw, long replacedFeeSat, Bytes script, OnChain state, Context context) {
-        CoinTurns.Need need = CoinTurns.need(this, state, context.blockHeight() + 1);
+    Effect.ReserveCoins coins(long feeratePerKw, long replacedFeeSat, Bytes script, OnChain state, Hearsay chain,
+            Context context) {
+        CoinTurns.Need need = CoinTurns.need(this, state, chain, context);
         long weight = weight(0);
         long feeSat = Math.max(feeratePerKw * weight / 1000 - unconfirmed.feeSat(),
                 replacedFeeSat + ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000);

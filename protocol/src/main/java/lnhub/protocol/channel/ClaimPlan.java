@@ -311,7 +311,7 @@ final class ClaimPlan {
     }
 
     private void askForCoins(ClaimBatch wanted, long rate, long replacedFeeSat) {
-        asks.add(Map.entry(wanted, wanted.coins(rate, replacedFeeSat, script, state, context)));
+        asks.add(Map.entry(wanted, wanted.coins(rate, replacedFeeSat, script, state, draft.link().chain(), context)));
     }
 
     /** When all is planned: who asks first may get the only coin, whether or not something waits for it already. */

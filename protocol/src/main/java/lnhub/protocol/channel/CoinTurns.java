@@ -35,6 +35,8 @@ public final class CoinTurns {
     public enum Need {
         /** What the peer can take for good within a few blocks. */
         DUE,
+        /** The same, but its budget paid too little with the coins that it got: it has given them back. */
+        DUE_TOO_DEAR,
         /** A first transaction for HTLCs of ours that have expired: there is time until those upstream do. */
         EXPIRED,
         /**
@@ -42,7 +44,11 @@ public final class CoinTurns {
          * the miners see it: then no block takes it, whatever it pays, and each would hold a coin for good.
          */
         OVERDUE,
-        OTHER
+        OTHER;
+
+        boolean isDue() {
+            return this == DUE || this == DUE_TOO_DEAR;
+        }
     }
 
     /** What becomes of a request for now. The channel repeats it every few seconds. */
@@ -71,7 +77,7 @@ public final class CoinTurns {
                 // It may have coins of which it never heard.
                 return hasLess || height != now ? Turn.GIVE_BACK : Turn.ASK;
             }
-            // What has expired may be pinned itself, or too dear for good: only what is due ends by itself.
+            // What has expired may be pinned itself, and what is too dear leaves its coins unspent.
             return hasLess || asked.need() == Need.DUE || mayPayWithMore(other, now, nextTrial) ? Turn.GIVE_BACK
                     : height != now ? Turn.WAIT : Turn.ASK;
         }
@@ -96,14 +102,15 @@ public final class CoinTurns {
     /** The height at which the latest trial of a claim that gives way begins, for whomever. */
     private final Map<Bytes32, Integer> trials = new HashMap<>();
 
-    static Need need(ClaimBatch wanted, OnChain state, int nextHeight) {
+    static Need need(ClaimBatch wanted, OnChain state, Hearsay chain, Context context) {
         if (wanted.deadlines().dueSat() > 0) {
-            return Need.DUE;
+            return chain.isTooDear(wanted, context) ? Need.DUE_TOO_DEAR : Need.DUE;
         }
         List<Claim> claims = wanted.claims();
         if (published(wanted, state).findAny().isEmpty()) {
             return claims.getFirst().kind() == Claim.Kind.HTLC_TIMEOUT ? Need.EXPIRED : Need.OTHER;
         }
+        int nextHeight = context.blockHeight() + 1;
         return wanted.parent().isEmpty() && claims.stream().allMatch(claim ->
                 ClaimBatch.mayBePinned(claim, nextHeight - FeePolicy.PATIENCE)) ? Need.OVERDUE : Need.OTHER;
     }
@@ -117,7 +124,7 @@ public final class CoinTurns {
         boolean isPinned = need == Need.OVERDUE
                 && published(wanted, state).anyMatch(made -> made.feeratePerKw() >= inVainPerKw);
         return isPinned ? published(wanted, state).mapToLong(PublishedClaim::feeSat).sum()
-                : need == Need.DUE ? wanted.deadlines().dueSat() : atStakeSat(wanted);
+                : need.isDue() ? wanted.deadlines().dueSat() : atStakeSat(wanted);
     }
 
     private static long atStakeSat(ClaimBatch wanted) {
@@ -149,7 +156,7 @@ public final class CoinTurns {
             lacks.remove(request.purpose());
             return;
         }
-        boolean isDue = request.need() == Need.DUE;
+        boolean isDue = request.need().isDue();
         List<FeeInput> coins = List.copyOf(given);
         Lack before = lacks.getOrDefault(request.purpose(),
                 new Lack(request, 0, 0, coins, height, coins, new HashMap<>()));

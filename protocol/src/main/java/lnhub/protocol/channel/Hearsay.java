@@ -147,8 +147,11 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
      * was known, and what is worth far less would keep its coin.
      */
     private boolean hasFailed(ClaimBatch batch, Context context) {
-        return tooDear.getOrDefault(first(batch), Long.MAX_VALUE) < batch.leastWorthACoin(context)
-                || refused.contains(first(batch)) && mayBeKeptOut(batch.claims());
+        return isTooDear(batch, context) || refused.contains(first(batch)) && mayBeKeptOut(batch.claims());
+    }
+
+    boolean isTooDear(ClaimBatch batch, Context context) {
+        return tooDear.getOrDefault(first(batch), Long.MAX_VALUE) < batch.leastWorthACoin(context);
     }
 
     private boolean mayBeKeptOut(List<Claim> claims) {
