@@ -85,7 +85,7 @@ final class WalletCalls {
 
     /** Clients repeat by themselves what is unavailable: of a payment that may have been made nobody is told that. */
     static <T> CompletionStage<T> certain(String requestId, CompletionStage<T> payment) {
-        return certain(requestId, "look at the wallet", payment);
+        return certain(requestId, "look at the wallet, which may list it only once a block has it,", payment);
     }
 
     /** @param look what is left to do for who has named no request */
