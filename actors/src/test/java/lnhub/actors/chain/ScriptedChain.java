@@ -247,10 +247,13 @@ final class ScriptedChain implements Chain {
         if (mempoolLoads) {
             return CompletableFuture.failedFuture(new ChainException(ChainException.Kind.BUSY, "still loads"));
         }
-        overtaking.filter(block -> !block.isDone())
-                .ifPresent(block -> block.complete(add(mempool.toArray(ChainTransaction[]::new))));
-        return answer(mempool.stream().filter(tx -> tx.inputs().stream()
-                .anyMatch(input -> outputs.contains(input.outPoint()))).toList());
+        Optional<Block> mined = overtaking.filter(block -> !block.isDone())
+                .map(wanted -> add(mempool.toArray(ChainTransaction[]::new)));
+        List<ChainTransaction> spends = mempool.stream().filter(tx -> tx.inputs().stream()
+                .anyMatch(input -> outputs.contains(input.outPoint()))).toList();
+        // Only now: who waits for the block goes on to change the mempool.
+        mined.ifPresent(block -> overtaking.orElseThrow().complete(block));
+        return answer(spends);
     }
 
     @Override
