@@ -17,8 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import lnhub.actors.entity.Backlog;
 import lnhub.actors.payment.PaymentCommand.AskAgain;
 import lnhub.actors.payment.PaymentCommand.Listed;
@@ -67,6 +65,8 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     /** A run that becomes durable together with its first attempt, unless somebody stops waiting for that. */
     private Optional<PaymentStarted> asked = Optional.empty();
     private boolean searching;
+    /** The number of the last record that it has read: while that is the last, a former host can still write. */
+    private long read;
     /** The offers under way by number, and whether the channel has said that it carries them, or how they ended. */
     private final Map<Long, Boolean> offers = new HashMap<>();
     /** Whether it has asked for the {@link Stop}. */
@@ -138,11 +138,12 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     }
 
     private void resume(PaymentState state) {
+        read = lastSequenceNumber(context);
         if (state.isInFlight()) {
-            state.open().forEach(attempt -> makeOffer(attempt.start(), state.offer(attempt)));
+            backlog.first(state.open().stream().<PaymentCommand>map(it -> new AskAgain(it.start().number())).toList());
             search(state);
         }
-        if (ports.news().lacks(paymentHash, lastSequenceNumber(context))) {
+        if (ports.news().lacks(paymentHash, read)) {
             changed(state);
         }
         // What woke it up is still on its way: leaving at once would end it with that in its mailbox.
@@ -203,7 +204,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
             return;
         }
         searching = true;
-        context.pipeToSelf(find(wanted), (answer, error) -> {
+        context.pipeToSelf(ports.find(wanted), (answer, error) -> {
             if (error != null) {
                 context.getSystem().log().error("no route could be searched for {}", wanted.order(), error);
             }
@@ -223,14 +224,6 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     private Optional<PaymentFailure> end(PaymentState state) {
         return FailureInterpretation.end(state, ports.clock().millis(), ports.settings().maxAttempts());
-    }
-
-    private CompletionStage<RouteFinder.Answer> find(RouteFinder.Wanted wanted) {
-        try {
-            return ports.routes().find(wanted);
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
     }
 
     private Effect<PaymentEvent, PaymentState> routeFound(PaymentState state, RouteFound found) {
@@ -267,8 +260,11 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     private Effect<PaymentEvent, PaymentState> askAgain(PaymentState state, long number) {
         Optional<Attempt> open = state.attempt(number).filter(Attempt::isOpen);
-        return !state.isInFlight() || open.isEmpty() ? Effect().none()
-                : run(() -> makeOffer(open.get().start(), state.offer(open.get())));
+        if (!state.isInFlight() || open.isEmpty()) {
+            return Effect().none();
+        }
+        return (lastSequenceNumber(context) == read ? Effect().persist(new PaymentEvent.Resumed()) : Effect().none())
+                .thenRun(() -> makeOffer(open.get().start(), state.offer(open.get())));
     }
 
     // --- what channels tell ---

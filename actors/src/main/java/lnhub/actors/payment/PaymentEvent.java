@@ -70,4 +70,11 @@ public sealed interface PaymentEvent {
 
     record PaymentFailed(PaymentFailure reason, long atMs) implements PaymentEvent {
     }
+
+    /**
+     * Before an attempt that was read from the journal is offered again. A former host could otherwise still end it,
+     * have its channel forget it, and the offer would be carried a second time.
+     */
+    record Resumed() implements PaymentEvent {
+    }
 }

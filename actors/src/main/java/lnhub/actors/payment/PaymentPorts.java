@@ -2,6 +2,8 @@ package lnhub.actors.payment;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import lnhub.protocol.crypto.PublicKey;
 
 /**
@@ -17,6 +19,15 @@ public record PaymentPorts(PublicKey nodeId, RouteFinder routes, ChannelGateway 
      * lacks it: then nobody else would ever tell how it ends.
      */
     static final Duration ASK_AFTER_TAKEN = Duration.ofMinutes(30);
+
+    /** Fails, and never throws. */
+    CompletionStage<RouteFinder.Answer> find(RouteFinder.Wanted wanted) {
+        try {
+            return routes.find(wanted);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
 
     /**
      * @param maxAttempts per payment

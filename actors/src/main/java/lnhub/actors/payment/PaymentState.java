@@ -34,6 +34,7 @@ record PaymentState(Optional<PaymentStarted> start, List<Attempt> attempts, long
             case PaymentSucceeded paid -> ended(paid, Optional.of(paid.preimage()));
             case PaymentFailed failed ->
                     new PaymentState(start, attempts, lastNumber, preimage, Optional.of(failed.reason()));
+            case PaymentEvent.Resumed fence -> this;
         };
     }
 

@@ -12,7 +12,7 @@ import scala.concurrent.Future;
 import scala.runtime.BoxedUnit;
 import scala.util.Try;
 
-/** The journal in memory, which counts what it writes, and refuses to write when it is told to. */
+/** The journal in memory. It counts what it writes, and refuses a number that is taken, or all when it is told to. */
 public final class TestJournal extends InmemJournal {
     private static final Map<String, Integer> EVENTS = new ConcurrentHashMap<>();
     private static final Set<String> BROKEN = ConcurrentHashMap.newKeySet();
@@ -46,6 +46,9 @@ public final class TestJournal extends InmemJournal {
             AtomicWrite write = writes.apply(i);
             if (BROKEN.contains(write.persistenceId())) {
                 return Futures.failed(new IllegalStateException("told to fail for " + write.persistenceId()));
+            }
+            if (write.lowestSequenceNr() <= highestSequenceNr(write.persistenceId())) {
+                return Futures.failed(new IllegalStateException("another has written " + write.persistenceId()));
             }
             EVENTS.merge(write.persistenceId(), write.payload().size(), Integer::sum);
         }
