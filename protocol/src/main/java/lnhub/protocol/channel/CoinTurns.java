@@ -70,6 +70,8 @@ public final class CoinTurns {
             List<FeeInput> most, Map<Bytes32, Integer> gaveWay) {
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
             if (worthSat <= other.worthSat() || belowSat <= other.sumSat()) {
+                // A trial that is broken off has shown nothing: the wallet may not have had the time to withdraw.
+                gaveWay.computeIfPresent(other.purpose(), (same, from) -> isOnTrial(from, now) ? null : from);
                 return Turn.ASK;
             }
             boolean hasLess = !FeeCoins.isEnough(given, List.of(), other.amountSat(), other.feeratePerKw());
@@ -88,7 +90,11 @@ public final class CoinTurns {
                 return false;
             }
             int from = gaveWay.computeIfAbsent(other.purpose(), nextTrial);
-            return now >= from && now < from + TRIAL || pays(most, other.feeratePerKw());
+            return isOnTrial(from, now) || pays(most, other.feeratePerKw());
+        }
+
+        private static boolean isOnTrial(int from, int now) {
+            return now >= from && now < from + TRIAL;
         }
 
         private boolean pays(List<FeeInput> coins, int feeratePerKw) {

@@ -20,15 +20,36 @@ class PinsThatGiveWayLateTest extends PinnedHtlcsFixture {
 
     @Test
     void theOthersGetTheirCoinsWhereTheEstimateFallsSoon() {
-        areTakenBack(10);
+        lackACoin();
+        areTakenBackWhenItFallsAt(LATER + 10);
     }
 
     @Test
     void andWhereItFallsLate() {
-        areTakenBack(20);
+        lackACoin();
+        areTakenBackWhenItFallsAt(LATER + 20);
     }
 
-    private void areTakenBack(int blocksUntilItFalls) {
+    @Test
+    void andWhereTheWalletTakesTwoBlocksToWithdraw() {
+        lackACoin();
+        hub.blocksToWithdraw = 2;
+        areTakenBackWhenItFallsAt(LATER + 30);
+    }
+
+    /** Too short a time for the wallet to get a coin back: that shows nothing of what the coins would bring. */
+    @Test
+    void andWhereItHasFallenForOneBlockLongBefore() {
+        lackACoin();
+        hub.blocksToWithdraw = 2;
+        mineUntil(LATER + 14);
+        hub.end.node.feeratePerKw = 5_800;
+        mineUntil(LATER + 15);
+        hub.end.node.feeratePerKw = 6_800;
+        areTakenBackWhenItFallsAt(LATER + 30);
+    }
+
+    private void lackACoin() {
         Pair pair = openWith(PINNED + 1, 50_000);
         hub.end.node.policy = Records.with(hub.end.node.policy, "claimReserveSat", 50_000L);
         hub.end.node.claimSat = 300_000;
@@ -41,7 +62,10 @@ class PinsThatGiveWayLateTest extends PinnedHtlcsFixture {
         ledger.fullBelowPerKw = 8_000;
         mineUntil(LATER + 1);
         hub.end.node.feeratePerKw = 6_800;
-        mineUntil(LATER + blocksUntilItFalls);
+    }
+
+    private void areTakenBackWhenItFallsAt(int height) {
+        mineUntil(height);
         hub.end.node.feeratePerKw = 5_800;
 
         mineUntil(LATER + UPSTREAM_LEFT);
