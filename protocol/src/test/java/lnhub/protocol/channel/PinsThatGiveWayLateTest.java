@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Pinned HTLCs of the hub's hold a coin each. Others expire together, get the last coin and need a second. Only when
@@ -47,6 +49,22 @@ class PinsThatGiveWayLateTest extends PinnedHtlcsFixture {
         mineUntil(LATER + 15);
         hub.end.node.feeratePerKw = 6_800;
         areTakenBackWhenItFallsAt(LATER + 30);
+    }
+
+    /** The estimate hovers about a quarter of what the pinned ones pay: it is higher in so many blocks of nine. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void andWhereItRisesNowAndThen(int higher) {
+        lackACoin();
+        hub.blocksToWithdraw = 2;
+        mineUntil(LATER + 14);
+
+        for (int block = 0; ledger.height() < LATER + UPSTREAM_LEFT && leftSat() > 0; block++) {
+            hub.end.node.feeratePerKw = (block + 8) % 9 < higher ? 6_800 : 5_800;
+            mineUntil(ledger.height() + 1);
+        }
+
+        assertThat(leftSat()).as("what the peer can still take").isZero();
     }
 
     private void lackACoin() {
