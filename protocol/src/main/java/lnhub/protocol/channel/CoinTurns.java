@@ -28,6 +28,8 @@ public final class CoinTurns {
     private static final long EXPIRED_SHARE = 10;
     /** Blocks in which the wallet has taken back the coins of one that gave way: then it is known what they bring. */
     private static final int TRIAL = 2 * FeePolicy.PATIENCE;
+    /** So many blocks in a row of giving way are the least in which the wallet brings coins back. */
+    private static final int TO_WITHDRAW = 3;
     /** From one trial of a claim to its next: a peer can have something new lack coins whenever one ends. */
     private static final int TRIALS_APART = TRIAL + FeePolicy.PATIENCE;
 
@@ -60,18 +62,37 @@ public final class CoinTurns {
     }
 
     /**
+     * It pauses while the claim counts for more than what lacks coins, as it may with each change of the estimate.
+     *
+     * @param inARow blocks in which it has given way, up to the height {@code last}
+     */
+    private record Trial(int from, int last, int inARow) {
+        boolean isOn(int now) {
+            return now >= from && now < from + TRIAL;
+        }
+
+        /** Only such a one is repeated: any other may have cost the claim's fee. */
+        boolean wasInVain(int now) {
+            return now >= from + TRIAL && inARow < TO_WITHDRAW;
+        }
+
+        Trial at(int now) {
+            return !isOn(now) || now == last || inARow >= TO_WITHDRAW ? this
+                    : new Trial(from, now, now == last + 1 ? inARow + 1 : 1);
+        }
+    }
+
+    /**
      * @param belowSat only claims that take less yield to it: a larger one may be about to outbid its pin, and would
      *                 never get a coin again
      * @param given    the most that the wallet had for it at this height: another may have had all for a moment
      * @param most     the same of all heights since it began to lack them
-     * @param gaveWay  the height from which each of the others does so for its rate
+     * @param gaveWay  when each of the others does so for its rate
      */
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
-            List<FeeInput> most, Map<Bytes32, Integer> gaveWay) {
+            List<FeeInput> most, Map<Bytes32, Trial> gaveWay) {
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
             if (worthSat <= other.worthSat() || belowSat <= other.sumSat()) {
-                // A trial that is broken off has shown nothing: the wallet may not have had the time to withdraw.
-                gaveWay.computeIfPresent(other.purpose(), (same, from) -> isOnTrial(from, now) ? null : from);
                 return Turn.ASK;
             }
             boolean hasLess = !FeeCoins.isEnough(given, List.of(), other.amountSat(), other.feeratePerKw());
@@ -89,12 +110,9 @@ public final class CoinTurns {
             if (pays(given, other.feeratePerKw())) {
                 return false;
             }
-            int from = gaveWay.computeIfAbsent(other.purpose(), nextTrial);
-            return isOnTrial(from, now) || pays(most, other.feeratePerKw());
-        }
-
-        private static boolean isOnTrial(int from, int now) {
-            return now >= from && now < from + TRIAL;
+            Trial trial = gaveWay.compute(other.purpose(), (purpose, last) ->
+                    (last == null || last.wasInVain(now) ? new Trial(nextTrial.apply(purpose), 0, 0) : last).at(now));
+            return trial.isOn(now) || pays(most, other.feeratePerKw());
         }
 
         private boolean pays(List<FeeInput> coins, int feeratePerKw) {
