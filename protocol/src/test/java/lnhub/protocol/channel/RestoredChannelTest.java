@@ -9,6 +9,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Only a backup is left of a channel: the peer is asked to close, and what is ours is taken. Nothing is published. */
@@ -76,6 +77,21 @@ class RestoredChannelTest {
             restore(chained);
             requireAllTaken(chained, payments);
         }
+    }
+
+    /** The HTLC is taken already, and waits for the same delay as the balance, under the same key. */
+    @ParameterizedTest
+    @CsvSource({"ANCHORS, false", "ANCHORS, true", "STATIC_REMOTE_KEY, false", "STATIC_REMOTE_KEY, true"})
+    void whatWeHadTakenBackOnChainPaysUsToo(CommitmentFormat format, boolean lost) {
+        ChainedPair chained = ChainedPair.open(format, new SimLedger(1_000), TestWallet.AMPLE, ChannelPolicy.DEFAULT);
+        chained.payAndPart(1, 1_000_000_000, 1_060);
+        chained.mine(80);
+        assertThat(((OnChain) chained.alice.end.state()).facts().taken()).as("what a block has taken back").hasSize(1);
+        if (lost) {
+            restore(chained);
+        }
+        chained.mineUntilClosed(chained.alice, 4 * SOON);
+        assertThat(chained.gainedSat(chained.alice)).isEqualTo(HALF_SAT - chained.commitmentFeeSat());
     }
 
     /** A backup may be older than the close that both sides have agreed on. */
