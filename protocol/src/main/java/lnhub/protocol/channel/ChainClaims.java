@@ -90,11 +90,7 @@ final class ChainClaims {
         switch (spend.kind()) {
             case FundingSpend.MutualClose close -> { }
             case FundingSpend.Ours ours when ours.age() == FundingSpend.Age.CURRENT -> ours(ours.number(), signer);
-            case FundingSpend.Ours ours -> {
-                claims.addAll(new OurCommitmentClaims(channel, signer.commitmentPoint(ours.number())).toLocal(
-                        transaction, spend.height(), ours.age() == FundingSpend.Age.OUTDATED));
-                watchAll();
-            }
+            case FundingSpend.Ours ours -> forgotten(ours, signer);
             case FundingSpend.Peers peers -> peers(peers.number());
             case FundingSpend.Revoked revoked -> revoked(revoked);
             case FundingSpend.PeersFuture future -> toRemoteAlone();
@@ -111,6 +107,18 @@ final class ChainClaims {
         claims.addAll(ours.of(commitment, commitments.local().htlcSignatures(), spend.height(),
                 htlc -> preimage(htlc, htlc.offeredByHolder())));
         htlcOutputs(commitment, true);
+        secondStages(ours);
+    }
+
+    /** Its HTLCs are not known. But what has taken one for us pays to the same script as our balance. */
+    private void forgotten(FundingSpend.Ours commitment, Signer signer) {
+        OurCommitmentClaims ours = new OurCommitmentClaims(channel, signer.commitmentPoint(commitment.number()));
+        claims.addAll(ours.toLocal(transaction, spend.height(), commitment.age() == FundingSpend.Age.OUTDATED));
+        secondStages(ours);
+        watchAll();
+    }
+
+    private void secondStages(OurCommitmentClaims ours) {
         created().forEach((outPoint, taken) -> ours.secondStage(outPoint, output(taken), taken.height())
                 .ifPresent(claims::add));
     }
