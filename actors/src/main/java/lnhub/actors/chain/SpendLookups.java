@@ -41,7 +41,7 @@ final class SpendLookups {
      */
     CompletionStage<List<Found>> find(Set<OutPoint> outputs, int lowest, Set<OutPoint> known) {
         int told = tip.getAsInt();
-        return notBehind(told).thenCompose(there -> spent(outputs)).thenCompose(spent -> {
+        return notBehind(told).thenCompose(there -> spent(outputs, told)).thenCompose(spent -> {
             if (spent.isEmpty()) {
                 return CompletableFuture.completedFuture(List.of());
             }
@@ -58,20 +58,21 @@ final class SpendLookups {
 
     /** After a crash bitcoind lacks its last blocks for a while. Of what they spend nobody would be told again. */
     private CompletionStage<Void> notBehind(int told) {
-        return chain.tip().thenAccept(top -> {
-            if (top.height() < told) {
-                throw new ChainException(ChainException.Kind.BUSY, "the chain is not at block " + told + " again");
-            }
-        });
+        return chain.tip().thenAccept(top -> requireAt(told, top.height()));
     }
 
-    private CompletionStage<Set<OutPoint>> spent(Set<OutPoint> outputs) {
+    private static void requireAt(int told, int height) {
+        if (height < told) {
+            throw new ChainException(ChainException.Kind.BUSY, "the chain is not at block " + told + " again");
+        }
+    }
+
+    private CompletionStage<Set<OutPoint>> spent(Set<OutPoint> outputs, int told) {
         CompletionStage<Set<OutPoint>> missing = CompletableFuture.completedFuture(new HashSet<>());
         for (OutPoint output : outputs) {
             missing = missing.thenCombine(chain.unspentOutput(output), (spent, unspent) -> {
-                if (unspent.isEmpty()) {
-                    spent.add(output);
-                }
+                unspent.ifPresentOrElse(there -> requireAt(told, there.height() + there.confirmations() - 1),
+                        () -> spent.add(output));
                 return spent;
             });
         }
@@ -91,7 +92,7 @@ final class SpendLookups {
         // The chain may know of spends in blocks of which we have not heard: else they are looked for in all others.
         chain.tip().whenComplete((top, failure) -> {
             if (failure == null) {
-                SpendSearch.start(chain, now, top.height(), this::ended);
+                SpendSearch.start(chain, now, Math.max(top.height(), tip.getAsInt()), this::ended);
             } else {
                 now.forEach(question -> question.fail(failure));
                 ended();

@@ -135,13 +135,20 @@ final class SpendSearch {
         return open.isEmpty();
     }
 
+    /** A block that bitcoind has forgotten in a crash comes back, and nobody is told of it again. */
     private void read(Optional<Block> block, Throwable failure) {
         if (failure != null) {
-            open.forEach(question -> question.fail(failure));
-            open.clear();
+            fail(failure);
+        } else if (block.isEmpty()) {
+            fail(new ChainException(ChainException.Kind.BUSY, "the chain has become shorter during a search"));
         } else {
-            block.ifPresent(this::look);
+            look(block.get());
         }
+    }
+
+    private void fail(Throwable cause) {
+        open.forEach(question -> question.fail(cause));
+        open.clear();
     }
 
     private void look(Block block) {
