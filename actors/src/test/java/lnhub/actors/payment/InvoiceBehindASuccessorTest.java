@@ -1,0 +1,102 @@
+package lnhub.actors.payment;
+
+import static lnhub.actors.payment.Fixtures.HEIGHT;
+import static lnhub.actors.payment.Fixtures.delivery;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
+import java.time.Duration;
+import lnhub.protocol.channel.Command;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Two processes host one invoice for a moment. The former one can still write, but is not listened to. Its successor
+ * stays in memory as long as a channel delivers an HTLC that waits, or a shop asks whether it was paid.
+ */
+class InvoiceBehindASuccessorTest extends InvoiceHarness {
+    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final long MINUTE_MS = 60_000;
+
+    @Test
+    void aPreimageThatTheFormerHostHasTakenIsGivenToThePayment() {
+        ActorRef<InvoiceCommand> former = holding();
+        entity = spawn();
+        deliverAgain();
+
+        settleAt(former);
+
+        assertThat(deliverAgain()).isEqualTo(InvoiceStatus.SETTLED);
+        assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
+    }
+
+    @Test
+    void soIsOneThatItHasTakenBeforeItsSuccessorRead() {
+        settleAt(holding());
+        entity = spawn();
+
+        assertThat(deliverAgain()).isEqualTo(InvoiceStatus.SETTLED);
+    }
+
+    @Test
+    void aShopThatKeepsAskingLearnsOfAPaymentThatTheFormerHostHasTaken() {
+        add();
+        ActorRef<InvoiceCommand> former = entity;
+        entity = spawn();
+        assertThat(poll()).isEqualTo(InvoiceStatus.OPEN);
+
+        former.tell(new InvoiceCommand.Receive(CHANNEL, delivery(invoice, 7, AMOUNT), HEIGHT));
+        assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
+
+        for (int minute = 0; minute < 3; minute++) {
+            clock.advance(MINUTE_MS);
+            poll();
+        }
+        assertThat(poll()).isEqualTo(InvoiceStatus.SETTLED);
+    }
+
+    private ActorRef<InvoiceCommand> holding() {
+        invoice = Fixtures.issuer().hold(invoice.paymentHash(), Fixtures.wanted(AMOUNT, preimage),
+                Fixtures.NOW_MS / 1000);
+        add();
+        assertThat(deliverAgain()).isEqualTo(InvoiceStatus.ACCEPTED);
+        return entity;
+    }
+
+    private InvoiceStatus deliverAgain() {
+        entity.tell(new InvoiceCommand.Receive(CHANNEL, delivery(invoice, 7, AMOUNT), HEIGHT));
+        return status();
+    }
+
+    /** Until the operator is told that it is settled: who gets no answer asks again. */
+    private void settleAt(ActorRef<InvoiceCommand> host) {
+        ActorRef<InvoiceAnswer> operator = answers.ref();
+        kit.spawn(Behaviors.<InvoiceAnswer>setup(context -> {
+            context.watchWith(host, new InvoiceAnswer.Unknown());
+            host.tell(new InvoiceCommand.Settle(preimage, HEIGHT, context.getSelf()));
+            return Behaviors.receiveMessage(answer -> {
+                operator.tell(answer);
+                return Behaviors.stopped();
+            });
+        }));
+        if (answers.receiveMessage(SOON) instanceof InvoiceAnswer.Unknown && !host.equals(entity)) {
+            settleAt(entity);
+        }
+    }
+
+    /** With the shard, which ends an entity that asks for it. The second answer comes after that. */
+    private InvoiceStatus poll() {
+        status();
+        InvoiceStatus status = status();
+        if (passivations.get() > 0) {
+            crash();
+            passivations.set(0);
+        }
+        return status;
+    }
+
+    private InvoiceStatus status() {
+        entity.tell(new InvoiceCommand.Lookup(answers.ref()));
+        return ((InvoiceAnswer.Found) answers.receiveMessage(SOON)).view().status();
+    }
+}
