@@ -58,6 +58,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private static final Duration LOOK = Duration.ofSeconds(5);
     /** A minute, as BOLT 4 asks for at least. */
     private static final int LOOKS = 12;
+    /** An open invoice that is asked for all the time is read anew so often: a former host may have taken a payment. */
+    private static final long READ_AGAIN_MS = 60_000;
 
     private final ChannelGateway channels;
     private final InstantSource clock;
@@ -67,6 +69,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private final Consumer<InvoiceView> news;
     private final Backlog<InvoiceCommand, InvoiceEvent, InvoiceState> backlog;
     private final Parts parts = new Parts();
+    private final long sinceMs;
     /** Whether this incarnation has told of the payment that waits for the operator. */
     private boolean toldOfHeld;
 
@@ -91,6 +94,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         this.news = news;
         this.timers = timers;
         this.backlog = backlog;
+        this.sinceMs = clock.millis();
     }
 
     /** @param news told when an invoice is made and of each change of its status; never blocks */
@@ -141,7 +145,10 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private Effect<InvoiceEvent, InvoiceState> lookup(InvoiceState state, Lookup lookup) {
         return Effect().none().thenRun(same -> {
             lookup.replyTo().tell(answer(state));
-            leaveIfUnknown(state);
+            boolean old = Math.abs(clock.millis() - sinceMs) >= READ_AGAIN_MS;
+            if (state.invoice().isEmpty() || old && state.status() == InvoiceStatus.OPEN && parts.isEmpty()) {
+                residence.leave().run();
+            }
         });
     }
 
@@ -278,11 +285,12 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         if (state.isTooShort(tip)) {
             return cancel(state);
         }
-        if (!toldOfHeld) {
-            // Whoever recorded it may not have come so far.
-            tellOfHeld(state);
+        if (toldOfHeld) {
+            return Effect().none();
         }
-        return Effect().none();
+        // Whoever recorded it may not have come so far as to tell. Or he still runs, and would take the preimage
+        // without our hearing of it: after a record of ours, which changes nothing, he cannot.
+        return Effect().persist(new InvoiceAdded(state.invoice().orElseThrow())).thenRun(this::tellOfHeld);
     }
 
     /** Blocks that may have come count here: a preimage that is given away too late is given for nothing. */

@@ -8,6 +8,7 @@ import lnhub.protocol.units.Bytes32;
 /** What has happened to an invoice. */
 public sealed interface InvoiceEvent {
 
+    /** Written once more by whoever reads it while a payment waits: then its former host can write no more. */
     record InvoiceAdded(StoredInvoice invoice) implements InvoiceEvent {
     }
 
