@@ -55,6 +55,23 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         assertThat(poll()).isEqualTo(InvoiceStatus.SETTLED);
     }
 
+    /** The channel has its answer and delivers no more, so the successor has no reason to write. */
+    @Test
+    void alsoOfAHeldOneThatTheFormerHostHasSettled() {
+        ActorRef<InvoiceCommand> former = holding();
+        entity = spawn();
+        assertThat(poll()).isEqualTo(InvoiceStatus.ACCEPTED);
+
+        settleAt(former);
+        assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
+
+        for (int minute = 0; minute < 3; minute++) {
+            clock.advance(MINUTE_MS);
+            poll();
+        }
+        assertThat(poll()).isEqualTo(InvoiceStatus.SETTLED);
+    }
+
     private ActorRef<InvoiceCommand> holding() {
         invoice = Fixtures.issuer().hold(invoice.paymentHash(), Fixtures.wanted(AMOUNT, preimage),
                 Fixtures.NOW_MS / 1000);
