@@ -1,16 +1,19 @@
 package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.chain.WalletTakenOver;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import lnhub.persistence.tables.WalletTransactions;
@@ -33,6 +36,7 @@ class KeptPaymentsAreListedTest extends SeedWalletFixture {
     private HikariDataSource database;
     private WalletTransactions table;
     private final CompletableFuture<Published> answer = new CompletableFuture<>();
+    private CompletionStage<Wallet.FundedTransaction> payment;
     private Bytes32 txid;
 
     @BeforeEach
@@ -50,7 +54,7 @@ class KeptPaymentsAreListedTest extends SeedWalletFixture {
                     handed.complete((Bytes) arguments[0]);
                     return answer;
                 }));
-        wallet.send(Wallet.UNNAMED, FUNDING, 250_000, 253);
+        payment = wallet.send(Wallet.UNNAMED, FUNDING, 250_000, 253);
         txid = ChainTransaction.parse(get(handed)).txid();
     }
 
@@ -80,6 +84,18 @@ class KeptPaymentsAreListedTest extends SeedWalletFixture {
         regtest.mempoolMinimum(50_000);
         reopen(chain);
         assertThat(table.find(txid)).isPresent();
+    }
+
+    /** The successor has read the payment, and publishes it until a block has it. */
+    @Test
+    void alsoWhatWasRefusedToAnOwnerThatHasBeenReplaced() throws Exception {
+        reopen(chain);
+        assertThat(table.find(txid)).isPresent();
+
+        answer.complete(new Published.Rejected(Published.Cause.FEE_TOO_LOW, "mempool min fee not met"));
+        assertThatThrownBy(() -> get(payment)).hasCauseInstanceOf(WalletTakenOver.class);
+        assertThat(get(wallet.balance()).confirmedSat()).as("what the successor has not spent").isZero();
+        assertThat(table.find(txid)).as("the payment in the list").isPresent();
     }
 
     @Test
