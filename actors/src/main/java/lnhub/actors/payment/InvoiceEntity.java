@@ -58,7 +58,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private static final Duration LOOK = Duration.ofSeconds(5);
     /** A minute, as BOLT 4 asks for at least. */
     private static final int LOOKS = 12;
-    /** An open invoice that is asked for all the time is read anew so often: a former host may have taken a payment. */
+    /** What is asked for all the time is read anew so often: a former host may have taken or ended a payment. */
     private static final long READ_AGAIN_MS = 60_000;
 
     private final ChannelGateway channels;
@@ -146,7 +146,9 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         return Effect().none().thenRun(same -> {
             lookup.replyTo().tell(answer(state));
             boolean old = Math.abs(clock.millis() - sinceMs) >= READ_AGAIN_MS;
-            if (state.invoice().isEmpty() || old && state.status() == InvoiceStatus.OPEN && parts.isEmpty()) {
+            boolean unsure = state.status() == InvoiceStatus.OPEN ? parts.isEmpty()
+                    : state.status() == InvoiceStatus.ACCEPTED && !toldOfHeld;
+            if (state.invoice().isEmpty() || old && unsure) {
                 residence.leave().run();
             }
         });
