@@ -1,11 +1,11 @@
 package lnhub.actors.chain;
 
 /**
- * Another member keeps this wallet now. What was asked for was not kept, so it did not happen, and this process must
- * not serve the wallet any longer.
+ * Another member keeps this wallet now. The last step was not kept, but one before it may have been: a payment is
+ * then published by the successor. This process must not serve the wallet any longer.
  */
 public final class WalletTakenOver extends RuntimeException {
     public WalletTakenOver() {
-        super("another process has taken the wallet over; nothing of what was asked for has happened");
+        super("another process has taken the wallet over; what was asked for may have happened or not");
     }
 }

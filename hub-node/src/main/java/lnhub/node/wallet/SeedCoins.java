@@ -315,8 +315,8 @@ final class SeedCoins {
     }
 
     synchronized void forget(Bytes32 txid) {
+        reservedCoins.remove(txid); // first: a successor may publish it, and the list has no fence
         ledger.forget(txid);
-        reservedCoins.remove(txid);
     }
 
     /** A transaction that a mempool or a block has had, or that the wallet publishes. */

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +64,13 @@ final class SeedMempool {
 
     private FundedTransaction published(FundedTransaction payment, Published published) {
         if (published instanceof Published.Rejected rejected) {
-            coins.forget(payment.txid());
+            try {
+                coins.forget(payment.txid());
+            } catch (UncheckedIOException away) {
+                // It is given up all the same, so this writes nothing; no child may bring it into a mempool.
+                coins.forget(payment.txid());
+                throw away;
+            }
             throw new IllegalArgumentException("nothing was paid, the network refuses: " + rejected.reason());
         }
         return payment;
