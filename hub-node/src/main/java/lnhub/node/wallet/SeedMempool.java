@@ -67,7 +67,8 @@ final class SeedMempool {
             try {
                 coins.forget(payment.txid());
             } catch (UncheckedIOException away) {
-                // It is given up all the same, so this writes nothing; no child may bring it into a mempool.
+                // The reservation has left memory though its write failed, so a second call gets past that and
+                // strikes the payment from the ledger: else a child could bring it into a mempool.
                 coins.forget(payment.txid());
                 throw away;
             }
