@@ -94,6 +94,25 @@ class RestoredChannelTest {
         assertThat(chained.gainedSat(chained.alice)).isEqualTo(HALF_SAT - chained.commitmentFeeSat());
     }
 
+    /** The balance is back long ago, and the transaction that takes the HTLCs back still waits for a block. */
+    @ParameterizedTest
+    @CsvSource({"ANCHORS, false", "ANCHORS, true", "STATIC_REMOTE_KEY, false", "STATIC_REMOTE_KEY, true"})
+    void whatWeWereTakingBackOnChainPaysUsToo(CommitmentFormat format, boolean lost) {
+        ChainedPair chained = open(format, 0);
+        chained.payAndPart(2, 500_000_000, 1_200);
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.mine(1_200 - chained.ledger.height());
+        OnChain before = (OnChain) chained.alice.end.state();
+        assertThat(before.facts().taken()).as("the balance").hasSize(1);
+        assertThat(before.claims()).as("with HTLC transactions").hasSizeGreaterThan(1);
+        if (lost) {
+            restore(chained);
+        }
+        chained.mine(1);
+        chained.mineUntilClosed(chained.alice, SOON);
+        assertThat(chained.gainedSat(chained.alice)).isEqualTo(HALF_SAT - chained.commitmentFeeSat());
+    }
+
     /** A backup may be older than the close that both sides have agreed on. */
     @ParameterizedTest
     @EnumSource
