@@ -55,6 +55,7 @@ final class ChainClaims {
     private final Map<Long, List<OutPoint>> offered = new HashMap<>();
     /** By RIPEMD-160 of the payment hash, all that is known of them. */
     private final Map<Bytes, List<OutPoint>> revokedHtlcs = new HashMap<>();
+    private final List<OutPoint> forgottenHtlcs = new ArrayList<>();
     private int unexplained;
 
     private ChainClaims(OnChain state, ChainFacts.Spend spend) {
@@ -114,6 +115,7 @@ final class ChainClaims {
     private void forgotten(FundingSpend.Ours commitment, Signer signer) {
         OurCommitmentClaims ours = new OurCommitmentClaims(channel, signer.commitmentPoint(commitment.number()));
         claims.addAll(ours.toLocal(transaction, spend.height(), commitment.age() == FundingSpend.Age.OUTDATED));
+        forgottenHtlcs.addAll(ours.htlcOutputs(transaction));
         secondStages(ours);
         watchAll();
     }
@@ -235,6 +237,11 @@ final class ChainClaims {
     /** The HTLC outputs of a commitment in force. */
     Map<OutPoint, HtlcOutput> htlcs() {
         return htlcs;
+    }
+
+    /** Of a commitment of ours that is not known: a transaction that we have published before may still take them. */
+    List<OutPoint> forgottenHtlcs() {
+        return forgottenHtlcs;
     }
 
     /** Out of which outputs an HTLC of ours may be fulfilled; empty when that is not known. */

@@ -27,7 +27,10 @@ final class OnChainEnd {
     private OnChainEnd() {
     }
 
-    /** Every output that matters is spent and buried, or worth nothing to us, and every origin knows its outcome. */
+    /**
+     * Every output that matters is spent and buried, or worth nothing to us, and every origin knows its outcome. A
+     * forgotten HTLC may have had as long until its expiry as it is waited for afterwards.
+     */
     static boolean isReached(OnChain state, ChainClaims claims, int height, Context context) {
         int depth = context.policy().buriedDepth();
         ChainFacts.Spend spend = state.facts().spend().orElseThrow();
@@ -37,6 +40,8 @@ final class OnChainEnd {
                 && OfferedOutcomes.open(state).isEmpty()
                 && claims.all().stream().map(Claim::outPoint).allMatch(output -> worthless.contains(output)
                         || OfferedOutcomes.isBuried(state.facts().taken().get(output), depth, height))
+                && (height >= spend.height() + 2 * LONGEST_WAIT || claims.forgottenHtlcs().stream()
+                        .allMatch(output -> OfferedOutcomes.isBuried(state.facts().taken().get(output), depth, height)))
                 && claims.htlcs().values().stream().allMatch(htlc -> htlc.offeredByUs()
                         || worthless.contains(htlc.outPoint()) || isOver(htlc, state, height, context));
     }

@@ -16,6 +16,7 @@ import lnhub.protocol.transactions.HtlcTransaction;
 import lnhub.protocol.transactions.Op;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -99,6 +100,19 @@ public final class OurCommitmentClaims {
             }
         }
         return claims;
+    }
+
+    /** What is neither a balance nor as small as an anchor, in a commitment whose HTLCs are not known. */
+    public List<OutPoint> htlcOutputs(ChainTransaction commitment) {
+        List<Bytes> balances = List.of(Op.p2wsh(toLocal), channel.toRemote(channel.theirs().payment()));
+        List<OutPoint> htlcs = new ArrayList<>();
+        for (int index = 0; index < commitment.outputs().size(); index++) {
+            ChainTransaction.Output output = commitment.outputs().get(index);
+            if (output.amountSat() > Trimming.ANCHOR_SAT && !balances.contains(output.scriptPubkey())) {
+                htlcs.add(commitment.outPoint(index));
+            }
+        }
+        return htlcs;
     }
 
     /**
