@@ -8,6 +8,7 @@ import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -111,6 +112,22 @@ class RestoredChannelTest {
         chained.mine(1);
         chained.mineUntilClosed(chained.alice, SOON);
         assertThat(chained.gainedSat(chained.alice)).isEqualTo(HALF_SAT - chained.commitmentFeeSat());
+    }
+
+    /** We have nothing to take them with, and the peer may never do so. */
+    @Test
+    void forgottenHtlcsThatNobodyTakesAreWaitedForFourWeeks() {
+        ChainedPair chained = open(CommitmentFormat.ANCHORS, 0);
+        chained.payAndPart(2, 500_000_000, 1_200);
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.mine(10);
+        int closedAt = ((OnChain) chained.alice.end.state()).facts().spend().orElseThrow().height();
+        restore(chained);
+
+        chained.mine(closedAt + 28 * 144 - 1 - chained.ledger.height());
+        assertThat(chained.alice.end.state()).isInstanceOf(OnChain.class);
+        chained.mine(1);
+        assertThat(chained.alice.end.state()).isInstanceOf(Closed.class);
     }
 
     /** A backup may be older than the close that both sides have agreed on. */
