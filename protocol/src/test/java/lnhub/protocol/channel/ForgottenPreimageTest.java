@@ -1,0 +1,55 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The database of the hub, Bob, knows the commitment that has ended the channel, but not the preimage of an HTLC in it.
+ * Only the mempool still has that, in the hub's own HTLC-success, and fees have risen.
+ */
+class ForgottenPreimageTest {
+    private static final int EXPIRY = 1_060;
+    private static final long HTLC_SAT = 1_000_000;
+    private final SimLedger ledger = new SimLedger(1_000);
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void whatOurOwnClaimShowsIsClaimed(boolean lost, boolean peerIsAway) {
+        ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger);
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        End now = chained.bob.end;
+        chained.bob.tell(new Command.ForceClose("test"));
+        chained.mine(30);
+        Journal older = now.journal.copy(now.node);
+        chained.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        var htlc = ((OnChain) now.state()).claims().getLast().outputs().getFirst();
+        var success = ledger.waitingSpends(List.of(htlc)).getFirst();
+        ledger.fullBelowPerKw = 10_000;
+        chained.ends().forEach(end -> end.end.node.feeratePerKw = 12_000);
+        chained.alice.mute = peerIsAway;
+        if (lost) {
+            chained.bob = new ChainEnd(new End(now.node, older, chained.pair.alice.node), ledger, chained.book);
+        }
+        long beforeSat = chained.gainedSat(chained.bob);
+        chained.bob.earn(5);
+        long earnedSat = chained.gainedSat(chained.bob) - beforeSat;
+        chained.bob.restart();
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(htlc, success.raw()));
+
+        chained.mine(EXPIRY + 20 - ledger.height());
+        ledger.fullBelowPerKw = 0;
+        chained.mine(60);
+
+        assertThat(chained.bob.end.state()).isInstanceOf(Closed.class);
+        assertThat(chained.gainedSat(chained.bob) - earnedSat).as("HTLC taken by our first claim: %s",
+                chained.book.spends(Set.of(htlc)).get(htlc).transaction().txid().equals(success.txid()))
+                .isEqualTo(ChainedPair.CAPACITY_SAT / 2 + HTLC_SAT);
+    }
+}
