@@ -206,6 +206,9 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         Optional<Event.ClaimPublished> old = news || transaction.inputs().getFirst().outPoint().equals(spent.output())
                 ? OldClaim.takenUp(transaction, this, context) : Optional.empty();
         old.ifPresent(draft::event);
+        if (news) {
+            ForgottenPreimages.recall(transaction, this, draft, context);
+        }
         OnChain now = (OnChain) draft.applyTo(this);
         Enforcement enforcement = new Enforcement(now, draft, context);
         // Coins are kept in the name of the first output, and those of the old claim's stay.
