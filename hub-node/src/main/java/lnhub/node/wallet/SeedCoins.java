@@ -315,7 +315,7 @@ final class SeedCoins {
     }
 
     synchronized void forget(Bytes32 txid) {
-        reservedCoins.remove(txid); // first: a successor may publish it, and the list has no fence
+        reservedCoins.remove(txid); // first: a successor may publish it, and then it stays in the list
         ledger.forget(txid);
     }
 

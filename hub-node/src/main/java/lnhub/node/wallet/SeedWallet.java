@@ -90,7 +90,7 @@ public final class SeedWallet implements Wallet {
     /** The same, with a list of its transactions. */
     public static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
             IntSupplier birthHeight, WalletStore store, TransactionLog transactions) {
-        return open(chain, account, network, birthHeight, store, (WalletLedger.Listener) transactions);
+        return open(chain, account, network, birthHeight, store, (WalletLedger.Listener) transactions.whileHeld(store));
     }
 
     private static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,

@@ -26,6 +26,7 @@ public final class TransactionLog implements WalletLedger.Listener {
     private final WalletTransactions table;
     private final InstantSource clock;
     private final Consumer<Bytes32> changed;
+    private final Runnable requireHeld;
     /** The one that is being read. */
     private Optional<Block> block = Optional.empty();
 
@@ -33,17 +34,24 @@ public final class TransactionLog implements WalletLedger.Listener {
         void run() throws SQLException;
     }
 
-    private TransactionLog(WalletTransactions table, InstantSource clock, Consumer<Bytes32> changed) {
+    private TransactionLog(WalletTransactions table, InstantSource clock, Consumer<Bytes32> changed,
+            Runnable requireHeld) {
         this.table = table;
         this.clock = clock;
         this.changed = changed;
+        this.requireHeld = requireHeld;
     }
 
     /** @param changed told of each that is new, or in another block than before; does not block */
     public static TransactionLog open(WalletTransactions table, InstantSource clock, Consumer<Bytes32> changed)
             throws SQLException {
         table.begin();
-        return new TransactionLog(table, clock, changed);
+        return new TransactionLog(table, clock, changed, () -> { });
+    }
+
+    /** One that asks before each write whether the wallet is still ours: a successor does not write a row twice. */
+    TransactionLog whileHeld(WalletStore store) {
+        return new TransactionLog(table, clock, changed, store::requireHeld);
     }
 
     @Override
@@ -111,8 +119,9 @@ public final class TransactionLog implements WalletLedger.Listener {
         write(() -> table.remove(txid));
     }
 
-    private static void write(Write write) {
+    private void write(Write write) {
         try {
+            requireHeld.run();
             write.run();
         } catch (SQLException | RuntimeException failed) {
             LOG.warn("the list of the wallet's transactions may be out of date: {}", failed.toString());
