@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The operator restores last night's backup and says so: {@code hub.journal.older-database = recover} is to mean that
@@ -124,6 +125,34 @@ class RecoverAsToldTest {
                 assertThat(Epoch.lost(tables)).containsExactly(ChannelEntity.persistenceId(CHANNEL));
                 assertThat(told).as("why the process that runs ends").isEmpty();
                 assertThat(refused).isNull();
+            }
+        }
+    }
+
+    /** The same where b has found the older database, and has marked it. A year ago another one was trusted. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itHoldsTheSecondTimeToo(boolean onceBefore) throws Exception {
+        Path b = Files.createDirectory(folder.resolve("b"));
+        Path freshA = Files.createDirectory(folder.resolve("a"));
+        try (HikariDataSource tables = database()) {
+            if (onceBefore) {
+                runAndRestore(b, tables);
+                DatabaseEpoch.open(b, tables, OlderDatabase.TRUST, told::add).close();
+            }
+            runAndRestore(b, tables);
+            assertThat(catchThrowable(() -> DatabaseEpoch.open(b, tables, OlderDatabase.REFUSE, told::add)))
+                    .hasMessageContaining("older backup");
+            try (DatabaseEpoch running = DatabaseEpoch.open(freshA, tables, OlderDatabase.RECOVER, told::add)) {
+                new Processes(tables).start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
+                new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                add(new ChannelRef(Bytes32.fromHex("cd".repeat(32))), tables);
+
+                DatabaseEpoch.open(b, tables, OlderDatabase.RECOVER, told::add).close();
+                running.advance();
+
+                assertThat(Epoch.lost(tables)).containsExactly(ChannelEntity.persistenceId(CHANNEL));
+                assertThat(told).as("why the process that runs ends").isEmpty();
             }
         }
     }
