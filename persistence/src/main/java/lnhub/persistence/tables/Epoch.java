@@ -12,7 +12,7 @@ import javax.sql.DataSource;
  */
 public final class Epoch {
     private static final Table TABLE = Table.of("hub_epoch", "id SMALLINT, epoch BIGINT", "id");
-    /** Below what anybody has seen, be it nothing. */
+    /** Below what anybody has seen, be it nothing; and lower by what was seen, which a new data folder must pass. */
     private static final long OLDER = -1;
     /** More than the processes of a node can differ by, however long one of them was off. */
     private static final long YEARS = 1_000_000_000;
@@ -52,7 +52,7 @@ public final class Epoch {
         return Sql.transaction(dataSource, connection -> {
             Optional<Long> next = advance(connection, seen);
             if (next.isEmpty()) {
-                Sql.update(connection, "UPDATE hub_epoch SET epoch = ? WHERE id = 1", OLDER);
+                Sql.update(connection, "UPDATE hub_epoch SET epoch = LEAST(epoch, ?) WHERE id = 1", OLDER - seen);
             }
             return next;
         });
@@ -87,7 +87,8 @@ public final class Epoch {
     }
 
     private static void accept(Connection connection, long seen) throws SQLException {
-        Sql.update(connection, "UPDATE hub_epoch SET epoch = GREATEST(epoch, ?) WHERE id = 1", seen + YEARS);
+        Sql.update(connection, "UPDATE hub_epoch SET epoch = GREATEST(epoch, ?, ? - epoch) WHERE id = 1", seen + YEARS,
+                YEARS);
     }
 
     /**
