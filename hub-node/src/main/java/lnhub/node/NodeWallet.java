@@ -63,8 +63,12 @@ final class NodeWallet {
                         store("seed", "wallet.dat", takenOver),
                         TransactionLog.open(new WalletTransactions(tables), InstantSource.system(), changed));
             }
-            case BITCOIND -> BitcoindWallet.open(chain, network.chainConfig(config.chain()),
-                    config.chain().walletName(), store("bitcoind", "bitcoind-wallet.dat", takenOver));
+            case BITCOIND -> {
+                // Who looked for a payment in the list of the seed's wallet would not find it, and pay again.
+                new WalletTransactions(tables).end();
+                yield BitcoindWallet.open(chain, network.chainConfig(config.chain()),
+                        config.chain().walletName(), store("bitcoind", "bitcoind-wallet.dat", takenOver));
+            }
         };
     }
 

@@ -49,6 +49,11 @@ public final class WalletTransactions {
         Sql.transaction(dataSource, connection -> Sql.insertIfAbsent(connection, LISTED, 1));
     }
 
+    /** Nobody does any more. The rows stay, for the wallet that they are of may come back. */
+    public void end() throws SQLException {
+        Sql.transaction(dataSource, connection -> Sql.update(connection, "DELETE FROM wallet_listed"));
+    }
+
     /** Whether anybody does: another wallet has a list of its own. */
     public boolean areListed() throws SQLException {
         return !Sql.query(dataSource, "SELECT id FROM wallet_listed", row -> row.getInt(1)).isEmpty();
