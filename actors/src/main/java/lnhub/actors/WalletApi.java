@@ -25,6 +25,9 @@ public interface WalletApi {
      */
     CompletionStage<List<Transaction>> transactions(Span span);
 
+    /** How many of them there are, claims or not. The arguments are those of a {@link Span}. */
+    CompletionStage<Long> count(int from, int to, boolean unconfirmed);
+
     /**
      * What it would cost to pay these now, in one transaction that confirms within so many blocks. Nothing is reserved.
      *

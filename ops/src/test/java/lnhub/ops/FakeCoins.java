@@ -39,4 +39,9 @@ record FakeCoins(FakeNode node) implements WalletApi {
                 List.of(new Output(0, Bytes.fromHex("6a00"), Optional.empty(), false)), Bytes.EMPTY, "");
         return CompletableFuture.completedFuture(List.of(old, fresh));
     }
+
+    @Override
+    public CompletionStage<Long> count(int from, int to, boolean unconfirmed) {
+        return CompletableFuture.completedFuture(2L);
+    }
 }

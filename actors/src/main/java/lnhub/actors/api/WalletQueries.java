@@ -73,6 +73,11 @@ final class WalletQueries implements WalletApi {
         }));
     }
 
+    @Override
+    public CompletionStage<Long> count(int from, int to, boolean unconfirmed) {
+        return services.tables().ask(() -> services.tables().transactions().count(from, to, unconfirmed));
+    }
+
     /** Fails where nobody writes the wallet's transactions down. */
     CompletionStage<Void> requireList() {
         return services.tables().ask(() -> {

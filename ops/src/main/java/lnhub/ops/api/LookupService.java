@@ -1,8 +1,11 @@
 package lnhub.ops.api;
 
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import lnhub.actors.NodeApi;
 import lnhub.actors.NodeApi.Refused;
+import lnhub.actors.WalletApi.Span;
 import lnhub.ops.lnrpc.AbandonChannelRequest;
 import lnhub.ops.lnrpc.AbandonChannelResponse;
 import lnhub.ops.lnrpc.ChanInfoRequest;
@@ -129,9 +132,19 @@ abstract class LookupService extends FundingService {
     public void getTransactions(GetTransactionsRequest request, StreamObserver<TransactionDetails> caller) {
         Answers.one(caller, () -> {
             Requests.refuse(request);
-            return node.wallet().transactions(WalletMessages.span(request));
-        }, transactions -> WalletMessages.transactions(transactions,
-                Integer.toUnsignedLong(request.getIndexOffset())));
+            return span(request).thenCompose(span -> node.wallet().transactions(span)
+                    .thenApply(transactions -> WalletMessages.transactions(transactions, span.offset())));
+        }, details -> details);
+    }
+
+    /** Who asks for all, and they are too many, gets the latest: he may look whether a payment was made. */
+    private CompletionStage<Span> span(GetTransactionsRequest request) {
+        Span asked = WalletMessages.span(request);
+        if (request.getIndexOffset() != 0 || request.getMaxTransactions() != 0) {
+            return CompletableFuture.completedFuture(asked);
+        }
+        return node.wallet().count(asked.from(), asked.to(), asked.unconfirmed()).thenApply(all -> new Span(
+                asked.from(), asked.to(), asked.unconfirmed(), false, Math.max(0, all - asked.limit()), asked.limit()));
     }
 
     @Override

@@ -42,7 +42,7 @@ final class WalletVerbs {
         private int end = -1;
         @Option(names = "--index_offset", description = "how many to skip, counted from the oldest")
         private int offset;
-        @Option(names = "--max_transactions", description = "how many at most (default: all, up to 10000)")
+        @Option(names = "--max_transactions", description = "how many at most (default: all, or the latest 10000)")
         private int most;
 
         @Override

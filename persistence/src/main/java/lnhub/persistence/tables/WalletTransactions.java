@@ -101,11 +101,21 @@ public final class WalletTransactions {
         return page("claim = TRUE AND ", from, to, unconfirmed, offset, limit);
     }
 
+    /** How many {@link #page} has in all. */
+    public long count(int from, int to, boolean unconfirmed) throws SQLException {
+        return Sql.query(dataSource, "SELECT COUNT(*) FROM wallet_transaction WHERE " + within(unconfirmed),
+                row -> row.getLong(1), from, to).getFirst();
+    }
+
+    private static String within(boolean unconfirmed) {
+        return "(height > 0 AND height BETWEEN ? AND ?" + (unconfirmed ? " OR height = 0)" : ")");
+    }
+
     private List<Row> page(String which, int from, int to, boolean unconfirmed, long offset, int limit)
             throws SQLException {
         Sql.requireLimit(limit, MAX_LIMIT);
         return Sql.query(dataSource, "SELECT " + TABLE.list() + " FROM wallet_transaction WHERE " + which
-                + "(height > 0 AND height BETWEEN ? AND ?" + (unconfirmed ? " OR height = 0)" : ")")
+                + within(unconfirmed)
                 + " ORDER BY CASE WHEN height = 0 THEN 1 ELSE 0 END, height, txid OFFSET ? ROWS FETCH NEXT ? ROWS ONLY",
                 WalletTransactions::read, from, to, offset, limit);
     }
