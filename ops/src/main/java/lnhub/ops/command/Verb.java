@@ -59,10 +59,19 @@ abstract class Verb extends LocalVerb {
                     + " without a certificate and a macaroon, and there is no " + asked.certificate()
                     + ": say with --data-folder where its data are");
         }
-        // With that code the node says that it may yet do what was asked for.
-        return (status.getCode() == Status.Code.DEADLINE_EXCEEDED ? "the outcome is not known: " : "the node refused: ")
-                + (status.getDescription() == null ? status.getCode() : status.getDescription())
+        String why = (status.getDescription() == null ? status.getCode() : status.getDescription())
                 + " (" + status.getCode() + ")";
+        // With that code the node says that it may yet do what was asked for, and what to do about it.
+        return status.getCode() == Status.Code.DEADLINE_EXCEEDED ? "the outcome is not known: " + why
+                : isBroken(status) ? "the outcome is not known: " + why + "; " + beforeRepeating()
+                : "the node refused: " + why;
+    }
+
+    /** Something has failed on the way, in the node or in a proxy before it, at a point that nobody tells. */
+    private static boolean isBroken(Status status) {
+        return status.getCode() == Status.Code.INTERNAL || status.getCode() == Status.Code.UNKNOWN
+                || status.getCode() == Status.Code.UNAVAILABLE
+                        && String.valueOf(status.getDescription()).startsWith("HTTP status code");
     }
 
     /** Nobody here cancels a call. A node that is stopped does, and what it has begun goes on. */
