@@ -216,6 +216,8 @@ final class ReservedCoins {
     Optional<FundedTransaction> paid(Bytes32 request, Bytes script, Addresses addresses) {
         if (!isStored && !paid.containsKey(PaymentName.id(request))) {
             save();
+        } else if (!paid.containsKey(PaymentName.id(request))) {
+            requireHeld(); // a successor may have paid it
         }
         return Optional.ofNullable(paid.get(PaymentName.id(request))).map(first -> {
             if (!first.script().equals(script) || first.amountSat().isPresent() && !first.request().equals(request)) {

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
+import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.WalletTakenOver;
@@ -149,6 +150,20 @@ class WalletTakeoverTest {
             } catch (ExecutionException notYet) {
                 assertThat(notYet).hasCauseInstanceOf(ChainException.class);
             }
+        }
+    }
+
+    /** "Not enough coins" would be a no, and whoever is told no pays again when there are more. */
+    @Test
+    void anOwnerThatWakesUpLateDoesNotDenyWhatItsSuccessorHasPaid() throws Exception {
+        deposit(500_000);
+        Bytes32 request = PaymentName.of("rent", "450000");
+        assertThat(get(two.sent(request, TestMoney.SCRIPT))).isEmpty();
+        try (SeedWallet inTheSecond = open(() -> { })) {
+            get(inTheSecond.send(request, TestMoney.SCRIPT, 450_000, 253));
+            assertThatThrownBy(() -> get(two.sent(request, TestMoney.SCRIPT)))
+                    .hasCauseInstanceOf(ChainException.class)
+                    .hasMessageContaining("another process has taken the wallet over");
         }
     }
 
