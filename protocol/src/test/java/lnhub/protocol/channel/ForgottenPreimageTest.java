@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The database of the hub, Bob, knows the commitment that has ended the channel, but not the preimage of an HTLC in it.
@@ -17,11 +19,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ForgottenPreimageTest {
     private static final int EXPIRY = 1_060;
     private static final long HTLC_SAT = 1_000_000;
+    private static final Settlement CANCELED = new Settlement.Rejected(
+            new FailureMessage.IncorrectOrUnknownPaymentDetails(HTLC_SAT * 1000, 1_000).encode());
     private final SimLedger ledger = new SimLedger(1_000);
 
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void whatOurOwnClaimShowsIsClaimed(boolean lost, boolean peerIsAway) {
+        isClaimed(lost, peerIsAway, false, false);
+    }
+
+    /** A hold invoice that has forgotten its preimage cancels itself at once: too few blocks are left. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void alsoWhereItsPayeeGivesItUp(boolean beforeTheMempoolIsRead) {
+        isClaimed(true, false, true, beforeTheMempoolIsRead);
+    }
+
+    private void isClaimed(boolean lost, boolean peerIsAway, boolean canceled, boolean first) {
         ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger);
         chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
         End now = chained.bob.end;
@@ -40,8 +55,12 @@ class ForgottenPreimageTest {
         long beforeSat = chained.gainedSat(chained.bob);
         chained.bob.earn(5);
         long earnedSat = chained.gainedSat(chained.bob) - beforeSat;
+        chained.bob.payee = deliver -> Optional.of(CANCELED).filter(answer -> first);
         chained.bob.restart();
         chained.bob.tell(new Command.OutputSpentUnconfirmed(htlc, success.raw()));
+        if (canceled) {
+            chained.bob.tell(new Command.Settle(0, CANCELED, Optional.empty()));
+        }
 
         chained.mine(EXPIRY + 20 - ledger.height());
         ledger.fullBelowPerKw = 0;
