@@ -51,6 +51,18 @@ class PinsThatGiveWayLateTest extends PinnedHtlcsFixture {
         areTakenBackWhenItFallsAt(LATER + 30);
     }
 
+    /** The wallet has paid for the coins by then, and they are a block late. */
+    @Test
+    void andWhereItRisesJustBeforeTheCoinsAreBack() {
+        lackACoin();
+        hub.blocksToWithdraw = 3;
+        mineUntil(LATER + 14);
+        hub.end.node.feeratePerKw = 5_800;
+        mineUntil(LATER + 17);
+        hub.end.node.feeratePerKw = 6_800;
+        areTakenBackWhenItFallsAt(LATER + 30);
+    }
+
     /** The estimate hovers about a quarter of what the pinned ones pay: it is higher in so many blocks of nine. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
