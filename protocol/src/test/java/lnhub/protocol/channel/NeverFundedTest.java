@@ -8,10 +8,12 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Strangers open channels that they never fund, and bring them to an end at once: that costs them nothing, nor us. */
 class NeverFundedTest {
     private static final int TWO_WEEKS = 2016;
+    private static final int DEPTH = ChannelPolicy.DEFAULT.minimumDepth();
 
     private final Pair pair = signed();
 
@@ -55,6 +57,18 @@ class NeverFundedTest {
         blocks(1);
         assertThat(pair.bob.state()).isInstanceOf(Closed.class);
         assertThat(pair.bob.effects(Effect.ReserveCoins.class)).isEmpty();
+    }
+
+    /** Half of it is ours. BOLT 2 lets us forget it only where no block has its funding within two weeks. */
+    @ParameterizedTest
+    @ValueSource(ints = {TWO_WEEKS - 1, TWO_WEEKS})
+    void aFundingThatIsInTimeHasTimeToGetDeep(int minedAfter) {
+        pair.bob.tell(new Command.CaughtUp(pair.bob.node.height));
+        // In the block that makes it deep, that is told first.
+        blocks(minedAfter + DEPTH - 2);
+        pair.bob.tell(new Command.FundingDeep(pair.scid));
+        blocks(DEPTH);
+        assertThat(pair.bob.state()).isInstanceOf(AwaitingReady.class);
     }
 
     /** As fundee we do not know whether there is anything behind our commitment. */
