@@ -1,10 +1,9 @@
 package lnhub.protocol.channel;
 
 import java.util.Optional;
-import java.util.Set;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.Preimages;
+import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -15,17 +14,21 @@ final class ForgottenPreimages {
     private ForgottenPreimages() {
     }
 
+    /** Also where a failure was recorded since: on chain the peer never hears of that. */
     static void recall(ChainTransaction seen, OnChain state, DecisionDraft draft, Context context) {
-        ChainClaims.of(state, context.signer()).ifPresent(claims -> seen.inputs().stream()
-                .map(input -> claims.htlcs().get(input.outPoint()))
-                .filter(output -> output != null && !output.offeredByUs())
-                .flatMap(output -> state.funded().commitments().received().get(output.htlc().id()).stream())
-                .filter(htlc -> htlc.isCommitted() && htlc.settlement().isEmpty() && htlc.removal().isEmpty())
-                .forEach(htlc -> shown(seen, htlc.paymentHash()).ifPresent(preimage ->
-                        draft.event(new Event.SettlementRecorded(htlc.id(), new Settlement.Fulfilled(preimage))))));
+        ChainClaims.of(state, context.signer()).ifPresent(claims -> seen.inputs().forEach(input ->
+                Optional.ofNullable(claims.htlcs().get(input.outPoint())).filter(output -> !output.offeredByUs())
+                        .flatMap(output -> state.funded().commitments().received().get(output.htlc().id()))
+                        .filter(htlc -> htlc.isCommitted() && htlc.preimage().isEmpty())
+                        .flatMap(htlc -> shown(input, htlc.paymentHash()).map(preimage ->
+                                new Event.SettlementRecorded(htlc.id(), new Settlement.Fulfilled(preimage))))
+                        .ifPresent(draft::event)));
     }
 
-    private static Optional<Bytes32> shown(ChainTransaction seen, Bytes32 paymentHash) {
-        return Optional.ofNullable(Preimages.revealed(seen, Set.of(paymentHash)).get(paymentHash));
+    /** Only we can take the output with it. In any other input the peer could start a race once his pin is in place. */
+    private static Optional<Bytes32> shown(ChainTransaction.Input input, Bytes32 paymentHash) {
+        return input.witness().stream().filter(item -> item.length() == Bytes32.SIZE
+                && Hashes.sha256(item.unsafeArray()).equals(paymentHash)).findFirst()
+                .map(item -> Bytes32.wrap(item.toArray()));
     }
 }
