@@ -370,10 +370,8 @@ final class ClaimPlan {
     }
 
     /**
-     * Where not even the highest fee would get it into a mempool there is none yet: fees may fall, and this would then
-     * still pay the highest.
-     *
-     * @return whether there is a new transaction
+     * @return whether there is a new transaction. Where not even the highest fee would get it into a mempool there is
+     *     none yet: fees may fall, and this would then still pay the highest
      */
     private boolean build(ClaimBatch wanted, List<FeeInput> given, long rate, long minimumFeeSat,
             List<Bytes32> replaces) {
@@ -393,6 +391,7 @@ final class ClaimPlan {
                 context.blockHeight()).after(state.claims());
         draft.bind(new Event.ClaimPublished(claim, replaces), new Effect.PublishClaim(
                 new Publication(transaction, wanted.parent(), !given.isEmpty())));
+        draft.link(draft.link().with(draft.link().chain().paying(wanted)));
         replaced.addAll(replaces);
         spendsReserved |= !given.isEmpty();
         return true;

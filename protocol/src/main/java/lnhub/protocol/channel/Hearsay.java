@@ -118,6 +118,14 @@ public record Hearsay(OptionalInt height, Optional<Seen> spend, boolean unfunded
                 belowMinimum).refusing(first(batch));
     }
 
+    /** It has a new transaction: what it paid with former coins says nothing any more. */
+    Hearsay paying(ClaimBatch batch) {
+        Map<OutPoint, Long> less = new HashMap<>(tooDear);
+        less.remove(first(batch));
+        return new Hearsay(height, spend, unfunded, expiring, rivals, haste, closing, refused, Map.copyOf(less),
+                belowMinimum);
+    }
+
     /**
      * A block has taken an output, so another claim has had its turn. A peer can have any HTLC refused once, together
      * with a small one: it would wait behind all that expire later, however little they are worth.
