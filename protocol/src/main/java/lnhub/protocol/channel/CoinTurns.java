@@ -28,8 +28,8 @@ public final class CoinTurns {
     private static final long EXPIRED_SHARE = 10;
     /** Blocks in which the wallet has taken back the coins of one that gave way: then it is known what they bring. */
     private static final int TRIAL = 2 * FeePolicy.PATIENCE;
-    /** So many blocks in a row of giving way are the least in which the wallet brings coins back. */
-    private static final int TO_WITHDRAW = 3;
+    /** In the last of so many blocks in a row of giving way the wallet pays the claim's fee to bring coins back. */
+    private static final int TO_WITHDRAW = 2;
     /** From one trial of a claim to its next: a peer can have something new lack coins whenever one ends. */
     private static final int TRIALS_APART = TRIAL + FeePolicy.PATIENCE;
 
@@ -62,13 +62,18 @@ public final class CoinTurns {
     }
 
     /**
-     * It pauses while the claim counts for more than what lacks coins, as it may with each change of the estimate.
+     * It pauses while the claim counts for more than what lacks coins, as it may with each change of the estimate;
+     * but not once its fee is paid, which would have been for nothing.
      *
      * @param inARow blocks in which it has given way, up to the height {@code last}
      */
     private record Trial(int from, int last, int inARow) {
         boolean isOn(int now) {
             return now >= from && now < from + TRIAL;
+        }
+
+        boolean isPaidFor(int now) {
+            return isOn(now) && inARow >= TO_WITHDRAW;
         }
 
         /** Only such a one is repeated: any other may have cost the claim's fee. */
@@ -92,7 +97,8 @@ public final class CoinTurns {
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
             List<FeeInput> most, Map<Bytes32, Trial> gaveWay) {
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
-            if (worthSat <= other.worthSat() || belowSat <= other.sumSat()) {
+            boolean isPaidFor = gaveWay.containsKey(other.purpose()) && gaveWay.get(other.purpose()).isPaidFor(now);
+            if (worthSat <= other.worthSat() && !isPaidFor || belowSat <= other.sumSat()) {
                 return Turn.ASK;
             }
             boolean hasLess = !FeeCoins.isEnough(given, List.of(), other.amountSat(), other.feeratePerKw());
