@@ -214,11 +214,13 @@ final class UnilateralClose {
     /**
      * Whoever never funds a channel may have closed it all the same, one way or the other. After a stop of two weeks
      * this channel must have been told first what the chain has. Who has lost data may have forgotten the funding.
+     * One that is in the last of those blocks is told of only when it is deep.
      */
     static boolean isNeverFunded(Live state, Link link, int height) {
         return state.funded().awaitsFunding() && link.chainHeight().isPresent() && !state.isLost()
                 && !(state instanceof OnChain onChain && onChain.spend().isPresent())
-                && height - state.funded().openedAtHeight() > FUNDING_TIMEOUT_BLOCKS;
+                && height - state.funded().openedAtHeight() - state.funded().params().minimumDepth()
+                        >= FUNDING_TIMEOUT_BLOCKS;
     }
 
     /**

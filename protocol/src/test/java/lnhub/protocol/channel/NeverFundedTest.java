@@ -52,7 +52,7 @@ class NeverFundedTest {
     void whateverBecameOfItAChannelWithoutFundingIsForgotten(Consumer<Pair> end) {
         pair.bob.tell(new Command.CaughtUp(pair.bob.node.height));
         end.accept(pair);
-        blocks(TWO_WEEKS);
+        blocks(TWO_WEEKS + DEPTH - 1);
         assertThat(pair.bob.state()).isInstanceOf(Live.class);
         blocks(1);
         assertThat(pair.bob.state()).isInstanceOf(Closed.class);
@@ -90,7 +90,7 @@ class NeverFundedTest {
     void whoHasLostDataForgetsNoChannel() {
         pair.bob.tell(new Command.DeclareLost("an older backup"));
         pair.bob.tell(new Command.CaughtUp(pair.bob.node.height));
-        blocks(TWO_WEEKS + 1);
+        blocks(TWO_WEEKS + DEPTH);
         assertThat(pair.bob.state()).isInstanceOf(DataLost.class);
     }
 

@@ -248,7 +248,8 @@ final class OpeningSimulation {
         }
         if (ends().anyMatch(SimOpening::isPending)) {
             // So long a fundee waits for a funding that never comes.
-            Stream.generate(ledger::mine).limit(TWO_WEEKS).forEach(block -> book.mined(ledger.height(), block));
+            Stream.generate(ledger::mine).limit(TWO_WEEKS + ChannelPolicy.DEFAULT.minimumDepth())
+                    .forEach(block -> book.mined(ledger.height(), block));
             calmBlock();
         }
     }
