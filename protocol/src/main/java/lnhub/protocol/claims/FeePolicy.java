@@ -72,6 +72,11 @@ public final class FeePolicy {
                 feeratePerKw(blocksLeft, estimate, HIGHEST_PER_KW));
     }
 
+    /** What an output must be worth taking at. A day may be held for dearer than the next block. */
+    public static long lowestPerKw(IntUnaryOperator estimate) {
+        return Math.min(estimate.applyAsInt(RELAXED_TARGET), estimate.applyAsInt(1));
+    }
+
     /**
      * The most that claims may pay. What has no deadline can wait: it never pays more than what confirms in the next
      * block, nor, unless fees are low anyway, more than a part of its budget; fees that are higher will fall. Waiting
