@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A standby takes over under a running process, and lacks one record: the incoming channel's of a preimage. That
@@ -60,13 +64,62 @@ class PreimageOnlyInMemoryTest {
         assertThat(out.bob.commitments().localMsat()).as("what the hub has paid").isEqualTo(AMOUNT - 1_000);
         in.bob.journal.forgetLast();
 
-        TestNode hub = in.bob.node;
-        for (hub.height++; hub.height < EXPIRY - hub.policy.fulfillSafetyBlocks() + 2; hub.height++) {
-            tellIncoming(new Command.NewBlock(hub.height));
-            tellIncoming(new Command.PayDebts());
-            out.alice.tell(new Command.PayDebts());
-            carry();
+        untilItIsTimeToClaim();
+        assertThat(in.bob.commitments().received().get(0).orElseThrow().preimage()).contains(Onions.preimage(1));
+        assertThat(in.bob.state()).isInstanceOf(OnChain.class);
+    }
+
+    /** The standby may lack a revocation too. The payer then closes, with a commitment that is known here. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatWasPaidOnIsClaimedByAChannelThatHasLostData(boolean lacksRevocation) {
+        paidOn();
+        out.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        out.exchange();
+        in.hold = true;
+        in.pay(in.bob, 2, 1_000);
+        in.exchange();
+        in.disconnect();
+        carry();
+        in.bob.journal.forgetLast();
+        if (lacksRevocation) {
+            in.bob.journal.forgetLast();
         }
+        in.bob.crash();
+        in.connect();
+        in.deliver(in.alice);
+        in.disconnect();
+        in.bob.effects.clear();
+        assertThat(in.bob.state() instanceof DataLost).isEqualTo(lacksRevocation);
+
+        Bytes theirs = CommitmentTransactions.signedLocal(in.alice.commitments(), in.alice.node.signer(in.alice.ref));
+        in.bob.tell(new Command.OutputSpent(in.funding, theirs, TestNode.HEIGHT, Onions.hash(9)));
+        assertThat(((OnChain) in.bob.state()).spend().orElseThrow()).isInstanceOf(FundingSpend.Peers.class);
+        untilItIsTimeToClaim();
+        assertThat(in.bob.commitments().received().get(0).orElseThrow().preimage()).contains(Onions.preimage(1));
+        assertThat(((OnChain) in.bob.state()).claims()).flatMap(PublishedClaim::outputs)
+                .as("the balance and the HTLC").hasSize(2);
+    }
+
+    /** The payer is back for a moment. Of the two answers to the repeated offer the second may get lost. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatIsKnownToBeTakenIsAskedForToo(boolean outcomeGetsLost) {
+        paidOn();
+        in.disconnect();
+        out.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        out.exchange();
+        carry();
+        in.bob.journal.forgetLast();
+        in.bob.crash();
+        in.reconnect();
+        out.alice.tell(new Command.OfferHtlc(in.bob.last(Effect.OfferTo.class).orElseThrow().offer()));
+        in.bob.effects.clear();
+        out.alice.effects.removeIf(effect -> outcomeGetsLost && effect instanceof Effect.SettleUpstream);
+        carry();
+        in.disconnect();
+
+        untilItIsTimeToClaim();
         assertThat(in.bob.commitments().received().get(0).orElseThrow().preimage()).contains(Onions.preimage(1));
         assertThat(in.bob.state()).isInstanceOf(OnChain.class);
     }
@@ -80,6 +133,16 @@ class PreimageOnlyInMemoryTest {
         in.bob.node.height = (int) EXPIRY - in.bob.node.policy.fulfillSafetyBlocks();
         in.bob.tell(new Command.PayDebts());
         assertThat(in.bob.last(Effect.OfferTo.class).orElseThrow().offer().untilMs()).isZero();
+    }
+
+    private void untilItIsTimeToClaim() {
+        TestNode hub = in.bob.node;
+        for (hub.height++; hub.height < EXPIRY - hub.policy.fulfillSafetyBlocks() + 2; hub.height++) {
+            tellIncoming(new Command.NewBlock(hub.height));
+            tellIncoming(new Command.PayDebts());
+            out.alice.tell(new Command.PayDebts());
+            carry();
+        }
     }
 
     private void paidOn() {
@@ -107,6 +170,7 @@ class PreimageOnlyInMemoryTest {
                         new Command.SettleAcked(new Origin.Forwarded(in.bob.ref, ack.htlcId())));
                 case Effect.SettleUpstream settle ->
                         tellIncoming(new Command.Settle(0, settle.settlement(), Optional.of(out.alice.ref)));
+                case Effect.TellTaken taken -> tellIncoming(new Command.OfferTaken(0, out.alice.ref));
                 case Effect.TellRefused refused ->
                         tellIncoming(new Command.OfferRefused(0, out.alice.ref, refused.failure()));
                 default -> { }
