@@ -348,9 +348,7 @@ final class Forwarding {
             draft.effect(new Effect.StoreForwards(unstored));
         }
         funded.debts().revoked().chunks(acks.revokedStored()).forEach(draft::effect);
-        if (!state.isLost()) {
-            askAgain(state, draft, context);
-        }
+        askAgain(state, draft, context);
     }
 
     /**
@@ -361,16 +359,17 @@ final class Forwarding {
      * once: without the preimage the peer need only stay away until the HTLC has expired. When it is time
      * to claim one on chain its channel is asked for the same reason, by an offer that nobody takes: a failover may
      * have lost a preimage that we had acknowledged. On chain also after that time: the channel ends with the answer.
+     * So asks a channel that has lost data, too, and one that was told that the HTLC is taken.
      */
     private static void askAgain(Live state, DecisionDraft draft, Context context) {
         Funded funded = state.funded();
         for (Htlc.Received htlc : funded.commitments().received().htlcs()) {
             long left = htlc.cltvExpiry() - context.blockHeight();
-            boolean asks = draft.link().isUp()
-                    || (left > 0 || state instanceof OnChain) && left <= context.policy().fulfillSafetyBlocks();
-            boolean open = htlc.isCommitted() && htlc.settlement().isEmpty()
-                    && htlc.assignment().filter(to -> asks || to instanceof Assignment.ToPayee).isPresent()
-                    && !draft.link().isRemoving(htlc.id()) && !draft.link().acks().taken().contains(htlc.id());
+            boolean asks = draft.link().isUp() ? !state.isLost() && !draft.link().acks().taken().contains(htlc.id())
+                    : (left > 0 || state instanceof OnChain) && left <= context.policy().fulfillSafetyBlocks();
+            boolean open = htlc.isCommitted() && htlc.settlement().isEmpty() && !draft.link().isRemoving(htlc.id())
+                    && htlc.assignment().filter(to -> to instanceof Assignment.ToPayee ? !state.isLost() : asks)
+                            .isPresent();
             if (open) {
                 Admission.repeat(htlc, funded, draft.link(), context).ifPresent(draft::effect);
             }
