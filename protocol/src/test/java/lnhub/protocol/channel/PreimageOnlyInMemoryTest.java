@@ -10,6 +10,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -122,6 +123,48 @@ class PreimageOnlyInMemoryTest {
         untilItIsTimeToClaim();
         assertThat(in.bob.commitments().received().get(0).orElseThrow().preimage()).contains(Onions.preimage(1));
         assertThat(in.bob.state()).isInstanceOf(OnChain.class);
+    }
+
+    /**
+     * The outgoing channel's write waits some seconds for a connection, and gets one to the standby. What the incoming
+     * channel has acknowledged just before the failover may wait behind that write.
+     */
+    @Test
+    @Tag("found")
+    void anAcknowledgementThatHasWaitedOutTheFailoverIsOld() {
+        whatWasAcknowledgedBeforeTheFailoverIsCollected(true);
+    }
+
+    @Test
+    void soIsOneThatWasHeardBeforeIt() {
+        whatWasAcknowledgedBeforeTheFailoverIsCollected(false);
+    }
+
+    private void whatWasAcknowledgedBeforeTheFailoverIsCollected(boolean waitsBehindTheWrite) {
+        paidOn();
+        in.disconnect();
+        out.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        out.bob.sign();
+        out.deliver(out.bob);
+        in.bob.tell(new Command.Settle(0, out.alice.last(Effect.SettleUpstream.class).orElseThrow().settlement(),
+                Optional.of(out.alice.ref)));
+        out.alice.effects.clear();
+        if (!waitsBehindTheWrite) {
+            carry();
+        }
+        in.bob.journal.forgetLast();
+        out.deliver(out.bob);
+        out.alice.node.nowMs += 4_000;
+        carry();
+        out.exchange();
+        carry();
+        assertThat(out.bob.commitments().localMsat()).as("what the hub has paid").isEqualTo(AMOUNT - 1_000);
+
+        in.bob.crash();
+        in.reconnect();
+        carry();
+        in.exchange();
+        assertThat(in.bob.commitments().localMsat()).isEqualTo(Pair.CAPACITY_SAT / 2 * 1000 + AMOUNT);
     }
 
     /** The state may be an old one, in which nobody would pay us for that HTLC. */
