@@ -21,6 +21,7 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +153,31 @@ class RecoverAsToldTest {
                 running.advance();
 
                 assertThat(Epoch.lost(tables)).containsExactly(ChannelEntity.persistenceId(CHANNEL));
+                assertThat(told).as("why the process that runs ends").isEmpty();
+            }
+        }
+    }
+
+    /** The database is lost for good: a goes on with an empty one, to restore its channels from their backup. */
+    @Test
+    @Tag("found")
+    void itHoldsForAnEmptyDatabaseToo() throws Exception {
+        Path b = Files.createDirectory(folder.resolve("b"));
+        Path freshA = Files.createDirectory(folder.resolve("a"));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(b, tables);
+            try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
+                statement.execute("DELETE FROM hub_epoch; DELETE FROM \"snapshot\"");
+            }
+            try (DatabaseEpoch running = DatabaseEpoch.open(freshA, tables, OlderDatabase.RECOVER, told::add)) {
+                new Processes(tables).start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
+                new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                add(new ChannelRef(Bytes32.fromHex("cd".repeat(32))), tables);
+
+                DatabaseEpoch.open(b, tables, OlderDatabase.RECOVER, told::add).close();
+                running.advance();
+
+                assertThat(Epoch.lost(tables)).as("channels that were opened since, and are closed").isEmpty();
                 assertThat(told).as("why the process that runs ends").isEmpty();
             }
         }
