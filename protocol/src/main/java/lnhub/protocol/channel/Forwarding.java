@@ -252,11 +252,16 @@ final class Forwarding {
                 && settle.outgoing().filter(from -> assignedTo(funded, settle.htlcId(), from).isEmpty()).isPresent();
     }
 
-    /** On chain no other channel is tried: nobody would wait for it. The HTLC is left to time out. */
-    static Decision refusedOnChain(OnChain state, Link link, Command.OfferRefused refused) {
+    /**
+     * On chain no other channel is tried: nobody would wait for it. The HTLC is left to time out. A failover may have
+     * lost that another one was tried before: until the HTLC has expired its preimage is waited for.
+     */
+    static Decision refusedOnChain(OnChain state, Link link, Command.OfferRefused refused, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        assignedTo(state.funded(), refused.htlcId(), refused.outgoing()).ifPresent(htlc ->
-                recordSettlement(state.funded(), htlc.id(), new Settlement.Rejected(refused.failure()), draft));
+        assignedTo(state.funded(), refused.htlcId(), refused.outgoing())
+                .filter(htlc -> link.acks().latest() && !state.lost() || context.blockHeight() >= htlc.cltvExpiry())
+                .ifPresent(htlc ->
+                        recordSettlement(state.funded(), htlc.id(), new Settlement.Rejected(refused.failure()), draft));
         return draft.decision();
     }
 

@@ -187,7 +187,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             case Command.ClaimRefused refused -> enforcement.refused(refused.txid());
             case Command.Hasten haste when facts.spend().isEmpty() ->
                     new Enforcement(this, new DecisionDraft(link.hastened(haste)), context).advance();
-            case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused);
+            case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused, context);
             default -> ignore(command, link);
         };
     }
