@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Published;
@@ -26,6 +27,8 @@ import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -74,20 +77,50 @@ class PinnedClaimIsOutbidOnceTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 18})
     void howeverLongTheEstimateDips(int dip) {
+        isOutbidOnce(GIVEN, height -> height % 18 < dip, height -> true);
+    }
+
+    /** @param apart from one burst of two blocks to the next: nobody asks for coins in between those */
+    @ParameterizedTest
+    @ValueSource(ints = {20, 100})
+    void andWhereTwoBlocksComeAtOnce(int apart) {
+        isOutbidOnce(GIVEN, height -> true, height -> height % apart != 0);
+    }
+
+    @Test
+    void andWhereTheOthersHaveNoCoinAtAll() {
+        isOutbidOnce(List.of(), height -> height % 18 < 1, height -> true);
+    }
+
+    /** The estimate is up again when the coin is back, and the claim, whose HTLC is the largest, asks first. */
+    @Test
+    @Tag("found")
+    void alsoInDipsOfTwoBlocks() {
+        isOutbidOnce(List.of(), height -> height % 18 < 2, height -> true);
+    }
+
+    private void isOutbidOnce(List<FeeInput> given, IntPredicate dips, IntPredicate looks) {
         for (int height = DAY; height < 2 * DAY; height++) {
             stuck.newBlock();
-            int before = outbid.get();
-            turns.answered(HEAVY, GIVEN, height);
-            CoinTurns.Turn turn = turns.turnOf(new Effect.ReserveCoins(FeeCoins.purpose(HTLC), FEE_SAT, 24_000,
-                    CoinTurns.Need.OVERDUE, height % 18 < dip ? FEE_SAT : PINNED_SAT, PINNED_SAT), height);
-            if (turn == CoinTurns.Turn.ASK) {
-                made = before + 1;
-            } else if (turn == CoinTurns.Turn.GIVE_BACK && made != before) {
-                giveWay();
+            if (looks.test(height)) {
+                look(given, dips.test(height), height);
             }
         }
 
         assertThat(outbid.get() * FEE_SAT).as("the fees that are outbid").isLessThanOrEqualTo(FEE_SAT);
+    }
+
+    private void look(List<FeeInput> given, boolean seemsPinned, int height) {
+        int before = outbid.get();
+        assertThat(turns.turnOf(HEAVY, height)).isEqualTo(CoinTurns.Turn.ASK);
+        turns.answered(HEAVY, given, height);
+        CoinTurns.Turn turn = turns.turnOf(new Effect.ReserveCoins(FeeCoins.purpose(HTLC), FEE_SAT, 24_000,
+                CoinTurns.Need.OVERDUE, seemsPinned ? FEE_SAT : PINNED_SAT, PINNED_SAT), height);
+        if (turn == CoinTurns.Turn.ASK) {
+            made = before + 1;
+        } else if (turn == CoinTurns.Turn.GIVE_BACK && made != before) {
+            giveWay();
+        }
     }
 
     private void giveWay() {
