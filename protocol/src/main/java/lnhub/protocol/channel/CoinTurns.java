@@ -127,10 +127,11 @@ public final class CoinTurns {
         }
     }
 
-    /** Only those of this block and the last: who still lacks a coin has asked again. */
+    /** Only those of this block and the last in which anybody asked: who still lacks a coin has asked again. */
     private final Map<Bytes32, Lack> lacks = new HashMap<>();
     /** The height at which the latest trial of a claim that gives way begins, for whomever. */
     private final Map<Bytes32, Integer> trials = new HashMap<>();
+    private int askedAt;
 
     static Need need(ClaimBatch wanted, OnChain state, Hearsay chain, Context context) {
         if (wanted.deadlines().dueSat() > 0) {
@@ -169,7 +170,9 @@ public final class CoinTurns {
     }
 
     public synchronized Turn turnOf(Effect.ReserveCoins request, int height) {
-        lacks.values().removeIf(lack -> Math.abs(height - lack.height) > 1);
+        if (height != askedAt) {
+            forgetLacks(height);
+        }
         trials.values().removeIf(from -> height - from >= TRIALS_APART);
         Function<Bytes32, Integer> nextTrial = purpose ->
                 trials.merge(purpose, height, (last, now) -> last >= now ? last : last + TRIALS_APART);
@@ -177,6 +180,13 @@ public final class CoinTurns {
         return lacks.entrySet().stream().filter(lack -> yields && !lack.getKey().equals(request.purpose()))
                 .map(lack -> lack.getValue().turnOf(request, height, nextTrial)).max(Comparator.naturalOrder())
                 .orElse(Turn.ASK);
+    }
+
+    /** Several blocks may come at once. After many more, nobody may have asked because nobody lacked anything. */
+    private void forgetLacks(int height) {
+        lacks.values().removeIf(lack ->
+                Math.abs(height - lack.height) > (lack.height == askedAt ? FeePolicy.PATIENCE : 1));
+        askedAt = height;
     }
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
