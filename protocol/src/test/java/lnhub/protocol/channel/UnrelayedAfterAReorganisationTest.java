@@ -1,0 +1,86 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.transactions.Commitment;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A block has the peer's commitment, and is reorganised away. He may have signed it with a high s, which blocks take
+ * and mempools do not: then it is in vain to publish that one again, and the HTLCs have their deadlines as before.
+ */
+class UnrelayedAfterAReorganisationTest {
+    private static final int HEIGHT = 1_000;
+    private static final int EXPIRY = HEIGHT + 40;
+    private static final long HTLC_SAT = 4_000_000;
+    /** Blocks after its expiry at which an HTLC is failed upstream. */
+    private static final int UPSTREAM_LEFT = 75;
+    private static final BigInteger ORDER =
+            new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);
+
+    private final SimLedger ledger = new SimLedger(HEIGHT);
+    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
+            new TestWallet(10, 1_000_000, true), ChannelPolicy.DEFAULT);
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anHtlcThatWasPaidOnIsClaimedBeforeItExpires(boolean highS) {
+        ChainEnd hub = chained.bob;
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        closeInABlockThatGoes(hub, highS);
+        hub.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        chained.mine(EXPIRY - ledger.height());
+
+        assertThat(takenSat(hub)).as("when the peer can take it back; refused: %s", chained.book.refused())
+                .isEqualTo(HTLC_SAT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anHtlcOfOursIsTakenBackBeforeItIsFailedUpstream(boolean highS) {
+        ChainEnd hub = chained.alice;
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        closeInABlockThatGoes(hub, highS);
+        chained.mine(EXPIRY + UPSTREAM_LEFT - ledger.height());
+
+        assertThat(takenSat(hub)).as("when nobody pays for it any more; refused: %s", chained.book.refused())
+                .isEqualTo(HTLC_SAT);
+    }
+
+    /** Only the hub's bitcoind has followed that block. */
+    private void closeInABlockThatGoes(ChainEnd hub, boolean highS) {
+        ChainEnd peer = chained.peerOf(hub);
+        peer.mute = true;
+        hub.block(HEIGHT + 1, Bytes32.ZEROES, List.of(commitment(peer.end, highS)));
+        assertThat(hub.end.state()).isInstanceOf(OnChain.class);
+        hub.undone(HEIGHT + 1);
+    }
+
+    private static Bytes commitment(End peer, boolean highS) {
+        Commitments commitments = peer.commitments();
+        Signer signer = peer.node.signer(peer.ref);
+        Commitment his = CommitmentTransactions.local(commitments, signer, commitments.local().number(), View.LOCAL);
+        Signature low = signer.signFunding(his.sighash());
+        BigInteger s = new BigInteger(low.toHex().substring(Signature.SIZE), 16);
+        Signature high = Signature.fromHex(low.toHex().substring(0, Signature.SIZE) + ORDER.subtract(s).toString(16));
+        return his.signedTransaction(highS ? high : low, commitments.local().signature());
+    }
+
+    private long takenSat(ChainEnd hub) {
+        return chained.spender().map(commitment -> chained.book.spentSat(hub.end.node, commitment, HTLC_SAT))
+                .orElse(0L);
+    }
+}
