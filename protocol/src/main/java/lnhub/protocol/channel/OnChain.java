@@ -131,7 +131,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                     new Enforcement(this, new DecisionDraft(link), context).told(fulfill.preimage());
             case Command.FromPeer message -> Decision.none(link);
             case Command.NewBlock block when !UnilateralClose.isNeverFunded(this, link, block.height()) ->
-                    new Enforcement(this, new DecisionDraft(link), context).giveUp().advance();
+                    newBlock(block.height(), link, context);
             case Command.UpstreamExpiring expiring -> new Enforcement(this, new DecisionDraft(
                     link.expiring(expiring.origin(), expiring.height())), context).giveUp().decision();
             case Command.PayDebts debts -> {
@@ -147,6 +147,19 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             case Command.Settle settle -> new Enforcement(this, new DecisionDraft(link), context).settled(settle);
             default -> Live.super.decide(command, link, context);
         };
+    }
+
+    /**
+     * What a block had, no mempool need take: a signature of the peer's may have a high s. Where his commitment has
+     * not come back after a reorganisation, HTLCs have the deadlines that they have in an open channel.
+     */
+    private Decision newBlock(int height, Link link, Context context) {
+        boolean isGone = facts.spend().isEmpty() && link.chain().spend().isEmpty() && !lost
+                && funded.commitments().hasHtlcs();
+        Optional<String> due = isGone && !isOurs(context) ? UnilateralClose.overdue(funded, link, context, height)
+                : Optional.empty();
+        return due.map(why -> UnilateralClose.forceClose(this, link, context, why))
+                .orElseGet(() -> new Enforcement(this, new DecisionDraft(link), context).giveUp().advance());
     }
 
     /**

@@ -246,7 +246,7 @@ final class UnilateralClose {
         return effects;
     }
 
-    private static Optional<String> overdue(Funded funded, Link link, Context context, int height) {
+    static Optional<String> overdue(Funded funded, Link link, Context context, int height) {
         ChannelPolicy policy = context.policy();
         for (Htlc.Offered htlc : funded.commitments().offered().htlcs()) {
             if (isExpired(htlc.cltvExpiry(), link, context, height)) {
