@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.ActorSystem;
 import akka.cluster.Cluster;
+import akka.cluster.MemberStatus;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.StreamSupport;
 import lnhub.node.Await;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
@@ -32,6 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Processes that find each other in a database, which is H2 here: all of them are in this JVM. */
@@ -236,6 +240,36 @@ class MembershipTest {
             one.heartbeat();
         }
         assertThat(processes.all()).extracting(Processes.Row::id).doesNotContain("cut off");
+    }
+
+    /** Its row is gone, and it cannot see that: who struck it off has not told the cluster. */
+    @ParameterizedTest
+    @ValueSource(strings = {"nobody", "a start that is refused", "one that died or never heard the answer"})
+    void whoLosesTheDatabaseIsGivenUpWhoeverHasStruckItOff(String who) throws Exception {
+        ActorSystem well = system();
+        Membership one = process("one");
+        one.inCluster(well);
+        one.join(well);
+        ActorSystem cutOff = system();
+        processes.start("cut off", "", systemAddress(cutOff), DEAD);
+        Cluster.get(cutOff).join(Cluster.get(well).selfAddress());
+        Await.until("two that are up", () -> up(well) == 2);
+        processes.heard("cut off", Processes.Stage.MEMBER);
+        execute("UPDATE hub_process SET heard_at = heard_at - INTERVAL '11' SECOND WHERE id = 'cut off'");
+        if (who.startsWith("a start")) {
+            assertThatThrownBy(() -> process("by mistake").alone()).isInstanceOf(IllegalStateException.class);
+        } else if (who.startsWith("one")) {
+            processes.goOnWith("one", Set.of(systemAddress(well)));
+        }
+        for (int i = 0; i < 100; i++) {
+            one.heartbeat();
+        }
+        assertThat(Await.holds("it to be given up", Duration.ofSeconds(5), () -> up(well) == 1)).isTrue();
+    }
+
+    private static long up(ActorSystem system) {
+        return StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+                .filter(member -> member.status() == MemberStatus.up()).count();
     }
 
     /** Each process may have a bitcoind of its own: without it, it could protect no channel and pay for no claim. */
