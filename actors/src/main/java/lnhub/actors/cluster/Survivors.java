@@ -180,8 +180,11 @@ public final class Survivors extends DowningProvider {
                     .filter(when -> System.nanoTime() - when < LATELY.toNanos()).count() >= SICK;
         }
 
+        /** Those who join are no company: they wait for this one's word, and are started again as long as it lives. */
         private boolean isAlone() {
-            return !lost.isEmpty() && lost.size() + 1 >= members().size();
+            return !lost.isEmpty() && StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                    .filter(member -> member.status() == MemberStatus.up()).map(Member::address)
+                    .allMatch(member -> lost.contains(member) || member.equals(cluster.selfAddress()));
         }
 
         /** Who is only just let in is not listed as a member yet: others say who goes on, while there are any. */
