@@ -4,6 +4,8 @@ import akka.actor.ActorSystem;
 import akka.actor.Address;
 import akka.actor.AddressFromURIString;
 import akka.actor.typed.javadsl.Adapter;
+import akka.cluster.Member;
+import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
@@ -19,6 +21,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Row;
 import lnhub.persistence.tables.Processes.Stage;
@@ -239,7 +242,22 @@ public final class Membership implements AutoCloseable {
                 }
             }
         }
+        for (Address member : unlisted(system, rows)) {
+            now.put(member.toString(), silent.getOrDefault(member.toString(), 0) + 1);
+            if (now.get(member.toString()) == GIVEN_UP_AFTER) {
+                LOG.warn("{} was struck off and does not end: the others go on without it", member);
+                akka.cluster.Cluster.get(system).down(member);
+            }
+        }
         silent = now;
+    }
+
+    /** Without the database such a one does not see that its row is gone. */
+    private static List<Address> unlisted(ActorSystem system, List<Row> rows) {
+        return StreamSupport.stream(akka.cluster.Cluster.get(system).state().getMembers().spliterator(), false)
+                .filter(member -> member.status() == MemberStatus.up()).map(Member::address)
+                .filter(member -> !member.equals(akka.cluster.Cluster.get(system).selfAddress()))
+                .filter(member -> rows.stream().noneMatch(row -> row.address().equals(member.toString()))).toList();
     }
 
     private void leaveIfOutdone(boolean deaf, List<Row> rows) {
