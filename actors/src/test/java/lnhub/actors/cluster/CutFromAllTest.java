@@ -14,12 +14,14 @@ import java.util.concurrent.TimeUnit;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that reaches neither the others nor the database is to end: its peers may still reach it. */
 @Timeout(240)
+@Tag("proof")
 class CutFromAllTest extends ProcessesFixture {
     @TempDir
     private Path folder;

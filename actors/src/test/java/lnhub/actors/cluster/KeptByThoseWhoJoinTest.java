@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * let in, waits in vain until that is given up, ends, and is started again at another address.
  */
 @Timeout(240)
+@Tag("proof")
 class KeptByThoseWhoJoinTest extends ProcessesFixture {
     @TempDir
     private Path folder;
