@@ -16,6 +16,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -58,6 +59,42 @@ class UnrelayedAfterAReorganisationTest {
 
         assertThat(takenSat(hub)).as("when nobody pays for it any more; refused: %s", chained.book.refused())
                 .isEqualTo(HTLC_SAT);
+    }
+
+    /** bitcoind's rawtx tells of the transactions of blocks as of those of its mempool. */
+    @ParameterizedTest
+    @CsvSource({"false, false, 40", "true, false, 40", "true, false, 20", "true, true, 40", "true, true, 20"})
+    void soItIsWhereZmqHasToldOfWhatTheBlockHad(boolean highS, boolean relayedBefore, int blocksLeft) {
+        ChainEnd hub = chained.bob;
+        chained.payAndPart(1, HTLC_SAT * 1000, HEIGHT + blocksLeft);
+        if (relayedBefore) {
+            tellOverZmq(hub, false);
+        }
+        closeInABlockThatGoes(hub, highS);
+        tellOverZmq(hub, highS);
+        hub.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        chained.mine(blocksLeft);
+
+        assertThat(takenSat(hub)).as("when the peer can take it back; refused: %s", chained.book.refused())
+                .isEqualTo(HTLC_SAT);
+        assertThat(chained.book.feesSat(hub.end.node)).as("in a calm mempool").isLessThan(HTLC_SAT / 100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anHtlcOfOursIsTakenBackWhereZmqHasToldOfWhatTheBlockHad(boolean highS) {
+        ChainEnd hub = chained.alice;
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        tellOverZmq(hub, highS);
+        closeInABlockThatGoes(hub, highS);
+        chained.mine(EXPIRY + UPSTREAM_LEFT - ledger.height());
+
+        assertThat(takenSat(hub)).as("when nobody pays for it any more; refused: %s", chained.book.refused())
+                .isEqualTo(HTLC_SAT);
+    }
+
+    private void tellOverZmq(ChainEnd hub, boolean highS) {
+        hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, commitment(chained.peerOf(hub).end, highS)));
     }
 
     /** Only the hub's bitcoind has followed that block. */
