@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -151,11 +152,12 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     /**
      * What a block had, no mempool need take: a signature of the peer's may have a high s. Where his commitment has
-     * not come back after a reorganisation, HTLCs have the deadlines that they have in an open channel.
+     * not come back after a reorganisation, HTLCs have the deadlines that they have in an open channel. That it was
+     * seen in the mempool holds for some blocks only: nobody tells when it is gone, and ZMQ says so of what blocks had.
      */
     private Decision newBlock(int height, Link link, Context context) {
-        boolean isGone = facts.spend().isEmpty() && link.chain().spend().isEmpty() && !lost
-                && funded.commitments().hasHtlcs();
+        boolean mayCome = link.chain().spend().filter(seen -> height - seen.height() < FeePolicy.PATIENCE).isPresent();
+        boolean isGone = facts.spend().isEmpty() && !mayCome && !lost && funded.commitments().hasHtlcs();
         Optional<String> due = isGone && !isOurs(context) ? UnilateralClose.overdue(funded, link, context, height)
                 : Optional.empty();
         return due.map(why -> UnilateralClose.forceClose(this, link, context, why))
