@@ -33,7 +33,7 @@ final class OnChainNetwork implements AutoCloseable {
     static final long AMOUNT_SAT = 300_000;
     static final int BURIED_DEPTH = 3;
     static final int FINAL_CLTV_DELTA = 40;
-    /** What nodes pay on a regtest chain that has no estimates. */
+    /** What nodes pay on the chain of a test, which has no estimates. */
     static final int FEERATE_PER_KW = 2_500;
     static final Bytes32 PREIMAGE = Hashes.sha256("what carol knows".getBytes(java.nio.charset.StandardCharsets.UTF_8));
     static final Bytes32 HASH = Hashes.sha256(PREIMAGE.toArray());

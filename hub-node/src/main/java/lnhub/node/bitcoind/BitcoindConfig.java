@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.FeeRates;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -31,16 +30,26 @@ public record BitcoindConfig(
         Fees fees,
         Zmq zmq) {
 
+    /** Without an estimate the mempool shows at least whether the next block has room for all. */
+    public record Fallback(int calmPerKw, int crowdedPerKw) {
+        /** A block's million virtual bytes, less what a miner keeps for himself and a claim of ours may need. */
+        private static final long CALM_VB = 900_000;
+
+        int perKw(long mempoolVb) {
+            return mempoolVb <= CALM_VB ? calmPerKw : crowdedPerKw;
+        }
+    }
+
     /**
      * What is made of its fee estimates, in satoshi per 1000 weight units.
      *
-     * @param fallbackPerKw used while it has no estimate; without it there are then no fee rates. Meant for regtest
-     * @param floorPerKw    a lower estimate is taken for this
-     * @param ceilingPerKw  a higher estimate is taken for this. What its mempool demands is not an estimate
+     * @param fallback     used while it has no estimate; without it there are then no fee rates. Meant for regtest
+     * @param floorPerKw   a lower estimate is taken for this
+     * @param ceilingPerKw a higher estimate is taken for this. What its mempool demands is not an estimate
      */
-    public record Fees(OptionalInt fallbackPerKw, int floorPerKw, int ceilingPerKw) {
+    public record Fees(Optional<Fallback> fallback, int floorPerKw, int ceilingPerKw) {
         /** 1 to 500 satoshi per virtual byte. */
-        public static final Fees STANDARD = new Fees(OptionalInt.empty(), FeeRates.FLOOR_PER_KW, 125_000);
+        public static final Fees STANDARD = new Fees(Optional.empty(), FeeRates.FLOOR_PER_KW, 125_000);
 
         public Fees {
             if (floorPerKw < FeeRates.FLOOR_PER_KW || ceilingPerKw < floorPerKw) {
@@ -50,8 +59,8 @@ public record BitcoindConfig(
             }
         }
 
-        public Fees withFallback(int perKw) {
-            return new Fees(OptionalInt.of(perKw), floorPerKw, ceilingPerKw);
+        public Fees withFallback(int calmPerKw, int crowdedPerKw) {
+            return new Fees(Optional.of(new Fallback(calmPerKw, crowdedPerKw)), floorPerKw, ceilingPerKw);
         }
 
         int bounded(int estimatePerKw) {
@@ -91,9 +100,10 @@ public record BitcoindConfig(
 
     /** A node on this network with usual times: polls every second, waits 30 s for an answer. */
     public static BitcoindConfig of(URI uri, Credentials credentials, BitcoinNetwork network) {
+        Fees fees = network == BitcoinNetwork.REGTEST ? Fees.STANDARD.withFallback(FeeRates.FLOOR_PER_KW, 2_500)
+                : Fees.STANDARD;
         return new BitcoindConfig(uri, credentials, network, Duration.ofSeconds(1), Duration.ofSeconds(30),
-                Duration.ofSeconds(30),
-                network == BitcoinNetwork.REGTEST ? Fees.STANDARD.withFallback(2_500) : Fees.STANDARD, Zmq.NONE);
+                Duration.ofSeconds(30), fees, Zmq.NONE);
     }
 
     public BitcoindConfig withUri(URI other) {
@@ -103,7 +113,7 @@ public record BitcoindConfig(
     /** The same with other bounds of fee rates; the fallback stays. */
     public BitcoindConfig withFeerates(int floorPerKw, int ceilingPerKw) {
         return new BitcoindConfig(uri, credentials, network, pollInterval, requestTimeout, longestPause,
-                new Fees(fees.fallbackPerKw, floorPerKw, ceilingPerKw), zmq);
+                new Fees(fees.fallback, floorPerKw, ceilingPerKw), zmq);
     }
 
     /** The same, with news over ZMQ. */

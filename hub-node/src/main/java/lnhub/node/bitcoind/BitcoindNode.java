@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import lnhub.actors.chain.Block;
@@ -327,7 +326,8 @@ final class BitcoindNode implements AutoCloseable {
         NavigableMap<Integer, Integer> byTarget = new TreeMap<>();
         for (int target : TARGETS) {
             JsonNode feerate = ask("estimatesmartfee", target).path("feerate");
-            OptionalInt estimate = feerate.isNumber() ? OptionalInt.of(perKw(feerate)) : config.fees().fallbackPerKw();
+            Optional<Integer> estimate = feerate.isNumber() ? Optional.of(perKw(feerate))
+                    : config.fees().fallback().map(guess -> guess.perKw(info.path("bytes").asLong()));
             estimate.ifPresent(perKw -> byTarget.put(target, config.fees().bounded(perKw)));
         }
         if (byTarget.isEmpty()) {

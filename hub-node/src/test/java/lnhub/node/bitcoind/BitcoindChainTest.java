@@ -181,6 +181,18 @@ class BitcoindChainTest {
         answersFail(503, "Work queue depth exceeded", Kind.BUSY, "rpcworkqueue");
     }
 
+    /** Regtest seldom has estimates, and there ten times the least was paid into an empty mempool. */
+    @Test
+    void onRegtestTheLeastIsEnoughWhileABlockHasRoomForAll() throws Exception {
+        try (RegtestServer server = serve(0, "secret")) {
+            BitcoindConfig config = BitcoindConfig.of(server.uri(), GOOD, BitcoinNetwork.REGTEST);
+            try (Chain chain = new BitcoindChain(config)) {
+                assertThat(chain.feeRates().toCompletableFuture().join().within(1)).isEqualTo(253);
+            }
+            assertThat(config.fees().fallback().orElseThrow().perKw(1_000_000)).isEqualTo(2_500);
+        }
+    }
+
     @Test
     void hasNoFeeRatesWithoutEstimates() throws Exception {
         try (RegtestServer server = serve(0, "secret")) {

@@ -23,7 +23,7 @@ public class EmbeddedChainTest extends ChainContract {
     public static BitcoindConfig config(RegtestServer server, BitcoindConfig.Credentials credentials) {
         return new BitcoindConfig(server.uri(), credentials, BitcoinNetwork.REGTEST, Duration.ofMillis(100),
                 Duration.ofSeconds(20), Duration.ofMillis(200),
-                BitcoindConfig.Fees.STANDARD.withFallback(2_500), BitcoindConfig.Zmq.NONE);
+                BitcoindConfig.Fees.STANDARD.withFallback(2_500, 2_500), BitcoindConfig.Zmq.NONE);
     }
 
     @AfterEach

@@ -93,7 +93,7 @@ public final class RealBitcoind implements AutoCloseable {
     public BitcoindConfig config() {
         return new BitcoindConfig(process.rpcUrl(), BitcoindConfig.Credentials.cookie(process.cookieFile()),
                 BitcoinNetwork.REGTEST, Duration.ofMillis(100), Duration.ofSeconds(20), Duration.ofMillis(200),
-                BitcoindConfig.Fees.STANDARD.withFallback(2_500), BitcoindConfig.Zmq.NONE);
+                BitcoindConfig.Fees.STANDARD.withFallback(2_500, 2_500), BitcoindConfig.Zmq.NONE);
     }
 
     @Override

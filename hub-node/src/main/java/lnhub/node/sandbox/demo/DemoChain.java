@@ -20,11 +20,12 @@ public interface DemoChain extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Where a node finds it, as settings under {@code hub}. */
+    /** Where a node finds it, as settings under {@code hub}. Fees are 10 sat/vB there, so that they show. */
     default String settings() {
         String zmq = HubProcess.quoted(zmq().map(URI::toString).orElse(""));
         return "chain { rpc-url = " + HubProcess.quoted(rpcUrl()) + ", cookie-file = "
-                + HubProcess.quoted(cookieFile()) + ", zmq-block = " + zmq + ", zmq-tx = " + zmq + " }";
+                + HubProcess.quoted(cookieFile()) + ", zmq-block = " + zmq + ", zmq-tx = " + zmq
+                + ", feerate-floor-per-kw = 2500 }";
     }
 
     /** Mines blocks with all of the mempool, whose reward goes to an address. */
