@@ -1,5 +1,7 @@
 package lnhub.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +84,35 @@ class CutFromDatabaseIT {
             return true;
         } catch (AssertionError notNow) {
             return false;
+        }
+    }
+
+    private static String lastWords(HubNode node) {
+        CompletableFuture<Void> ended = node.terminated().toCompletableFuture();
+        Await.until("the end", TAKEN_OVER_WITHIN, ended::isDone);
+        return ended.exceptionNow().getMessage();
+    }
+
+    /** The other one has reached it all the time, and a new start does not help. */
+    @Test
+    void itSaysAtItsEndThatItLacksTheDatabase() throws Exception {
+        try (EmbeddedPostgres postgres = DurablePostgres.start(folder.resolve("postgres"));
+                TestNetwork network = new TestNetwork(folder)) {
+            List<HubNode> hub = new ArrayList<>();
+            for (String name : List.of("one", "two")) {
+                execute(postgres, "CREATE ROLE " + name + " LOGIN SUPERUSER PASSWORD '" + name + "'");
+                Path config = network.configure(name, settings(postgres, name));
+                if (!hub.isEmpty()) {
+                    Files.copy(network.folder("one").resolve("seed.txt"), network.folder(name).resolve("seed.txt"));
+                }
+                hub.add(Await.get(HubNode.start(NodeConfig.read(config))));
+            }
+            execute(postgres, "ALTER ROLE two NOLOGIN");
+            execute(postgres, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'two'");
+            String withoutDatabase = lastWords(hub.getLast());
+            execute(postgres, "DELETE FROM hub_process");
+            assertThat(lastWords(hub.getFirst())).as("of one that is struck off").isEqualTo(HubNode.CUT_OFF);
+            assertThat(withoutDatabase).contains("database");
         }
     }
 

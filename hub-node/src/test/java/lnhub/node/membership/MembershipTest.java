@@ -244,13 +244,18 @@ class MembershipTest {
 
     /** Its row is gone, and it cannot see that: who struck it off has not told the cluster. */
     @ParameterizedTest
-    @ValueSource(strings = {"nobody", "a start that is refused", "one that died or never heard the answer"})
+    @ValueSource(strings = {"nobody", "a start that is refused", "one that died or never heard the answer",
+        "one that died, and at its address a start was killed before"})
     void whoLosesTheDatabaseIsGivenUpWhoeverHasStruckItOff(String who) throws Exception {
         ActorSystem well = system();
         Membership one = process("one");
         one.inCluster(well);
         one.join(well);
         ActorSystem cutOff = system();
+        if (who.endsWith("killed before")) {
+            processes.start("killed", "", systemAddress(cutOff), DEAD);
+            execute("UPDATE hub_process SET heard_at = heard_at - INTERVAL '1' DAY WHERE id = 'killed'");
+        }
         processes.start("cut off", "", systemAddress(cutOff), DEAD);
         Cluster.get(cutOff).join(Cluster.get(well).selfAddress());
         Await.until("two that are up", () -> up(well) == 2);

@@ -76,12 +76,12 @@ class AdmissionLimitTest {
     /** All peers of a hidden service come from here, and after a restart all at once. */
     @Test
     void whoeverSpeaksForManyPeersMayHaveHalfOfThePlaces() throws Exception {
-        for (String proxy : new String[] {"127.0.0.1", "::1", "10.0.0.1"}) {
+        for (String proxy : new String[] {"127.0.0.1", "::1", "10.0.0.1", "fd00:10::1", "100.64.0.1"}) {
             AdmissionLimit limit = new AdmissionLimit(100, 1);
             for (int i = 0; i < 50; i++) {
                 admit(limit, "peer", proxy);
             }
-            assertThat(ended).isEmpty();
+            assertThat(ended).as(proxy).isEmpty();
         }
     }
 }
