@@ -77,6 +77,8 @@ public final class HubNode implements RunningNode {
     private static final Duration SETTLING = Duration.ofSeconds(10);
     public static final String CUT_OFF =
             "the other processes of this node could not reach this one, and go on without it: start it again";
+    private static final String NO_DATABASE = "it does not reach the database, and cannot stay one of this node's "
+            + "processes without it: start it again once the database answers on this machine";
     private static final String DEAF = "its bitcoind has been silent for ten minutes, and that of another process of "
             + "this node has not: the others take its channels; start it again once its bitcoind answers";
     private static final String REPLACED = "another process runs this node in place of this one: stop that one before "
@@ -107,7 +109,7 @@ public final class HubNode implements RunningNode {
             try {
                 node.run(NodeConfig.of(config), config);
                 started.complete(node);
-            } catch (Exception failed) {
+            } catch (Exception | Error failed) {
                 // What ends now does so for this reason, and needs no other.
                 node.stopping.set(true);
                 node.closeAll();
@@ -143,7 +145,8 @@ public final class HubNode implements RunningNode {
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
                 tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
         own(this::stopActors);
-        system.registerOnTermination(() -> stop(config.cluster().enabled() ? CUT_OFF : ACTORS_ENDED));
+        system.registerOnTermination(() -> stop(!config.cluster().enabled() ? ACTORS_ENDED
+                : membership.lacksDatabase() ? NO_DATABASE : CUT_OFF));
         if (config.cluster().enabled()) {
             membership.inCluster(system);
         }

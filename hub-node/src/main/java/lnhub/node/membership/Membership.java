@@ -59,7 +59,7 @@ public final class Membership implements AutoCloseable {
     private String address = "";
     private final Runnable excluded;
     private boolean begun;
-    private boolean away;
+    private volatile boolean away;
     private Optional<ActorSystem> joined = Optional.empty();
     private Map<String, Integer> silent = Map.of();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
@@ -164,6 +164,11 @@ public final class Membership implements AutoCloseable {
         return listed;
     }
 
+    /** Whether the last heartbeat has failed. */
+    public boolean lacksDatabase() {
+        return away;
+    }
+
     private static void tell(Cluster cluster, List<Address> whom) {
         if (whom.equals(List.of(cluster.selfMember().address()))) {
             cluster.manager().tell(Join.create(whom.getFirst()));
@@ -252,8 +257,9 @@ public final class Membership implements AutoCloseable {
         silent = now;
     }
 
-    /** Without the database such a one does not see that its row is gone. */
-    private static List<Address> unlisted(ActorSystem system, List<Row> rows) {
+    /** Without the database such a one does not see that its row is gone. That of a start that was killed is not its. */
+    private static List<Address> unlisted(ActorSystem system, List<Row> all) {
+        List<Row> rows = all.stream().filter(row -> row.isMember() || row.silent().compareTo(DEAD) < 0).toList();
         return StreamSupport.stream(akka.cluster.Cluster.get(system).state().getMembers().spliterator(), false)
                 .filter(member -> member.status() == MemberStatus.up()).map(Member::address)
                 .filter(member -> !member.equals(akka.cluster.Cluster.get(system).selfAddress()))

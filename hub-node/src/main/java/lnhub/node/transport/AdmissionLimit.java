@@ -78,8 +78,13 @@ final class AdmissionLimit {
      * From nearby come Tor and load balancers, which speak for many: after a restart all their peers are back at once.
      */
     private int limit(InetAddress remote) {
-        boolean nearby = remote.isLoopbackAddress() || remote.isSiteLocalAddress();
+        boolean nearby = remote.isLoopbackAddress() || remote.isSiteLocalAddress() || isPrivate(remote.getAddress());
         return nearby ? Math.max(perAddress, total / 2) : perAddress;
+    }
+
+    /** Those that Java does not take for local: fc00::/7 (RFC 4193) and 100.64.0.0/10 (RFC 6598). */
+    private static boolean isPrivate(byte[] address) {
+        return address.length == 16 ? (address[0] & 0xfe) == 0xfc : address[0] == 100 && (address[1] & 0xc0) == 64;
     }
 
     /** An IPv4 address, or the /64 that one IPv6 subscriber usually has for himself. */
