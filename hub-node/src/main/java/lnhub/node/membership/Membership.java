@@ -257,7 +257,7 @@ public final class Membership implements AutoCloseable {
         silent = now;
     }
 
-    /** Without the database such a one does not see that its row is gone. That of a start that was killed is not its. */
+    /** Without the database such a one does not see that its row is gone. That of a killed start does not count. */
     private static List<Address> unlisted(ActorSystem system, List<Row> all) {
         List<Row> rows = all.stream().filter(row -> row.isMember() || row.silent().compareTo(DEAD) < 0).toList();
         return StreamSupport.stream(akka.cluster.Cluster.get(system).state().getMembers().spliterator(), false)
