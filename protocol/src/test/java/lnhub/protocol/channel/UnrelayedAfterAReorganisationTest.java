@@ -63,7 +63,8 @@ class UnrelayedAfterAReorganisationTest {
 
     /** bitcoind's rawtx tells of the transactions of blocks as of those of its mempool. */
     @ParameterizedTest
-    @CsvSource({"false, false, 40", "true, false, 40", "true, false, 20", "true, true, 40", "true, true, 20"})
+    @CsvSource({"false, false, 40", "true, false, 40", "true, false, 20", "true, true, 40", "true, true, 20",
+        "false, false, 7", "true, false, 7"})
     void soItIsWhereZmqHasToldOfWhatTheBlockHad(boolean highS, boolean relayedBefore, int blocksLeft) {
         ChainEnd hub = chained.bob;
         chained.payAndPart(1, HTLC_SAT * 1000, HEIGHT + blocksLeft);
