@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An owner of the wallet that was frozen hears first what the mempool has got meanwhile, and may end before it has read
@@ -86,5 +88,24 @@ class ListBehindASuccessorTest extends SeedWalletFixture {
     @Test
     void norDoesTheOwner() throws Exception {
         assertItStaysInItsBlockWhenToldLate(owner);
+    }
+
+    /** ZMQ tells of old transactions when bitcoind gets their blocks once more. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void norIsAnOldPaymentStruckThatIsToldOfAgain(boolean changeIsSpent) throws Exception {
+        WalletTransactions.Row listed = table.find(payment.txid()).orElseThrow();
+        if (changeIsSpent) {
+            get(wallet.send(Wallet.UNNAMED, FUNDING, 100_000, 253));
+        }
+        wallet.close();
+        regtest.generate(144, TestMoney.SCRIPT);
+        takeOver();
+        takeOver();
+
+        owner.unconfirmed(payment);
+        get(wallet.balance());
+
+        assertThat(table.find(payment.txid())).as("in the list").contains(listed);
     }
 }
