@@ -154,9 +154,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
      * What a block had, no mempool need take: a signature of the peer's may have a high s. Where his commitment has
      * not come back after a reorganisation, HTLCs have the deadlines that they have in an open channel. That it was
      * seen in the mempool holds for some blocks only: nobody tells when it is gone, and ZMQ says so of what blocks had.
+     * In the last blocks before a deadline there is no time to wait for it.
      */
     private Decision newBlock(int height, Link link, Context context) {
-        boolean mayCome = link.chain().spend().filter(seen -> height - seen.height() < FeePolicy.PATIENCE).isPresent();
+        boolean mayCome = link.chain().spend().filter(seen -> height - seen.height() < FeePolicy.PATIENCE).isPresent()
+                && AnchorPlan.blocksLeft(funded.commitments(), height + 1) > 2 * FeePolicy.PATIENCE;
         boolean isGone = facts.spend().isEmpty() && !mayCome && !lost && funded.commitments().hasHtlcs();
         Optional<String> due = isGone && !isOurs(context) ? UnilateralClose.overdue(funded, link, context, height)
                 : Optional.empty();
