@@ -115,6 +115,16 @@ public final class TransactionLog implements WalletLedger.Listener {
     }
 
     @Override
+    public boolean isMined(Bytes32 txid) {
+        try {
+            return table.find(txid).filter(listed -> listed.height() > 0).isPresent();
+        } catch (SQLException | RuntimeException failed) {
+            LOG.warn("the list of the wallet's transactions cannot be read: {}", failed.toString());
+            return false;
+        }
+    }
+
+    @Override
     public void gone(Bytes32 txid) {
         write(() -> table.remove(txid));
     }

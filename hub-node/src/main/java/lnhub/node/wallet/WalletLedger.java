@@ -98,6 +98,11 @@ final class WalletLedger {
         default void recall(int height, BiConsumer<ChainTransaction, Boolean> each) {
         }
 
+        /** Whether it is listed in a block. */
+        default boolean isMined(Bytes32 txid) {
+            return false;
+        }
+
         /** It is listed no longer. */
         default void gone(Bytes32 txid) {
         }
@@ -224,6 +229,7 @@ final class WalletLedger {
     /** A later conflicting one replaces an earlier one, as in the mempool; never one that is in a block. */
     void unconfirmed(ChainTransaction tx) {
         if (!has(tx.txid()) && concernsUs(tx) && !hasMinedCoin(tx)
+                && (entries.containsKey(tx.txid()) || !listener.isMined(tx.txid()))
                 && rivals(tx).stream().noneMatch(rival -> rival.state == State.MINED)) {
             rivals(tx).forEach(this::leave);
             move(entry(tx.txid()).orElseGet(() -> new Entry(tx)), State.WAITING, 0);
