@@ -145,8 +145,7 @@ public final class HubNode implements RunningNode {
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
                 tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
         own(this::stopActors);
-        system.registerOnTermination(() -> stop(!config.cluster().enabled() ? ACTORS_ENDED
-                : membership.lacksDatabase() ? NO_DATABASE : CUT_OFF));
+        system.registerOnTermination(() -> stop(config.cluster().enabled() ? whyLeftOut(membership) : ACTORS_ENDED));
         if (config.cluster().enabled()) {
             membership.inCluster(system);
         }
@@ -375,5 +374,9 @@ public final class HubNode implements RunningNode {
     @Override
     public CompletionStage<Void> terminated() {
         return terminated;
+    }
+
+    private static String whyLeftOut(Membership membership) {
+        return membership.lacksDatabase() ? NO_DATABASE : CUT_OFF;
     }
 }
