@@ -253,13 +253,14 @@ final class Forwarding {
     }
 
     /**
-     * On chain no other channel is tried: nobody would wait for it. The HTLC is left to time out. A failover may have
-     * lost that another one was tried before: until the HTLC has expired its preimage is waited for.
+     * On chain no other channel is tried: nobody would wait for it. The HTLC is left to time out. Who has lost data may
+     * have forgotten that another one was tried: it waits for the preimage until the HTLC has expired. Not everybody
+     * who has restarted: each refusal that is not taken is asked for again, and costs a record.
      */
     static Decision refusedOnChain(OnChain state, Link link, Command.OfferRefused refused, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
         assignedTo(state.funded(), refused.htlcId(), refused.outgoing())
-                .filter(htlc -> link.acks().latest() && !state.lost() || context.blockHeight() >= htlc.cltvExpiry())
+                .filter(htlc -> !state.lost() || context.blockHeight() >= htlc.cltvExpiry())
                 .ifPresent(htlc ->
                         recordSettlement(state.funded(), htlc.id(), new Settlement.Rejected(refused.failure()), draft));
         return draft.decision();

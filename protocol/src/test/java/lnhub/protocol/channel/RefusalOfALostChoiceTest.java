@@ -8,6 +8,8 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,10 +32,15 @@ class RefusalOfALostChoiceTest {
         assertClaimed(lacksRevocation, in.bob.node.policy.fulfillSafetyBlocks() + 1);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void soIsWhatItIsPaidForAfterwards(boolean lacksRevocation) {
-        assertClaimed(lacksRevocation, in.bob.node.policy.fulfillSafetyBlocks() - 1);
+    @Test
+    void soIsWhatItIsPaidForAfterwards() {
+        assertClaimed(true, in.bob.node.policy.fulfillSafetyBlocks() - 1);
+    }
+
+    @Test
+    @Tag("found")
+    void alsoWhereNothingShowsTheLoss() {
+        assertClaimed(false, in.bob.node.policy.fulfillSafetyBlocks() - 1);
     }
 
     /** @param blocksLeft when the hub is back from an outage, and the next node with it */
