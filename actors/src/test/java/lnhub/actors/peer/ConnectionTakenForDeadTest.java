@@ -35,7 +35,14 @@ class ConnectionTakenForDeadTest extends PeerFixture {
             TestProbe<ConnectionCommand> there = TestProbe.create(back);
             ActorRef<ConnectionCommand> seenFromHere = ActorRefResolver.get(kit.system())
                     .resolveActorRef(ActorRefResolver.get(back).toSerializationFormat(there.ref()));
-            // What is sent to the dead one's address is lost until its successor is known there.
+            // The dead one's address is in quarantine: what is sent there is dropped until its successor has spoken.
+            // It speaks first in a node too, where it tells the entity of the connection.
+            ActorRef<ConnectionCommand> seenFromThere = ActorRefResolver.get(back)
+                    .resolveActorRef(ActorRefResolver.get(kit.system()).toSerializationFormat(connection.ref()));
+            connection.awaitAssert(SOON, () -> {
+                seenFromThere.tell(new ConnectionCommand.Close("I am back"));
+                return connection.receiveMessage(Duration.ofSeconds(1));
+            });
             there.awaitAssert(SOON, () -> {
                 seenFromHere.tell(new ConnectionCommand.Close("is anybody there"));
                 return there.receiveMessage(Duration.ofSeconds(1));

@@ -16,6 +16,7 @@ import lnhub.protocol.units.ChannelRef;
 /** The end of a simulation: everything is let run until nothing is left to do, and then everything must add up. */
 final class Quiescence {
     private static final int MOST_STEPS = 20_000;
+    private static final int MOST_PASSES = 500;
 
     private final Simulation simulation;
     private final Map<ChannelRef, Long> before = new LinkedHashMap<>();
@@ -30,7 +31,10 @@ final class Quiescence {
     /** Connects everything, delivers everything, repeats what is owed, until that changes nothing. */
     void reach() {
         long records = -1;
-        while (records != records()) {
+        for (int pass = 0; records != records(); pass++) {
+            if (pass > MOST_PASSES) {
+                Invariants.fail("nothing stuck", "records are written for ever");
+            }
             records = records();
             for (int round = 0; round < 3; round++) {
                 simulation.cables.stream().filter(cable -> !cable.up && simulation.isUsable(cable))
