@@ -191,18 +191,29 @@ public final class CoinTurns {
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
     public synchronized void answered(Effect.ReserveCoins request, List<FeeInput> given, int height) {
+        List<FeeInput> coins = request.need() == Need.DUE_TOO_DEAR ? carried(request, given) : List.copyOf(given);
         if (request.need() == Need.OTHER
-                || FeeCoins.isEnough(given, List.of(), request.amountSat(), request.feeratePerKw())) {
+                || FeeCoins.isEnough(coins, List.of(), request.amountSat(), request.feeratePerKw())) {
             lacks.remove(request.purpose());
             return;
         }
         boolean isDue = request.need().isDue();
-        List<FeeInput> coins = List.copyOf(given);
         Lack before = lacks.getOrDefault(request.purpose(),
                 new Lack(request, 0, 0, coins, height, coins, new HashMap<>()));
         lacks.put(request.purpose(), new Lack(request, request.worthSat() / (isDue ? 1 : EXPIRED_SHARE),
                 isDue ? Long.MAX_VALUE : request.sumSat(), before.height == height ? more(before.given, coins) : coins,
                 height, more(before.most, coins), before.gaveWay));
+    }
+
+    /**
+     * The largest, as many as half of its worth pays the weight of. The wallet knows of no budget: crumbs that add up
+     * to what was asked for would else end the lack of a claim that cannot spend them.
+     */
+    private static List<FeeInput> carried(Effect.ReserveCoins request, List<FeeInput> given) {
+        long spareSat = Math.max(request.worthSat(), request.sumSat()) / 2 - request.amountSat();
+        long most = spareSat * 1000 / Math.max(1, (long) ClaimBatch.COIN_WEIGHT * request.feeratePerKw());
+        return given.stream().sorted(Comparator.comparingLong(FeeInput::amountSat).reversed())
+                .limit(Math.max(1, most)).toList();
     }
 
     private static List<FeeInput> more(List<FeeInput> one, List<FeeInput> other) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,7 +23,6 @@ class TooDearWithEnoughCoinsTest extends PinnedHtlcsFixture {
         isClaimed(dueSat, crumbs, crumbSat);
     }
 
-    @Tag("found")
     @ParameterizedTest
     @CsvSource({"100000, 30, 2150", "300000, 90, 1985"})
     void andWhereTheyAreEnough(long dueSat, int crumbs, long crumbSat) {
