@@ -73,6 +73,10 @@ public final class DatabaseEpoch implements AutoCloseable {
                     + "whether the database is the latest one";
             declareLost(tables, finding, known);
         }
+        if (policy == OlderDatabase.RECOVER && known == 0 && Epoch.current(tables) == 0) {
+            // Else a folder that comes back later finds it older, and gives up the channels that were opened since.
+            Epoch.accept(tables, known);
+        }
         Optional<Long> next = Epoch.advance(tables, known);
         while (next.isEmpty()) {
             String finding = finding(tables, known);

@@ -21,7 +21,6 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,7 +159,6 @@ class RecoverAsToldTest {
 
     /** The database is lost for good: a goes on with an empty one, to restore its channels from their backup. */
     @Test
-    @Tag("found")
     void itHoldsForAnEmptyDatabaseToo() throws Exception {
         Path b = Files.createDirectory(folder.resolve("b"));
         Path freshA = Files.createDirectory(folder.resolve("a"));

@@ -87,6 +87,7 @@ public final class Epoch {
     }
 
     private static void accept(Connection connection, long seen) throws SQLException {
+        Sql.insertIfAbsent(connection, TABLE, 1, 0L);
         Sql.update(connection, "UPDATE hub_epoch SET epoch = GREATEST(epoch, ?, ? - epoch) WHERE id = 1", seen + YEARS,
                 YEARS);
     }
