@@ -72,6 +72,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private final long sinceMs;
     /** Whether this incarnation has told of the payment that waits for the operator. */
     private boolean toldOfHeld;
+    /** Whether it has made sure that no former host holds a payment of which it does not know. */
+    private boolean sureOfOpen;
 
     /**
      * The entity's place in memory.
@@ -297,6 +299,12 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
 
     /** Blocks that may have come count here: a preimage that is given away too late is given for nothing. */
     private Effect<InvoiceEvent, InvoiceState> settle(InvoiceState state, Settle order) {
+        if (state.invoice().isPresent() && state.status() == InvoiceStatus.OPEN && !sureOfOpen) {
+            // "Still open" is taken for final. If a former host has recorded a payment meanwhile, this write fails.
+            sureOfOpen = true;
+            return Effect().persist(new InvoiceAdded(state.invoice().get()))
+                    .thenRun(same -> order.replyTo().tell(new InvoiceAnswer.Refused(same.view().orElseThrow())));
+        }
         if (state.status() != InvoiceStatus.ACCEPTED || state.isTooShort(order.blockHeight())) {
             return decline(state, InvoiceStatus.SETTLED, order.replyTo());
         }

@@ -72,10 +72,40 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         assertThat(poll()).isEqualTo(InvoiceStatus.SETTLED);
     }
 
-    private ActorRef<InvoiceCommand> holding() {
+    /** The shop has heard of the payment from the former host, and would take "still open" for final. */
+    @Test
+    void aPaymentThatTheFormerHostHasHeldIsNotDenied() {
+        addHoldInvoice();
+        ActorRef<InvoiceCommand> former = entity;
+        ActorRef<InvoiceCommand> successor = spawn();
+        entity = successor;
+        assertThat(status()).isEqualTo(InvoiceStatus.OPEN);
+        entity = former;
+        assertThat(deliverAgain()).isEqualTo(InvoiceStatus.ACCEPTED);
+
+        assertThat(answerToSettle(successor)).isNotInstanceOf(InvoiceAnswer.Refused.class);
+
+        assertThat(answerToSettle(spawn())).isInstanceOf(InvoiceAnswer.Found.class);
+        assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
+    }
+
+    @Test
+    void aShopThatKeepsSettlingWhatIsOpenDoesNotFillTheJournal() {
+        addHoldInvoice();
+        for (int i = 0; i < 5; i++) {
+            assertThat(answerToSettle(entity)).isInstanceOf(InvoiceAnswer.Refused.class);
+        }
+        assertThat(TestJournal.events(persistenceId())).isLessThanOrEqualTo(2);
+    }
+
+    private void addHoldInvoice() {
         invoice = Fixtures.issuer().hold(invoice.paymentHash(), Fixtures.wanted(AMOUNT, preimage),
                 Fixtures.NOW_MS / 1000);
         add();
+    }
+
+    private ActorRef<InvoiceCommand> holding() {
+        addHoldInvoice();
         assertThat(deliverAgain()).isEqualTo(InvoiceStatus.ACCEPTED);
         return entity;
     }
@@ -87,6 +117,13 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
 
     /** Until the operator is told that it is settled: who gets no answer asks again. */
     private void settleAt(ActorRef<InvoiceCommand> host) {
+        if (answerToSettle(host) instanceof InvoiceAnswer.Unknown && !host.equals(entity)) {
+            settleAt(entity);
+        }
+    }
+
+    /** {@code Unknown} when the host ends without one. */
+    private InvoiceAnswer answerToSettle(ActorRef<InvoiceCommand> host) {
         ActorRef<InvoiceAnswer> operator = answers.ref();
         kit.spawn(Behaviors.<InvoiceAnswer>setup(context -> {
             context.watchWith(host, new InvoiceAnswer.Unknown());
@@ -96,9 +133,7 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
                 return Behaviors.stopped();
             });
         }));
-        if (answers.receiveMessage(SOON) instanceof InvoiceAnswer.Unknown && !host.equals(entity)) {
-            settleAt(entity);
-        }
+        return answers.receiveMessage(SOON);
     }
 
     /** With the shard, which ends an entity that asks for it. The second answer comes after that. */
