@@ -177,7 +177,7 @@ public final class DatabaseEpoch implements AutoCloseable {
         } catch (SQLException away) {
             // Membership asks more often, and tells of it.
             LOG.debug("The database's epoch did not advance", away);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException | Error failed) {
             LOG.warn("The database's epoch is not noted in {}, so that an older one may not be recognised: {}", file,
                     failed.toString());
         }

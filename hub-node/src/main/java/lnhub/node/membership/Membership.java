@@ -60,6 +60,7 @@ public final class Membership implements AutoCloseable {
     private final Runnable excluded;
     private boolean begun;
     private volatile boolean away;
+    private boolean broken;
     private Optional<ActorSystem> joined = Optional.empty();
     private Map<String, Integer> silent = Map.of();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
@@ -111,8 +112,7 @@ public final class Membership implements AutoCloseable {
         begun = true;
         List<Row> others = processes.start(id, past, ownAddress, DEAD).stream().filter(row -> !row.id().equals(id))
                 .toList();
-        timer.scheduleWithFixedDelay(this::heartbeat, HEARTBEAT.toMillis(), HEARTBEAT.toMillis(),
-                TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::beat, HEARTBEAT.toMillis(), HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS);
         return others;
     }
 
@@ -204,6 +204,19 @@ public final class Membership implements AutoCloseable {
 
     private static Address parse(String address) {
         return AddressFromURIString.parse(address);
+    }
+
+    /** A timer never runs a task again that has let something out, and tells nobody. */
+    private void beat() {
+        try {
+            heartbeat();
+            broken = false;
+        } catch (RuntimeException | Error failed) {
+            if (!broken) {
+                LOG.error("a heartbeat has failed: if that goes on, another process may take this one's place", failed);
+            }
+            broken = true;
+        }
     }
 
     /** Of an outage of the database it tells for all who need it: once when it begins, and once when it ends. */
