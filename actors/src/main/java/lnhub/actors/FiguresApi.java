@@ -91,7 +91,7 @@ public interface FiguresApi {
     record Durations(List<Double> ends, List<Long> counts, double sumSeconds) {
     }
 
-    /** @param lagMs how long the last write took, or one that is not done yet has taken so far */
+    /** @param lagMs how long the last write took, or the database has not answered so far */
     record JournalFigures(long transactions, long events, long bytes, Durations writes, long lagMs) {
     }
 

@@ -23,7 +23,7 @@ public record NodeMember(String address, State state, boolean answers, Optional<
      * How much a process has to do.
      *
      * @param processors that it keeps busy, 0.5 being half of one
-     * @param journalLagMs how long its last write to the journal took, or one that is not done yet has taken so far
+     * @param journalLagMs how long its last write to the journal took, or the database has not answered so far
      */
     public record Load(int connections, double processors, long heapUsedBytes, long heapMaxBytes, long journalLagMs) {
     }

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import lnhub.persistence.journal.CountedJournal;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Row;
 import lnhub.persistence.tables.Processes.Stage;
@@ -223,7 +224,11 @@ public final class Membership implements AutoCloseable {
     synchronized void heartbeat() {
         boolean deaf = joined.isPresent() && chainSilent.get().compareTo(DEAF) >= 0;
         try {
-            if (!processes.heard(id, deaf ? Stage.DEAF : stage)) {
+            // An idle node writes nothing else.
+            CountedJournal.asked(this);
+            boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage);
+            CountedJournal.answered(this);
+            if (!listed) {
                 excluded.run();
             }
             if (away) {
@@ -314,5 +319,6 @@ public final class Membership implements AutoCloseable {
                         DEAD.toSeconds(), reason(failed));
             }
         }
+        CountedJournal.answered(this);
     }
 }

@@ -6,7 +6,9 @@ import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,11 +16,13 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.node.Await;
 import lnhub.node.config.NodeConfig.OlderDatabase;
+import lnhub.persistence.journal.CountedJournal;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +71,27 @@ class FailedHeartbeatTest {
             Await.until("a heartbeat to fail", () -> next.get() == null);
             new Processes(tables).start("successor", "", "", Duration.ZERO);
             assertThat(excluded).succeedsWithin(SOON);
+        }
+    }
+
+    /** The cluster's status, the page and the alert go by it, and an idle hub writes nothing. */
+    @Test
+    void theJournalLagsForAsLongAsTheDatabaseIsAway() throws Exception {
+        long late = CountedJournal.lagMs() + 100;
+        try (Membership one = new Membership(new Processes(tables), "one", "", () -> { })) {
+            one.alone();
+            execute("ALTER TABLE hub_process RENAME TO away");
+            one.heartbeat();
+            Await.until("the journal to lag", SOON.plusMillis(late), () -> CountedJournal.lagMs() > late);
+            execute("ALTER TABLE away RENAME TO hub_process");
+            one.heartbeat();
+            Await.until("it to be well again", SOON, () -> CountedJournal.lagMs() < late);
+        }
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
+            statement.execute(sql);
         }
     }
 

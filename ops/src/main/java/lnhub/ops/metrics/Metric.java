@@ -26,7 +26,7 @@ enum Metric {
     JOURNAL_TRANSACTIONS("hub_journal_transactions_total", "Writes to the journal."),
     JOURNAL_EVENTS("hub_journal_events_total", "Events written to the journal."),
     JOURNAL_BYTES("hub_journal_written_bytes_total", "Size of these events."),
-    JOURNAL_LAG("hub_journal_lag_seconds", "How long the last write took, or one that is not done has taken so far."),
+    JOURNAL_LAG("hub_journal_lag_seconds", "How long the last write took, or the database has not answered so far."),
     HEIGHT("hub_chain_height", "The last block that this process knows."),
     BLOCK("hub_chain_block_timestamp_seconds", "When this process heard of that block, or began."),
     HEARD("hub_chain_heard_timestamp_seconds", "When the chain had nothing new for this process; 0: never yet."),

@@ -89,7 +89,16 @@ public final class CountedJournal extends DefaultJournalDao {
         return DURATIONS;
     }
 
-    /** How long the last transaction took, or one that is not done yet has taken so far. */
+    /** Somebody else asks the same database: that counts as lag, from his first try until {@link #answered}. */
+    public static void asked(Object by) {
+        UNDER_WAY.putIfAbsent(by, System.nanoTime());
+    }
+
+    public static void answered(Object asker) {
+        UNDER_WAY.remove(asker);
+    }
+
+    /** How long the last transaction took, or the database has left one, or a question, without an answer so far. */
     public static long lagMs() {
         long now = System.nanoTime();
         return UNDER_WAY.values().stream().mapToLong(began -> now - began).reduce(lastNanos, Math::max) / NANOS_PER_MS;
