@@ -222,7 +222,7 @@ public final class HubNode implements RunningNode {
         }
         ServerAccess access = access(config, seed, tables);
         Path backups = DataFiles.networks(dataFolder).resolve(config.network());
-        NodeApi node = assembly.api(lightning, new KeptBackup(backups), this::stop);
+        NodeApi node = assembly.api(lightning, new KeptBackup(backups), this::stopAsTold);
         own(BackupFile.keep(backups, node.channelBackups()));
         api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access));
     }
@@ -315,6 +315,13 @@ public final class HubNode implements RunningNode {
     public CompletionStage<Void> stop() {
         stop(Optional.empty());
         return terminated;
+    }
+
+    private CompletionStage<Void> stopAsTold() {
+        if (!stopping.get()) {
+            LOG.warn("the process ends: it was told to over its API, as by \"hub stop\": start it again when you like");
+        }
+        return stop();
     }
 
     /** @param why what has happened, and what to do about it, in one line */

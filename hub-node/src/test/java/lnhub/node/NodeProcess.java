@@ -89,7 +89,7 @@ final class NodeProcess implements AutoCloseable {
         awaitEnd();
     }
 
-    private void awaitEnd() {
+    void awaitEnd() {
         try {
             if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError("the process has not ended within " + STOP_SECONDS + " s");

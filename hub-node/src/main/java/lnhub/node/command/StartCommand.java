@@ -49,16 +49,17 @@ final class StartCommand implements Callable<Integer> {
         Path folder = NodeConfig.of(config).dataFolder();
         Files.createDirectories(folder);
         NodeFile.delete(folder);
+        CompletableFuture<? extends RunningNode> started = nodes.start(config).toCompletableFuture();
+        var exit = new CompletableFuture<Integer>();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(started, exit), "stop"));
         RunningNode node;
         try {
-            node = nodes.start(config).toCompletableFuture().get();
+            node = started.get();
         } catch (ExecutionException e) {
             LOG.error("The node did not start: {}", reason(e.getCause()));
             LOG.debug("The node did not start", e.getCause());
             return ExitCode.SOFTWARE;
         }
-        var exit = new CompletableFuture<Integer>();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(node, exit), "stop"));
         new NodeFile(node.nodeId(), node.lightningAddress(), node.grpcAddress(), node.restAddress(),
                 ProcessHandle.current().pid(), folder).write();
         spec.commandLine().getOut().println("Node " + node.nodeId() + " listens on "
@@ -86,12 +87,25 @@ final class StartCommand implements Callable<Integer> {
                 || why instanceof IOException ? why.getMessage() : why.toString();
     }
 
+    /** Java tells of a signal only by the name of its thread. Akka ends Java too, on a fatal error. */
+    private static String whyJavaEnds() {
+        return Thread.getAllStackTraces().keySet().stream().map(Thread::getName)
+                .filter(name -> name.matches("SIG[A-Z]+ handler")).findFirst()
+                .map(name -> "it was sent " + name.split(" ")[0] + ": start it again when you like")
+                .orElse("something in it has failed; the lines above say what: start it again");
+    }
+
     /** Keeps the JVM, which is going down, alive until the node has stopped in order. */
-    private static void stopOnSignal(RunningNode node, CompletableFuture<Integer> exit) {
-        if (exit.isDone()) {
+    private static void stopOnSignal(CompletableFuture<? extends RunningNode> started,
+            CompletableFuture<Integer> exit) {
+        if (exit.isDone() || started.isCompletedExceptionally()) {
             return;
         }
-        node.stop();
+        LOG.warn("the process ends: {}", whyJavaEnds());
+        if (!started.isDone()) {
+            return;
+        }
+        started.thenAccept(RunningNode::stop);
         try {
             exit.get(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
