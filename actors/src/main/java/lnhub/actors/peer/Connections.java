@@ -117,6 +117,7 @@ public final class Connections {
         synchronized (strangers) {
             strangers.add(peer);
         }
+        peer.mayBeStrangerAgain();
     }
 
     /**

@@ -40,6 +40,10 @@ public interface PeerConnection {
     /** So many bytes in all were looked at, and are kept until later or until the connection ends. */
     void keeps(long bytes);
 
+    /** The peer's last channel has ended: {@link Transport.Inbound#isStranger} is to be asked again. */
+    default void mayBeStrangerAgain() {
+    }
+
     /** Bytes given to {@link #send} that the operating system has not taken yet. */
     long unflushedBytes();
 

@@ -16,6 +16,7 @@ final class FakeSocket implements PeerConnection {
     volatile long unflushedBytes;
     final AtomicLong queuedBytes = new AtomicLong();
     volatile long keptBytes;
+    volatile boolean strangerAgain;
     volatile long receivedBytes;
 
     /** @param bytesRead what the peer has read */
@@ -68,6 +69,11 @@ final class FakeSocket implements PeerConnection {
     @Override
     public void keeps(long bytes) {
         keptBytes = bytes;
+    }
+
+    @Override
+    public void mayBeStrangerAgain() {
+        strangerAgain = true;
     }
 
     @Override

@@ -60,6 +60,7 @@ class StrangerAgainTest extends PeerFixture {
         Visitor squatter = comes(50, Map.of(CHANNEL_ID, CHANNEL));
         squatter.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
         assertThat(squatter.pings()).isEqualTo(new Pong(1));
+        assertThat(((FakeSocket) all.to(TestStates.key(50)).orElseThrow()).strangerAgain).isTrue();
         for (int i = 1; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
             TestConnection.of(PEER, i, true, i).openIn(all);
         }

@@ -64,7 +64,8 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     private final AtomicReference<String> closeReason = new AtomicReference<>();
     private final AtomicLong queuedBytes = new AtomicLong();
     private Transport.Inbound inbound;
-    /** Null before anything is delivered, and once the peer is no stranger. */
+    private StrangersMemory strangers;
+    /** Null before anything is delivered, and while the peer is no stranger. */
     private volatile StrangersMemory.Share share;
     /** What counts instead, once the peer is no stranger. */
     private volatile StrangersMemory.Share shareWithChannel;
@@ -96,15 +97,25 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     void deliverTo(Transport.Inbound inbound, Runnable spoken, StrangersMemory strangers, StrangersMemory others) {
         this.inbound = inbound;
         this.spoken = spoken;
-        LongSupplier moved = () -> receivedBytes + outbox.sentBytes();
-        StrangersMemory.Share opened = strangers.open(this::heldBytes, moved, this::giveWay);
-        shareWithChannel = others.open(() -> Math.max(0, heldBytes() - FREE_BYTES), moved,
+        this.strangers = strangers;
+        share = shareOf(strangers, this::heldBytes, this::giveWay);
+        shareWithChannel = shareOf(others, () -> share == null ? Math.max(0, heldBytes() - FREE_BYTES) : 0,
                 () -> closeAtOnce("others need the memory"));
-        channel.closeFuture().addListener(_ -> {
-            opened.release();
-            shareWithChannel.release();
-        });
-        share = opened;
+    }
+
+    private StrangersMemory.Share shareOf(StrangersMemory memory, LongSupplier holds, Runnable giveWay) {
+        StrangersMemory.Share opened = memory.open(holds, () -> receivedBytes + outbox.sentBytes(), giveWay);
+        channel.closeFuture().addListener(_ -> opened.release());
+        return opened;
+    }
+
+    @Override
+    public void mayBeStrangerAgain() {
+        if (shareWithChannel != null && share == null && channel.isOpen() && inbound.isStranger()) {
+            share = shareOf(strangers, this::heldBytes, this::giveWay);
+            shareWithChannel.count();
+            count();
+        }
     }
 
     /** @param then run, in any thread, when only our last words are left to be read */

@@ -38,7 +38,7 @@ class GreedyStrangersTest {
     private final BlockingQueue<Message> messages = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> closed = new LinkedBlockingQueue<>();
     private final List<RawPeer> sockets = new ArrayList<>();
-    private final PublicKey hasChannel = secret(WITH_CHANNEL).publicKey();
+    private volatile PublicKey hasChannel = secret(WITH_CHANNEL).publicKey();
     /** One thread: what came over one connection is dealt with as a whole before what comes over the next. */
     private final LightningTransport hub = new LightningTransport(secret(2), Mailbox::new, new TransportSettings(
             SETTINGS.handshakeTimeout(), SETTINGS.closeTimeout(), 32, 32, 32, 32 << 20, LIMIT, 1), new SecureRandom());
@@ -139,6 +139,21 @@ class GreedyStrangersTest {
         sockets.getLast().close();
         assertThat(next(closed)).isNotEqualTo(GAVE_WAY);
         assertThat(hub.strangersBytes()).isEqualTo(3 * LONG);
+    }
+
+    /** Else the same coins, in one channel after the other, would buy any number of such places. */
+    @Test
+    void whoseLastChannelHasEndedCountsAsAStrangerAgain() throws Exception {
+        Ends former = connect(WITH_CHANNEL);
+        former.atHub.keeps(LONG);
+        assertThat(hub.strangersBytes()).isZero();
+
+        hasChannel = null;
+        former.atHub.mayBeStrangerAgain();
+
+        assertThat(hub.strangersBytes()).isEqualTo(LONG);
+        former.atHub.keeps(LIMIT + 1);
+        giveWay(1);
     }
 
     @Test
