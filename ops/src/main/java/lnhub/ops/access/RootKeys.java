@@ -42,7 +42,8 @@ public final class RootKeys implements AutoCloseable {
     private void look() {
         try {
             refresh();
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
+            // A timer never runs a task again that has let something out: a deleted macaroon would hold for ever.
             LOG.debug("cannot look which macaroons were deleted", e);
         }
     }

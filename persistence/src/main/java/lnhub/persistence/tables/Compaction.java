@@ -38,7 +38,7 @@ public final class Compaction implements AutoCloseable {
         try (Connection connection = database.getConnection()) {
             Dialect.of(connection).compact(connection);
             failing = false;
-        } catch (SQLException | RuntimeException | LinkageError failed) {
+        } catch (SQLException | RuntimeException | Error failed) {
             // Whatever it was, another version of H2 too: a task that lets an exception out never runs again.
             if (!failing) {
                 LOG.warn("the database was not compacted, and grows until it is", failed);
