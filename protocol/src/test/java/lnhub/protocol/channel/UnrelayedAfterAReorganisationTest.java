@@ -94,6 +94,38 @@ class UnrelayedAfterAReorganisationTest {
                 .isEqualTo(HTLC_SAT);
     }
 
+    /** Neither commitment gets into a block without a child, and the one for his is in vain. */
+    @ParameterizedTest
+    @CsvSource({"false, 4", "false, 7", "true, 4", "true, 7", "true, 20"})
+    void oursIsPaidForAtOnceWhereAnHtlcIsDue(boolean highS, int blocksLeft) {
+        chained.payAndPart(1, HTLC_SAT * 1000, HEIGHT + blocksLeft);
+        chained.bob.end.node.feeratePerKw = 10_000;
+        ledger.fullBelowPerKw = 9_000;
+        assertClaimedWithin(blocksLeft, highS);
+    }
+
+    /** Both commitments pay the estimate by themselves, and blocks ask for more. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oursIsPaidForOnceBlocksHavePassedOverIt(boolean highS) {
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        int signedPerKw = chained.bob.end.commitments().feeratePerKw();
+        chained.bob.end.node.feeratePerKw = signedPerKw;
+        ledger.fullBelowPerKw = 2L * signedPerKw;
+        assertClaimedWithin(EXPIRY - HEIGHT, highS);
+    }
+
+    private void assertClaimedWithin(int blocks, boolean highS) {
+        ChainEnd hub = chained.bob;
+        closeInABlockThatGoes(hub, highS);
+        tellOverZmq(hub, highS);
+        hub.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        chained.mine(blocks);
+
+        assertThat(takenSat(hub)).as("when the peer can take it back").isEqualTo(HTLC_SAT);
+        assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(HTLC_SAT / 50);
+    }
+
     private void tellOverZmq(ChainEnd hub, boolean highS) {
         hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, commitment(chained.peerOf(hub).end, highS)));
     }
