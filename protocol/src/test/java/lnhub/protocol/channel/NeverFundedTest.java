@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Strangers open channels that they never fund, and bring them to an end at once: that costs them nothing, nor us. */
 class NeverFundedTest {
     private static final int TWO_WEEKS = 2016;
+    private static final int MATURITY = 100;
     private static final int DEPTH = ChannelPolicy.DEFAULT.minimumDepth();
 
     private final Pair pair = signed();
@@ -68,6 +69,16 @@ class NeverFundedTest {
         blocks(minedAfter + DEPTH - 2);
         pair.bob.tell(new Command.FundingDeep(pair.scid));
         blocks(DEPTH);
+        assertThat(pair.bob.state()).isInstanceOf(AwaitingReady.class);
+    }
+
+    /** A block's reward is told of only when it can be spent. */
+    @ParameterizedTest
+    @ValueSource(ints = {TWO_WEEKS - MATURITY, TWO_WEEKS})
+    void soHasOneThatIsTheRewardOfItsBlock(int minedAfter) {
+        pair.bob.tell(new Command.CaughtUp(pair.bob.node.height));
+        blocks(minedAfter + MATURITY - 2);
+        pair.bob.tell(new Command.FundingDeep(pair.scid));
         assertThat(pair.bob.state()).isInstanceOf(AwaitingReady.class);
     }
 
