@@ -57,6 +57,10 @@ final class AnchorPlan {
             return new Waiting(anchor, params.format().commitmentWeight(inForce.htlcTransactions().size()),
                     inForce.feeSat(), transaction, 0);
         }
+
+        boolean isRefused(Hearsay chain) {
+            return anchor.map(Claim::outPoint).filter(chain.refused()::contains).isPresent();
+        }
     }
 
     private AnchorPlan() {
@@ -69,7 +73,7 @@ final class AnchorPlan {
      * something is due.
      *
      * @param chain with what was last in the mempool. Once the peer's commitment has waited for long it may be stuck,
-     *     or gone again, and ours is tried as well
+     *     or gone again, and ours is tried as well; in the last blocks as soon as a child of his was in vain
      */
     static List<ClaimBatch> wanted(OnChain state, Hearsay chain, Context context) {
         Commitments commitments = state.funded().commitments();
@@ -82,7 +86,9 @@ final class AnchorPlan {
         Optional<Waiting> peers = seen.flatMap(spend -> peers(commitments, spend.transaction())
                 .or(() -> revoked(state, spend.transaction(), context)));
         boolean stuck = seen.filter(spend ->
-                context.blockHeight() - spend.height() >= FeePolicy.PATIENCE).isPresent();
+                context.blockHeight() - spend.height() >= FeePolicy.PATIENCE).isPresent()
+                || blocksLeft(commitments, context.blockHeight() + 1) <= 2 * FeePolicy.PATIENCE
+                        && peers.filter(waiting -> waiting.isRefused(chain)).isPresent();
         List<ClaimBatch> wanted = new ArrayList<>();
         peers.flatMap(waiting -> wanted(waiting, state, chain, context)).ifPresent(wanted::add);
         if (peers.isEmpty() || stuck) {
@@ -300,11 +306,12 @@ final class AnchorPlan {
 
     /**
      * A revoked commitment that no block takes may keep ours out of the mempool, with a child that is dear to outbid:
-     * then ours has waited since it was to be there.
+     * then ours has waited since it was to be there. So it has beside a current one that takes no child: that may be
+     * in no mempool.
      */
     private static int waited(Waiting waiting, Commitments commitments, Hearsay chain, Context context) {
         return chain.spend().filter(seen -> seen.transaction().equals(waiting.transaction())
-                        || peers(commitments, seen.transaction()).isEmpty())
+                        || peers(commitments, seen.transaction()).filter(his -> !his.isRefused(chain)).isEmpty())
                 .map(seen -> context.blocksWaited(Math.max(seen.height(), chain.closing().orElse(0)))).orElse(0);
     }
 
