@@ -25,6 +25,8 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
         Optional<ShortChannelId> shortChannelId, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
         Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown, Optional<Bytes> remoteShutdown,
         int openedAtHeight, OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw) {
+    /** So many blocks deep a block's reward can be spent (Bitcoin's consensus rules). */
+    static final int COINBASE_MATURITY = 100;
 
     public ChannelParams params() {
         return commitments.params();
@@ -71,6 +73,11 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
     /** A fundee has nothing but the peer's word that there will be a funding transaction. */
     public boolean awaitsFunding() {
         return !params().funder() && shortChannelId.isEmpty();
+    }
+
+    /** How long a funding may take to get deep. Where something was pushed to us, also one that is a reward. */
+    int awaitedDepth() {
+        return Math.max(params().minimumDepth(), commitments.localMsat() == 0 ? 0 : COINBASE_MATURITY);
     }
 
     /** Whether our money comes with a transaction that this channel does not have, and that no block has yet. */

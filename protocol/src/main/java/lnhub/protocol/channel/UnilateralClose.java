@@ -219,8 +219,7 @@ final class UnilateralClose {
     static boolean isNeverFunded(Live state, Link link, int height) {
         return state.funded().awaitsFunding() && link.chainHeight().isPresent() && !state.isLost()
                 && !(state instanceof OnChain onChain && onChain.spend().isPresent())
-                && height - state.funded().openedAtHeight() - state.funded().params().minimumDepth()
-                        >= FUNDING_TIMEOUT_BLOCKS;
+                && height - state.funded().openedAtHeight() - state.funded().awaitedDepth() >= FUNDING_TIMEOUT_BLOCKS;
     }
 
     /**

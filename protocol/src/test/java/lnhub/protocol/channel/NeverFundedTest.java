@@ -53,7 +53,7 @@ class NeverFundedTest {
     void whateverBecameOfItAChannelWithoutFundingIsForgotten(Consumer<Pair> end) {
         pair.bob.tell(new Command.CaughtUp(pair.bob.node.height));
         end.accept(pair);
-        blocks(TWO_WEEKS + DEPTH - 1);
+        blocks(TWO_WEEKS + MATURITY - 1);
         assertThat(pair.bob.state()).isInstanceOf(Live.class);
         blocks(1);
         assertThat(pair.bob.state()).isInstanceOf(Closed.class);
@@ -82,6 +82,19 @@ class NeverFundedTest {
         assertThat(pair.bob.state()).isInstanceOf(AwaitingReady.class);
     }
 
+    @Test
+    void oneThatHasNothingOfOursIsForgottenSooner() {
+        Pair empty = new Pair();
+        empty.negotiate(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 0, message -> message);
+        empty.exchange();
+        empty.fund();
+        empty.exchange();
+        empty.bob.tell(new Command.CaughtUp(empty.bob.node.height));
+        empty.bob.node.height += TWO_WEEKS + DEPTH;
+        empty.bob.tell(new Command.NewBlock(empty.bob.node.height));
+        assertThat(empty.bob.state()).isInstanceOf(Closed.class);
+    }
+
     /** As fundee we do not know whether there is anything behind our commitment. */
     @Test
     void noCoinsPayForACommitmentBeforeItsFundingIsDeep() {
@@ -101,7 +114,7 @@ class NeverFundedTest {
     void whoHasLostDataForgetsNoChannel() {
         pair.bob.tell(new Command.DeclareLost("an older backup"));
         pair.bob.tell(new Command.CaughtUp(pair.bob.node.height));
-        blocks(TWO_WEEKS + DEPTH);
+        blocks(TWO_WEEKS + MATURITY);
         assertThat(pair.bob.state()).isInstanceOf(DataLost.class);
     }
 

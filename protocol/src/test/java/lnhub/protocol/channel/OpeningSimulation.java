@@ -248,7 +248,7 @@ final class OpeningSimulation {
         }
         if (ends().anyMatch(SimOpening::isPending)) {
             // So long a fundee waits for a funding that never comes.
-            Stream.generate(ledger::mine).limit(TWO_WEEKS + ChannelPolicy.DEFAULT.minimumDepth())
+            Stream.generate(ledger::mine).limit(TWO_WEEKS + Funded.COINBASE_MATURITY)
                     .forEach(block -> book.mined(ledger.height(), block));
             calmBlock();
         }

@@ -239,7 +239,7 @@ class OpeningTest {
         pair.bob.tell(new Command.Disconnected());
         pair.bob.tell(new Command.CaughtUp(pair.bob.node.height));
         assertThat(pair.bob.state()).isInstanceOf(AwaitingReady.class);
-        pair.bob.node.height += 2016 + ChannelPolicy.DEFAULT.minimumDepth() - 1;
+        pair.bob.node.height += 2016 + Funded.COINBASE_MATURITY - 1;
         pair.bob.tell(new Command.NewBlock(pair.bob.node.height));
         assertThat(pair.bob.state()).isInstanceOf(AwaitingReady.class);
         pair.bob.node.height++;
