@@ -115,6 +115,29 @@ class UnrelayedAfterAReorganisationTest {
         assertClaimedWithin(EXPIRY - HEIGHT, highS);
     }
 
+    /** A process that starts is told of no block until the next one: ours needs that, and the claim another. */
+    @ParameterizedTest
+    @CsvSource({"false, 2, true", "true, 3, true", "true, 2, true", "true, 2, false"})
+    void theBlocksThatAreLeftAfterAnOutageAreUsed(boolean highS, int blocksLeft, boolean knewPreimage) {
+        ChainEnd hub = chained.bob;
+        Command paid = new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty());
+        chained.payAndPart(1, HTLC_SAT * 1000, EXPIRY);
+        closeInABlockThatGoes(hub, highS);
+        if (knewPreimage) {
+            hub.tell(paid);
+        }
+        hub.asleepUntil = Integer.MAX_VALUE;
+        chained.mine(EXPIRY - blocksLeft - ledger.height());
+        hub.startAfterOutage();
+        if (!knewPreimage) {
+            hub.tell(paid);
+        }
+        hub.tell(new Command.PayDebts());
+        chained.mine(blocksLeft);
+
+        assertThat(takenSat(hub)).as("when the peer can take it back").isEqualTo(HTLC_SAT);
+    }
+
     private void assertClaimedWithin(int blocks, boolean highS) {
         ChainEnd hub = chained.bob;
         closeInABlockThatGoes(hub, highS);
