@@ -135,12 +135,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                     newBlock(block.height(), link, context);
             case Command.UpstreamExpiring expiring -> new Enforcement(this, new DecisionDraft(
                     link.expiring(expiring.origin(), expiring.height())), context).giveUp().decision();
-            case Command.PayDebts debts -> {
-                DecisionDraft draft = new DecisionDraft(link);
-                Forwarding.repeatDebts(this, draft, context);
-                Holding.askOnChain(this, draft, context);
-                yield new Enforcement(this, draft, context).advance();
-            }
+            case Command.PayDebts debts -> payDebts(link, context);
             // As in Closing: a reorganisation has taken the mutual close away, and fees may have risen since.
             case Command.ForceClose close when facts.spend().isEmpty() && !lost && !isOurs(context) ->
                     UnilateralClose.forceClose(this, link, context, close.reason());
@@ -164,6 +159,19 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 : Optional.empty();
         return due.map(why -> UnilateralClose.forceClose(this, link, context, why))
                 .orElseGet(() -> new Enforcement(this, new DecisionDraft(link), context).giveUp().advance());
+    }
+
+    /** After a start the next block may be the last for our commitment, as in an open channel. */
+    private Decision payDebts(Link link, Context context) {
+        Optional<String> due = facts.spend().isEmpty() && !lost ? UnilateralClose.cannotWait(funded, link, context)
+                : Optional.empty();
+        if (due.isPresent() && !isOurs(context)) {
+            return UnilateralClose.forceClose(this, link, context, due.get());
+        }
+        DecisionDraft draft = new DecisionDraft(link);
+        Forwarding.repeatDebts(this, draft, context);
+        Holding.askOnChain(this, draft, context);
+        return new Enforcement(this, draft, context).advance();
     }
 
     /**
