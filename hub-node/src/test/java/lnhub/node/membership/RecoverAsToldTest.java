@@ -181,6 +181,30 @@ class RecoverAsToldTest {
         }
     }
 
+    /** The only backup is of the node's first day, before it had a channel: as good as empty, but it has an epoch. */
+    @Test
+    void andForABackupThatKnowsNoChannel() throws Exception {
+        Path b = Files.createDirectory(folder.resolve("b"));
+        Path freshA = Files.createDirectory(folder.resolve("a"));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(b, tables);
+            try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
+                statement.execute("DELETE FROM \"snapshot\"");
+            }
+            try (DatabaseEpoch running = DatabaseEpoch.open(freshA, tables, OlderDatabase.RECOVER, told::add)) {
+                new Processes(tables).start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
+                new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                add(new ChannelRef(Bytes32.fromHex("cd".repeat(32))), tables);
+
+                DatabaseEpoch.open(b, tables, OlderDatabase.RECOVER, told::add).close();
+                running.advance();
+
+                assertThat(Epoch.lost(tables)).as("channels that were opened since, and are closed").isEmpty();
+                assertThat(told).as("why the process that runs ends").isEmpty();
+            }
+        }
+    }
+
     /** Both machines are new and start together. The one that was not told to recover is no member yet. */
     @Test
     void aProcessThatStillStartsReadsNoChannelThatIsLostMeanwhile() throws Exception {
