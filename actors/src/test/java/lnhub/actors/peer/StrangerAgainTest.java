@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
@@ -22,13 +23,18 @@ import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A channel that is never funded costs nothing, and there are places for a thousand each day. Whoever connects with one
  * and then gives it up must not keep his place for good.
  */
 class StrangerAgainTest extends PeerFixture {
-    private final Connections all = new Connections(anybody -> false);
+    private static final ChannelRef UNFUNDED = new ChannelRef(Bytes32.fromHex("cd".repeat(32)));
+
+    private volatile boolean hasOpenChannel;
+    private final Connections all = new Connections(anybody -> hasOpenChannel);
 
     private record Visitor(ActorRef<ConnectionCommand> actor, BlockingQueue<Object> socket) {
         Object next() throws InterruptedException {
@@ -72,5 +78,33 @@ class StrangerAgainTest extends PeerFixture {
         newcomer.actor.tell(new ConnectionCommand.Route(CHANNEL_ID, CHANNEL));
         newcomer.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
         assertThat(newcomer.pings()).as("one place is enough for a stranger").isEqualTo(new Pong(1));
+    }
+
+    /** It costs nothing, and is kept for two weeks. */
+    @Test
+    void aChannelThatIsNeverFundedKeepsNobodyOutsideTheBoundForStrangersMemory() throws Exception {
+        Visitor former = comes(52, Map.of(CHANNEL_ID, CHANNEL, Bytes32.fromHex("ef".repeat(32)), UNFUNDED));
+        former.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
+        assertThat(former.pings()).isEqualTo(new Pong(1));
+
+        assertThat(((FakeSocket) all.to(TestStates.key(52)).orElseThrow()).strangerAgain).isTrue();
+    }
+
+    /** Else the same coins, in one channel after the other, would buy any number of such connections. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whoHasNoChannelMaySayAndLeaveUnreadWhatAStrangerMay(boolean hadOne) {
+        ChannelTraffic traffic = all.traffic(TestConnection.of(PEER, 1, true, 0));
+        hasOpenChannel = hadOne;
+        traffic.send(CHANNEL);
+        assertThat(traffic.isFull()).isFalse();
+        hasOpenChannel = false;
+        traffic.leaves(CHANNEL);
+
+        IntStream.range(0, 32).forEach(i -> traffic.send(UNFUNDED));
+
+        assertThat(List.of(traffic.isFull(), traffic.tooMuch(1 << 20).isPresent(),
+                IntStream.range(0, 100_000).anyMatch(i -> !traffic.mayPassOn())))
+                .as("read no further, hung up on for not reading, and for saying too much").containsOnly(true);
     }
 }
