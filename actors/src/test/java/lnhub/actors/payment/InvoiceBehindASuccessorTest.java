@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
 import java.time.Duration;
+import java.util.function.Function;
 import lnhub.protocol.channel.Command;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +90,37 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
     }
 
+    /** What is open and too old is shown as cancelled, which is final: the shop would ask no more. */
+    @Test
+    void oneThatWasPaidInItsLastSecondAtTheFormerHostIsNotShownAsExpired() {
+        add();
+        ActorRef<InvoiceCommand> former = entity;
+        clock.advance(invoice.expirySeconds() * 1000 - 1000);
+        entity = spawn();
+        assertThat(status()).isEqualTo(InvoiceStatus.OPEN);
+        former.tell(new InvoiceCommand.Receive(CHANNEL, delivery(invoice, 7, AMOUNT), HEIGHT));
+        assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
+        clock.advance(2000);
+
+        if (answerOf(entity, InvoiceCommand.Lookup::new) instanceof InvoiceAnswer.Found found) {
+            assertThat(found.view().status()).isEqualTo(InvoiceStatus.SETTLED);
+        }
+
+        entity = spawn();
+        assertThat(status()).isEqualTo(InvoiceStatus.SETTLED);
+    }
+
+    @Test
+    void aShopThatKeepsAskingForOneThatHasExpiredDoesNotFillTheJournal() {
+        add();
+        clock.advance(invoice.expirySeconds() * 1000);
+        for (int minute = 0; minute < 5; minute++) {
+            assertThat(poll()).isEqualTo(InvoiceStatus.OPEN);
+            clock.advance(MINUTE_MS);
+        }
+        assertThat(TestJournal.events(persistenceId())).isLessThanOrEqualTo(2);
+    }
+
     @Test
     void aShopThatKeepsSettlingWhatIsOpenDoesNotFillTheJournal() {
         addHoldInvoice();
@@ -122,12 +154,17 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         }
     }
 
-    /** {@code Unknown} when the host ends without one. */
     private InvoiceAnswer answerToSettle(ActorRef<InvoiceCommand> host) {
+        return answerOf(host, asker -> new InvoiceCommand.Settle(preimage, HEIGHT, asker));
+    }
+
+    /** {@code Unknown} when the host ends without one. */
+    private InvoiceAnswer answerOf(ActorRef<InvoiceCommand> host,
+            Function<ActorRef<InvoiceAnswer>, InvoiceCommand> question) {
         ActorRef<InvoiceAnswer> operator = answers.ref();
         kit.spawn(Behaviors.<InvoiceAnswer>setup(context -> {
             context.watchWith(host, new InvoiceAnswer.Unknown());
-            host.tell(new InvoiceCommand.Settle(preimage, HEIGHT, context.getSelf()));
+            host.tell(question.apply(context.getSelf()));
             return Behaviors.receiveMessage(answer -> {
                 operator.tell(answer);
                 return Behaviors.stopped();
