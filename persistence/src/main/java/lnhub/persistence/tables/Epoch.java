@@ -110,7 +110,8 @@ public final class Epoch {
             connection.setNetworkTimeout(Runnable::run, 0);
             boolean news = Sql.update(connection, known, prefix + "%") > 0;
             long now = current(connection);
-            if (news || now < seen) {
+            // A new folder cannot know what others have seen, though no channel is news. This holds only once.
+            if (news || now < seen || seen == 0 && now < YEARS) {
                 accept(connection, Math.max(now, seen));
             }
             return null;
