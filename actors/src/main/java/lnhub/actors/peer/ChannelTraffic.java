@@ -123,6 +123,7 @@ final class ChannelTraffic {
 
     /** @return whom to stop watching */
     Optional<ActorRef<ChannelCommand>> leaves(ChannelRef ref) {
+        stranger = true; // until it is asked again: that may have been its last open channel
         Counts counts = channels.remove(ref);
         if (counts == null) {
             return Optional.empty();

@@ -309,9 +309,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void leaves(ChannelRef ref) {
         traffic.leaves(ref).ifPresent(getContext()::unwatch);
-        if (routes.values().removeIf(ref::equals) && routes.isEmpty() && peer.incoming()) {
-            services.connections().strangerAgain(peer);
-        }
+        services.connections().channelEnded(peer, routes.values().removeIf(ref::equals) && routes.isEmpty());
         resumeIfRoom();
     }
 

@@ -112,12 +112,14 @@ public final class Connections {
         return true;
     }
 
-    /** Its last channel has ended. That may have cost it nothing: from now on it makes room as all strangers do. */
-    void strangerAgain(PeerConnection peer) {
-        synchronized (strangers) {
-            strangers.add(peer);
+    /** @param last then it makes room as all strangers do: its channel may have cost it nothing */
+    void channelEnded(PeerConnection peer, boolean last) {
+        if (last && peer.incoming()) {
+            synchronized (strangers) {
+                strangers.add(peer);
+            }
         }
-        peer.mayBeStrangerAgain();
+        peer.mayBeStrangerAgain(); // those that are left may never be funded
     }
 
     /**

@@ -40,7 +40,7 @@ public interface PeerConnection {
     /** So many bytes in all were looked at, and are kept until later or until the connection ends. */
     void keeps(long bytes);
 
-    /** The peer's last channel has ended: {@link Transport.Inbound#isStranger} is to be asked again. */
+    /** A channel of the peer's has ended: {@link Transport.Inbound#isStranger} is to be asked again. */
     default void mayBeStrangerAgain() {
     }
 
