@@ -145,6 +145,14 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     }
 
     private Effect<InvoiceEvent, InvoiceState> lookup(InvoiceState state, Lookup lookup) {
+        boolean expiredSince = state.invoice()
+                .filter(invoice -> !invoice.isExpired(sinceMs) && invoice.isExpired(clock.millis())).isPresent();
+        if (expiredSince && state.status() == InvoiceStatus.OPEN && !sureOfOpen) {
+            // It is shown as cancelled, which is final. If a former host has taken a payment, this write fails.
+            sureOfOpen = true;
+            return Effect().persist(new InvoiceAdded(state.invoice().get()))
+                    .thenRun(same -> lookup.replyTo().tell(answer(same)));
+        }
         return Effect().none().thenRun(same -> {
             lookup.replyTo().tell(answer(state));
             boolean old = Math.abs(clock.millis() - sinceMs) >= READ_AGAIN_MS;
