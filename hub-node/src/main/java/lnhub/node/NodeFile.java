@@ -56,6 +56,20 @@ public record NodeFile(PublicKey nodeId, InetSocketAddress lightning, InetSocket
         Files.deleteIfExists(dataFolder.resolve(NAME));
     }
 
+    /** That of another process that runs stays: a second start in its folder is refused. */
+    public static void deleteIfLeftBehind(Path dataFolder) throws IOException {
+        boolean inUse;
+        try {
+            inUse = read(dataFolder).flatMap(file -> ProcessHandle.of(file.pid()))
+                    .filter(process -> !process.equals(ProcessHandle.current())).isPresent();
+        } catch (IOException damaged) {
+            inUse = false; // a process that runs has written it in one piece
+        }
+        if (!inUse) {
+            delete(dataFolder);
+        }
+    }
+
     /** host:port, with an IPv6 address in brackets. */
     public static String text(InetSocketAddress address) {
         String host = address.getAddress().getHostAddress();

@@ -48,7 +48,7 @@ final class StartCommand implements Callable<Integer> {
         Config config = NodeConfig.read(file);
         Path folder = NodeConfig.of(config).dataFolder();
         Files.createDirectories(folder);
-        NodeFile.delete(folder);
+        NodeFile.deleteIfLeftBehind(folder);
         CompletableFuture<? extends RunningNode> started = nodes.start(config).toCompletableFuture();
         var exit = new CompletableFuture<Integer>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(started, exit), "stop"));

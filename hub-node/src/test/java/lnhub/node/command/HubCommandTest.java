@@ -105,6 +105,20 @@ class HubCommandTest {
     }
 
     @Test
+    void aStartThatIsRefusedLeavesTheFileOfAnotherProcessThatRuns() throws IOException {
+        Path data = Files.createDirectories(folder.resolve("data"));
+        RunningNode.Starter refused = config -> CompletableFuture.failedFuture(new IllegalStateException("in use"));
+        var address = new InetSocketAddress("127.0.0.1", 9735);
+        new NodeFile(ID, address, address, address, ProcessHandle.current().parent().orElseThrow().pid(), data).write();
+        assertThat(run(refused, "start", "--config", config(""))).isEqualTo(1);
+        assertThat(NodeFile.read(data)).isPresent();
+
+        new NodeFile(ID, address, address, address, Integer.MAX_VALUE, data).write();
+        assertThat(run(refused, "start", "--config", config(""))).isEqualTo(1);
+        assertThat(NodeFile.read(data)).as("that of a process that has died").isEmpty();
+    }
+
+    @Test
     void aNodeThatDiesOfAnErrorHasExitStatusOne() throws IOException {
         terminated.completeExceptionally(new IllegalStateException("the journal is gone"));
         assertThat(run(config -> CompletableFuture.completedFuture(new ShortLived()), "start", "--config", config("")))
