@@ -138,6 +138,24 @@ class UnrelayedAfterAReorganisationTest {
         assertThat(takenSat(hub)).as("when the peer can take it back").isEqualTo(HTLC_SAT);
     }
 
+    /** Ours pays enough by itself, and no block has passed over it when it is published. */
+    @ParameterizedTest
+    @CsvSource({"false, 3", "false, 4", "true, 3", "true, 4", "true, 5"})
+    void oursPaysForNoBlockThatCameBeforeIt(boolean highS, int blocksLeft) {
+        ChainEnd hub = chained.bob;
+        chained.payAndPart(1, HTLC_SAT * 1000, HEIGHT + blocksLeft);
+        closeInABlockThatGoes(hub, highS);
+        tellOverZmq(hub, highS);
+        hub.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        for (int block = 0; block < blocksLeft; block++) {
+            hub.tell(new Command.PayDebts());
+            chained.mine(1);
+        }
+
+        assertThat(takenSat(hub)).as("when the peer can take it back").isEqualTo(HTLC_SAT);
+        assertThat(chained.book.feesSat(hub.end.node)).as("in a calm mempool").isLessThan(HTLC_SAT / 1000);
+    }
+
     private void assertClaimedWithin(int blocks, boolean highS) {
         ChainEnd hub = chained.bob;
         closeInABlockThatGoes(hub, highS);
