@@ -145,26 +145,34 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         };
     }
 
+    private Decision newBlock(int height, Link link, Context context) {
+        return overdue(height, link, context).map(why -> UnilateralClose.forceClose(this, link, context, why))
+                .orElseGet(() -> new Enforcement(this, new DecisionDraft(link), context).giveUp().advance());
+    }
+
     /**
      * What a block had, no mempool need take: a signature of the peer's may have a high s. Where his commitment has
      * not come back after a reorganisation, HTLCs have the deadlines that they have in an open channel. That it was
      * seen in the mempool holds for some blocks only: nobody tells when it is gone, and ZMQ says so of what blocks had.
      * In the last blocks before a deadline there is no time to wait for it.
      */
-    private Decision newBlock(int height, Link link, Context context) {
+    private Optional<String> overdue(int height, Link link, Context context) {
         boolean mayCome = link.chain().spend().filter(seen -> height - seen.height() < FeePolicy.PATIENCE).isPresent()
                 && AnchorPlan.blocksLeft(funded.commitments(), height + 1) > 2 * FeePolicy.PATIENCE;
         boolean isGone = facts.spend().isEmpty() && !mayCome && !lost && funded.commitments().hasHtlcs();
-        Optional<String> due = isGone && !isOurs(context) ? UnilateralClose.overdue(funded, link, context, height)
-                : Optional.empty();
-        return due.map(why -> UnilateralClose.forceClose(this, link, context, why))
-                .orElseGet(() -> new Enforcement(this, new DecisionDraft(link), context).giveUp().advance());
+        return isGone && !isOurs(context) ? UnilateralClose.overdue(funded, link, context, height) : Optional.empty();
     }
 
-    /** After a start the next block may be the last for our commitment, as in an open channel. */
+    /**
+     * After a start the next block may be the last for our commitment, as in an open channel. Nor does ours wait for a
+     * block where the peer's was seen: that block would count as one that has passed over it.
+     */
     private Decision payDebts(Link link, Context context) {
         Optional<String> due = facts.spend().isEmpty() && !lost ? UnilateralClose.cannotWait(funded, link, context)
                 : Optional.empty();
+        if (due.isEmpty() && link.chain().spend().isPresent() && link.chainHeight().isPresent()) {
+            due = overdue(context.blockHeight(), link, context);
+        }
         if (due.isPresent() && !isOurs(context)) {
             return UnilateralClose.forceClose(this, link, context, due.get());
         }
