@@ -42,11 +42,19 @@ final class Tally extends EventSourcedBehavior<Tally.Add, Tally.Added, Tally.Tot
 
     private final LongConsumer deletedBefore;
     private final Runnable snapshotRead;
+    private final Runnable snapshotDue;
+    private final int step;
 
     private Tally(String id, LongConsumer deletedBefore, Runnable snapshotRead) {
+        this(id, deletedBefore, snapshotRead, () -> { }, 1);
+    }
+
+    private Tally(String id, LongConsumer deletedBefore, Runnable snapshotRead, Runnable snapshotDue, int step) {
         super(PersistenceId.ofUniqueId(id));
         this.deletedBefore = deletedBefore;
         this.snapshotRead = snapshotRead;
+        this.snapshotDue = snapshotDue;
+        this.step = step;
     }
 
     static Behavior<Add> create(String id, LongConsumer deletedBefore) {
@@ -56,6 +64,11 @@ final class Tally extends EventSourcedBehavior<Tally.Add, Tally.Added, Tally.Tot
     /** @param snapshotRead run when it has read its snapshot, and none of the events after it */
     static Behavior<Add> create(String id, Runnable snapshotRead) {
         return new Tally(id, upTo -> { }, snapshotRead);
+    }
+
+    /** One whose events are not those of others. @param snapshotDue run between an event's commit and its snapshot */
+    static Behavior<Add> doubling(String id, Runnable snapshotDue) {
+        return new Tally(id, upTo -> { }, () -> { }, snapshotDue, 2);
     }
 
     static ActorSystem<SpawnProtocol.Command> system(Config database) {
@@ -83,7 +96,7 @@ final class Tally extends EventSourcedBehavior<Tally.Add, Tally.Added, Tally.Tot
         return newCommandHandlerBuilder().forAnyState().onCommand(Add.class, (total, add) -> add.events() == 0
                 ? Effect().none().thenReply(add.replyTo(), state -> state)
                 : Effect().persist(LongStream.rangeClosed(1, add.events())
-                        .mapToObj(n -> new Added(total.count() + n, PADDING)).toList())
+                        .mapToObj(n -> new Added(step * (total.count() + n), PADDING)).toList())
                         .thenReply(add.replyTo(), state -> state)).build();
     }
 
@@ -103,6 +116,7 @@ final class Tally extends EventSourcedBehavior<Tally.Add, Tally.Added, Tally.Tot
         return new SnapshotAdapter<>() {
             @Override
             public Object toJournal(Total total) {
+                snapshotDue.run();
                 return total;
             }
 
