@@ -1,0 +1,2 @@
+-- A standby cannot take over from a file.
+SELECT 1;
