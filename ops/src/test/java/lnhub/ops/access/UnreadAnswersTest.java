@@ -1,6 +1,7 @@
 package lnhub.ops.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -18,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.lnrpc.SendCoinsRequest;
+import lnhub.ops.lnrpc.SendCoinsResponse;
 import lnhub.ops.lnrpc.SignMessageRequest;
 import lnhub.ops.lnrpc.SignMessageResponse;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +35,10 @@ import org.junit.jupiter.api.Timeout;
 class UnreadAnswersTest {
     private static final int ANSWER_BYTES = 1_000_000;
     private static final int ROOM_FOR = 5;
+    private static final long MOST = (ROOM_FOR + 1L) * ANSWER_BYTES;
 
+    private final UnreadAnswers answers = new UnreadAnswers(MOST, 2 * MOST);
+    private final AtomicInteger payments = new AtomicInteger();
     private Server server;
     private ManagedChannel channel;
 
@@ -43,10 +50,15 @@ class UnreadAnswersTest {
                 caller.onNext(SignMessageResponse.newBuilder().setSignature("x".repeat(ANSWER_BYTES)).build());
                 caller.onCompleted();
             }
+
+            @Override
+            public void sendCoins(SendCoinsRequest request, StreamObserver<SendCoinsResponse> caller) {
+                caller.onNext(SendCoinsResponse.newBuilder().setTxid("paid " + payments.incrementAndGet()).build());
+                caller.onCompleted();
+            }
         };
-        long most = (ROOM_FOR + 1L) * ANSWER_BYTES;
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(ServerInterceptors.intercept(service, new UnreadAnswers(most, 2 * most))).build().start();
+                .addService(ServerInterceptors.intercept(service, answers)).build().start();
         channel = NettyChannelBuilder.forAddress(server.getListenSockets().getFirst())
                 .flowControlWindow(1 << 16).usePlaintext().build();
     }
@@ -99,6 +111,20 @@ class UnreadAnswersTest {
             assertThat(reader.signMessage(SignMessageRequest.getDefaultInstance()).getSignature())
                     .hasSize(ANSWER_BYTES);
         }
+    }
+
+    @Test
+    void whoHasPaidIsToldSo() {
+        assertThat(LightningGrpc.newBlockingStub(channel).sendCoins(SendCoinsRequest.getDefaultInstance()).getTxid())
+                .isEqualTo("paid 1");
+    }
+
+    /** Told that he is refused, he would pay again. */
+    @Test
+    void whoHasPaidIsToldSoThoughOthersHaveTakenAllRoom() {
+        assertThat(answers.waits(InetAddress.ofLiteral("192.0.2.1"), MOST)).isTrue();
+        assertThat(answers.waits(InetAddress.ofLiteral("192.0.2.2"), MOST)).isTrue();
+        assertThatCode(this::whoHasPaidIsToldSo).as(() -> "payments made: " + payments).doesNotThrowAnyException();
     }
 
     @Test
