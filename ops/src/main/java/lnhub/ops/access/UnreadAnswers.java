@@ -11,6 +11,7 @@ import io.grpc.Status;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Answers that wait in memory until their clients read them: those of one address take only so much, and all together.
@@ -20,6 +21,7 @@ public final class UnreadAnswers implements ServerInterceptor {
     /** Several times the whole network, the largest answer that there is. */
     private static final long MAX_OF_ONE = 128L << 20;
     private static final long MAX = 2 * MAX_OF_ONE;
+    private static final Set<Permission> SPENDING = Permission.all("onchain:write offchain:write");
 
     private final long maxOfOne;
     private final long max;
@@ -55,6 +57,14 @@ public final class UnreadAnswers implements ServerInterceptor {
         all -= bytes;
     }
 
+    /**
+     * Whether its answer is sent whatever waits. It comes when the money is spent: who is refused then pays again. And
+     * who may make such calls can do worse than fill the memory.
+     */
+    public static boolean isOwed(String fullMethod) {
+        return CallPermissions.of(fullMethod).orElse(Set.of()).stream().anyMatch(SPENDING::contains);
+    }
+
     public static Status refusal() {
         return Status.RESOURCE_EXHAUSTED.withDescription("too many answers wait to be read: read them first");
     }
@@ -62,7 +72,8 @@ public final class UnreadAnswers implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
             ServerCallHandler<Q, A> next) {
-        if (!call.getMethodDescriptor().getType().serverSendsOneMessage()) {
+        if (!call.getMethodDescriptor().getType().serverSendsOneMessage()
+                || isOwed(call.getMethodDescriptor().getFullMethodName())) {
             return next.startCall(call, headers);
         }
         Answer<Q, A> answer = new Answer<>(call, AccessCheck.CLIENT.get());

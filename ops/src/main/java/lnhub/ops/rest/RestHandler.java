@@ -87,8 +87,10 @@ final class RestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                     + " takes several requests: call it over a web socket, or over gRPC").asRuntimeException();
         }
         Message message = question.message(request.content().toString(StandardCharsets.UTF_8));
+        // An answer that is owed waits beside no other.
+        UnreadAnswers room = UnreadAnswers.isOwed(question.method().getFullMethodName()) ? new UnreadAnswers() : unread;
         Exchange next = new Exchange(client, services.newCall(question.method(), CallOptions.DEFAULT),
-                !question.method().getType().serverSendsOneMessage(), unread, () -> exchange = Optional.empty());
+                !question.method().getType().serverSendsOneMessage(), room, () -> exchange = Optional.empty());
         exchange = Optional.of(next);
         next.start(message, headers(client, macaroons(request.headers())));
     }
