@@ -6,6 +6,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import org.junit.jupiter.api.Test;
@@ -128,6 +129,29 @@ class RestoredChannelTest {
         assertThat(chained.alice.end.state()).isInstanceOf(OnChain.class);
         chained.mine(1);
         assertThat(chained.alice.end.state()).isInstanceOf(Closed.class);
+    }
+
+    /**
+     * Nobody pays for the commitment that we had published before, and mempools drop it. The peer was away and has
+     * never seen it: lnd closes only for our numbers.
+     */
+    @ParameterizedTest
+    @CsvSource({"false, 1, 1", "true, 1, 0", "true, 300, 1"})
+    void thePeerIsAskedAgainWhenWhatWasSeenToCloseNeverComes(boolean seen, int blocks, int asked) {
+        ChainedPair chained = open(CommitmentFormat.ANCHORS, 1);
+        Live before = (Live) chained.alice.end.state();
+        chained.alice.end.tell(new Command.ForceClose("test"));
+        Bytes dropped = ((OnChain) chained.alice.end.state()).transaction().orElseThrow();
+        End alice = restore(chained);
+        if (seen) {
+            chained.alice.tell(new Command.OutputSpentUnconfirmed(before.funded().params().funding(), dropped));
+        }
+        chained.mine(blocks);
+        assertThat(alice.state()).isInstanceOf(DataLost.class);
+
+        alice.tell(new Command.Connected(TestNode.FEATURES));
+
+        assertThat(alice.sent(ChannelReestablish.class)).hasSize(asked);
     }
 
     /** A backup may be older than the close that both sides have agreed on. */
