@@ -11,6 +11,8 @@ import lnhub.protocol.wire.ErrorMessage;
  * the request when it hears of our old numbers.
  */
 public record DataLost(Funded funded, String reason) implements Live {
+    /** A day of blocks. */
+    private static final int CLOSES_WITHIN = 144;
 
     @Override
     public Live with(Funded funded) {
@@ -26,7 +28,7 @@ public record DataLost(Funded funded, String reason) implements Live {
     public Decision decide(Command command, Link link, Context context) {
         return switch (command) {
             // It has closed. Core Lightning would answer with an error, and part from us with all other channels.
-            case Command.Connected connected when link.chain().spend().isPresent() -> Decision.none(link);
+            case Command.Connected connected when isClosing(link, context) -> Decision.none(link);
             case Command.Connected connected -> {
                 DecisionDraft draft = new DecisionDraft(link.connected(Link.Phase.SYNCING, connected.features()));
                 if (!link.patience().isRebuffed(context.nowMs())) {
@@ -50,9 +52,14 @@ public record DataLost(Funded funded, String reason) implements Live {
         };
     }
 
+    /** Nobody tells when mempools drop a close, and it may be ours, which the peer has never seen. */
+    private static boolean isClosing(Link link, Context context) {
+        return link.chain().spend().filter(seen -> context.blockHeight() - seen.height() < CLOSES_WITHIN).isPresent();
+    }
+
     private Decision askAgain(Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        if (link.phase() != Link.Phase.DOWN && link.chain().spend().isEmpty()
+        if (link.phase() != Link.Phase.DOWN && !isClosing(link, context)
                 && !link.patience().isRebuffed(context.nowMs())) {
             // A peer that was told nothing since it connected may need both.
             link.patience().rebuff().ifPresent(before -> draft.effect(
