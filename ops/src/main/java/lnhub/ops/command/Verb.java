@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.HexFormat;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import lnhub.ops.json.MessageJson;
 import lnhub.ops.lnrpc.ChannelPoint;
@@ -71,7 +72,8 @@ abstract class Verb extends LocalVerb {
     private static boolean isBroken(Status status) {
         return status.getCode() == Status.Code.INTERNAL || status.getCode() == Status.Code.UNKNOWN
                 || status.getCode() == Status.Code.UNAVAILABLE
-                        && String.valueOf(status.getDescription()).startsWith("HTTP status code");
+                        && Stream.of("HTTP status code", "upstream ") // the second is Envoy's
+                                .anyMatch(String.valueOf(status.getDescription())::startsWith);
     }
 
     /** Nobody here cancels a call. A node that is stopped does, and what it has begun goes on. */
