@@ -9,7 +9,7 @@ import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
 
 /**
- * HTLCs that want coins and that the peer can take in a block or two. One that a transaction leaves out, so that the
+ * HTLCs that the peer can take in a block or two, on either commitment. One that a transaction leaves out, so that the
  * most valuable can pay more, has no time to be taken later, nor to take its steps from the estimate again.
  *
  * @param leastPerKw what they offer from the beginning
@@ -18,7 +18,8 @@ record LastBlocks(Set<OutPoint> outputs, long leastPerKw) {
     static final LastBlocks NONE = new LastBlocks(Set.of(), 0);
 
     static LastBlocks of(List<Claim> open, int nextHeight) {
-        return new LastBlocks(open.stream().filter(claim -> claim.secondStage().isPresent()
+        return new LastBlocks(open.stream().filter(claim ->
+                        (claim.secondStage().isPresent() || claim.kind() == Claim.Kind.HTLC_PREIMAGE)
                         && !claim.isContested(nextHeight) && claim.isContested(nextHeight + ClaimBatch.LAST_BLOCKS))
                 .map(Claim::outPoint).collect(Collectors.toSet()), 0);
     }
