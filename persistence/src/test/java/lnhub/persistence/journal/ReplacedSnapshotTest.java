@@ -62,6 +62,39 @@ class ReplacedSnapshotTest {
         }
     }
 
+    /** The successor ends before its own snapshot. The sleeper's is dated when it wakes up, so after the event. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void norWhereTheSuccessorHasLeftThatSnapshotOut(boolean wakesUp) throws Exception {
+        TestDatabase database = TestDatabase.fresh(Dialect.POSTGRESQL, folder);
+        ActorSystem<SpawnProtocol.Command> first = Tally.system(database.config(),
+                new LatestDatabase(_ -> true, _ -> !frozen.isDone()));
+        ActorSystem<SpawnProtocol.Command> second = Tally.system(database.config());
+        try (HikariDataSource tables = database.dataSource()) {
+            Schema.migrate(tables);
+            ActorRef<Tally.Add> sleeper = Tallies.spawn(first, Tally.doubling("channel", this::freeze));
+            Tallies.add(first, sleeper, KNOWN).join();
+            CompletableFuture<Tally.Total> late = Tallies.add(first, sleeper, 1);
+            frozen.get(1, TimeUnit.MINUTES);
+            loseLastEvent(tables);
+            ActorRef<Tally.Add> successor = Tallies.spawn(second, Tally.dying("channel"));
+            Tallies.add(second, successor, 1);
+            Tallies.ended(second, successor).join();
+            Tally.Total latest = new Tally.Total(KNOWN + 1, 2 * Tally.sum(KNOWN) + KNOWN + 1);
+
+            if (wakesUp) {
+                woken.complete(null);
+                late.join();
+            }
+
+            assertThat(Tallies.add(second, Tallies.spawn(second, "channel"), 0).join()).isEqualTo(latest);
+        } finally {
+            woken.complete(null);
+            Tally.stop(first);
+            Tally.stop(second);
+        }
+    }
+
     private void freeze() {
         frozen.complete(null);
         woken.join();

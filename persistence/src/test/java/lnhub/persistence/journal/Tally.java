@@ -2,6 +2,7 @@ package lnhub.persistence.journal;
 
 import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
+import akka.actor.setup.Setup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -71,14 +72,25 @@ final class Tally extends EventSourcedBehavior<Tally.Add, Tally.Added, Tally.Tot
         return new Tally(id, upTo -> { }, () -> { }, snapshotDue, 2);
     }
 
-    static ActorSystem<SpawnProtocol.Command> system(Config database) {
+    /** One that ends between an event's commit and its snapshot. */
+    static Behavior<Add> dying(String id) {
+        return new Tally(id, upTo -> { }, () -> { }, () -> {
+            throw new IllegalStateException("killed before its snapshot");
+        }, 1);
+    }
+
+    static ActorSystem<SpawnProtocol.Command> system(Config database, Setup... more) {
         KryoRegistry registry = KryoRegistry.builder().with(Registrations::protocol)
                 .register(9_000, Added.class, 1).register(9_001, Total.class, 1).build();
         // A busy machine takes longer than Akka's 5 seconds to load the first classes.
         Config config = database.withFallback(ConfigFactory.parseString("akka.logger-startup-timeout = 1 minute"))
                 .withFallback(ConfigFactory.load());
-        return ActorSystem.create(SpawnProtocol.create(), "tally", ActorSystemSetup.create(
-                BootstrapSetup.create(config), AkkaKryoSerializer.setup(registry)));
+        ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(config),
+                AkkaKryoSerializer.setup(registry));
+        for (Setup next : more) {
+            setup = setup.withSetup(next);
+        }
+        return ActorSystem.create(SpawnProtocol.create(), "tally", setup);
     }
 
     static void stop(ActorSystem<?> system) {
