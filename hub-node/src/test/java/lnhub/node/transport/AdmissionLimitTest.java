@@ -7,6 +7,8 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AdmissionLimitTest {
     /** Whoever had to give way. */
@@ -83,5 +85,32 @@ class AdmissionLimitTest {
             }
             assertThat(ended).as(proxy).isEmpty();
         }
+    }
+
+    /** A /48 is had for nothing, and is 65,536 addresses with one handshake each. */
+    @ParameterizedTest
+    @ValueSource(strings = {"2001:db8:0:0::%x", "2001:db8:0:%x::1"})
+    void aStrangerDoesNotTakeThePlacesOfThoseWhoComeThroughAProxy(String addresses) throws Exception {
+        TransportSettings settings = TransportSettings.DEFAULT;
+        AdmissionLimit limit = new AdmissionLimit(settings.maxUnauthenticated(),
+                settings.maxUnauthenticatedPerAddress());
+        for (int i = 0; i < settings.maxUnauthenticated(); i++) {
+            admit(limit, "stranger", addresses.formatted(i));
+        }
+        for (int i = 0; i < 200; i++) {
+            admit(limit, "peer", "127.0.0.1");
+        }
+        assertThat(ended.stream().filter("peer"::equals).count()).as("peers that gave way").isZero();
+    }
+
+    @Test
+    void proxiesThatHaveMostOfThePlacesGiveWay() throws Exception {
+        AdmissionLimit limit = new AdmissionLimit(4, 1);
+        admit(limit, "far", "192.0.2.1");
+        admit(limit, "first", "10.0.0.1");
+        admit(limit, "second", "10.0.0.2");
+        admit(limit, "third", "10.0.0.3");
+        admit(limit, "another", "192.0.2.2");
+        assertThat(ended).containsExactly("first");
     }
 }
