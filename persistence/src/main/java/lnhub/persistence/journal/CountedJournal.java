@@ -28,10 +28,8 @@ import scala.jdk.javaapi.FutureConverters;
 import scala.runtime.BoxedUnit;
 import scala.util.Failure;
 import scala.util.Try;
-import slick.dbio.DBIOAction;
 import slick.jdbc.JdbcBackend;
 import slick.jdbc.JdbcProfile;
-import slick.jdbc.SimpleJdbcAction;
 
 /**
  * The journal's way to the database, which counts what this process writes, and how long that takes.
@@ -152,16 +150,7 @@ public final class CountedJournal extends DefaultJournalDao {
     @Override
     public Future<Object> highestSequenceNr(String id, long from) {
         Future<Object> highest = super.highestSequenceNr(id, from);
-        return latest.isEmpty() ? highest : highest.flatMap(number -> ifLatest(latest.get(), number), threads);
-    }
-
-    /** Java does not know Scala's variance. */
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private Future<Object> ifLatest(LatestDatabase database, Object answer) {
-        return db().run((DBIOAction) new SimpleJdbcAction<Object>(session -> {
-            database.require(session.connection());
-            return answer;
-        }));
+        return latest.isEmpty() ? highest : highest.flatMap(number -> latest.get().ifLatest(db(), number), threads);
     }
 
     /**

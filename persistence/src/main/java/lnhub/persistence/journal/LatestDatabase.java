@@ -3,6 +3,10 @@ package lnhub.persistence.journal;
 import akka.actor.setup.Setup;
 import java.sql.Connection;
 import java.sql.SQLException;
+import scala.concurrent.Future;
+import slick.dbio.DBIOAction;
+import slick.jdbc.JdbcBackend;
+import slick.jdbc.SimpleJdbcAction;
 
 /**
  * Given to an actor system: its entities are read from no database but the one that the process has worked with, and
@@ -13,7 +17,7 @@ public final class LatestDatabase extends Setup {
     private final Check isLatest;
     private final Check listsProcess;
 
-    /** Asked for each entity that is read, once it is known up to which event. */
+    /** Asked for each entity that is read, once it is known up to which event, and for each snapshot. */
     public interface Check {
         boolean holds(Connection connection) throws SQLException;
     }
@@ -23,7 +27,16 @@ public final class LatestDatabase extends Setup {
         this.listsProcess = listsProcess;
     }
 
-    void require(Connection connection) {
+    /** Java does not know Scala's variance. */
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    Future<Object> ifLatest(JdbcBackend.DatabaseDef database, Object answer) {
+        return database.run((DBIOAction) new SimpleJdbcAction<Object>(session -> {
+            require(session.connection());
+            return answer;
+        }));
+    }
+
+    private void require(Connection connection) {
         try {
             if (!isLatest.holds(connection)) {
                 throw new IllegalStateException("nothing is read from a database that is an older one");

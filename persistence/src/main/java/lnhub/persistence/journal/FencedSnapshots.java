@@ -1,0 +1,39 @@
+package lnhub.persistence.journal;
+
+import akka.persistence.SnapshotMetadata;
+import akka.persistence.jdbc.config.SnapshotConfig;
+import akka.persistence.jdbc.snapshot.dao.DefaultSnapshotDao;
+import akka.serialization.Serialization;
+import akka.stream.Materializer;
+import java.util.Optional;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.Future;
+import scala.runtime.BoxedUnit;
+import slick.jdbc.JdbcBackend;
+import slick.jdbc.JdbcProfile;
+
+/** The snapshots' way to the database, on which none comes from a replaced process. {@code journal.conf} names it. */
+public final class FencedSnapshots extends DefaultSnapshotDao {
+    private final JdbcBackend.DatabaseDef database;
+    private final ExecutionContext threads;
+    private final Optional<LatestDatabase> latest;
+
+    /** Called by the plugin. */
+    public FencedSnapshots(JdbcBackend.DatabaseDef database, JdbcProfile profile, SnapshotConfig config,
+            Serialization serialization, ExecutionContext threads, Materializer streams) {
+        super(database, profile, config, serialization, threads, streams);
+        this.database = database;
+        this.threads = threads;
+        this.latest = serialization.system().settings().setup().get(LatestDatabase.class);
+    }
+
+    /**
+     * A snapshot is dated just before this. Whoever was frozen until then is not listed any more; of one that freezes
+     * later the database sees that its snapshot is older than the successor's event.
+     */
+    @Override
+    public Future<BoxedUnit> save(SnapshotMetadata metadata, Object snapshot) {
+        return latest.isEmpty() ? super.save(metadata, snapshot)
+                : latest.get().ifLatest(database, metadata).flatMap(_ -> super.save(metadata, snapshot), threads);
+    }
+}
