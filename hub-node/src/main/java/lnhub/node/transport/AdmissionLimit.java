@@ -20,6 +20,7 @@ final class AdmissionLimit {
     /** The oldest first, and among addresses with equally many the one that has been here for longest. */
     private final Map<Bytes, SequencedSet<Admission>> byAddress = new LinkedHashMap<>();
     private int admitted;
+    private int admittedNearby;
 
     AdmissionLimit(int total, int perAddress) {
         this.total = total;
@@ -29,10 +30,12 @@ final class AdmissionLimit {
     /** One stranger's place, to be given back exactly when the handshake is over, however it ended. */
     final class Admission {
         private final Bytes address;
+        private final boolean nearby;
         private final Runnable giveWay;
 
-        private Admission(Bytes address, Runnable giveWay) {
+        private Admission(Bytes address, boolean nearby, Runnable giveWay) {
             this.address = address;
+            this.nearby = nearby;
             this.giveWay = giveWay;
         }
 
@@ -42,6 +45,7 @@ final class AdmissionLimit {
                 SequencedSet<Admission> here = byAddress.get(address);
                 if (here != null && here.remove(this)) {
                     admitted--;
+                    admittedNearby -= nearby ? 1 : 0;
                     if (here.isEmpty()) {
                         byAddress.remove(address);
                     }
@@ -52,20 +56,20 @@ final class AdmissionLimit {
 
     /** @param giveWay ends the handshake, when another one needs its place */
     Admission admit(InetAddress remote, Runnable giveWay) {
-        Admission admission = new Admission(network(remote), giveWay);
+        Admission admission = new Admission(network(remote), isNearby(remote), giveWay);
         Admission oldest = null;
         synchronized (this) {
             SequencedSet<Admission> here = byAddress.get(admission.address);
-            if (here != null && here.size() >= limit(remote)) {
+            if (here != null && here.size() >= limit(admission)) {
                 oldest = here.getFirst();
             } else if (admitted >= total) {
-                oldest = byAddress.values().stream().max(Comparator.comparingInt(SequencedSet::size)).orElseThrow()
-                        .getFirst();
+                oldest = oldestOfTheGreediest();
             }
             if (oldest != null) {
                 oldest.release();
             }
             admitted++;
+            admittedNearby += admission.nearby ? 1 : 0;
             byAddress.computeIfAbsent(admission.address, _ -> new LinkedHashSet<>()).add(admission);
         }
         if (oldest != null) {
@@ -74,12 +78,22 @@ final class AdmissionLimit {
         return admission;
     }
 
+    /** Those from nearby keep half of the places: beside a stranger's thousands of addresses theirs has always most. */
+    private Admission oldestOfTheGreediest() {
+        boolean nearby = admittedNearby > total / 2;
+        return byAddress.values().stream().filter(here -> here.getFirst().nearby == nearby)
+                .max(Comparator.comparingInt(SequencedSet::size)).orElseThrow().getFirst();
+    }
+
     /**
      * From nearby come Tor and load balancers, which speak for many: after a restart all their peers are back at once.
      */
-    private int limit(InetAddress remote) {
-        boolean nearby = remote.isLoopbackAddress() || remote.isSiteLocalAddress() || isPrivate(remote.getAddress());
-        return nearby ? Math.max(perAddress, total / 2) : perAddress;
+    private int limit(Admission admission) {
+        return admission.nearby ? Math.max(perAddress, total / 2) : perAddress;
+    }
+
+    private static boolean isNearby(InetAddress remote) {
+        return remote.isLoopbackAddress() || remote.isSiteLocalAddress() || isPrivate(remote.getAddress());
     }
 
     /** Those that Java does not take for local: fc00::/7 (RFC 4193) and 100.64.0.0/10 (RFC 6598). */
