@@ -6,6 +6,7 @@ import akka.persistence.jdbc.snapshot.dao.DefaultSnapshotDao;
 import akka.serialization.Serialization;
 import akka.stream.Materializer;
 import java.util.Optional;
+import java.util.function.Supplier;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.runtime.BoxedUnit;
@@ -33,7 +34,17 @@ public final class FencedSnapshots extends DefaultSnapshotDao {
      */
     @Override
     public Future<BoxedUnit> save(SnapshotMetadata metadata, Object snapshot) {
-        return latest.isEmpty() ? super.save(metadata, snapshot)
-                : latest.get().ifLatest(database, metadata).flatMap(_ -> super.save(metadata, snapshot), threads);
+        return ifLatest(() -> super.save(metadata, snapshot));
+    }
+
+    /** Akka deletes the number of a snapshot that was refused. That may be the successor's. */
+    @Override
+    public Future<BoxedUnit> delete(String id, long number) {
+        return ifLatest(() -> super.delete(id, number));
+    }
+
+    private Future<BoxedUnit> ifLatest(Supplier<Future<BoxedUnit>> write) {
+        return latest.isEmpty() ? write.get()
+                : latest.get().ifLatest(database, write).flatMap(_ -> write.get(), threads);
     }
 }
