@@ -154,6 +154,28 @@ class RestoredChannelTest {
         assertThat(alice.sent(ChannelReestablish.class)).hasSize(asked);
     }
 
+    /** The peer is back within the day, and its connection lasts for months. */
+    @ParameterizedTest
+    @CsvSource({"false, 300, 1", "true, 1, 0", "true, 300, 1"})
+    void thePeerIsAskedAlsoOverAConnectionThatBeganWhileACloseWasAwaited(boolean seen, int blocks, int asked) {
+        ChainedPair chained = open(CommitmentFormat.ANCHORS, 1);
+        Live before = (Live) chained.alice.end.state();
+        chained.alice.end.tell(new Command.ForceClose("test"));
+        Bytes dropped = ((OnChain) chained.alice.end.state()).transaction().orElseThrow();
+        End alice = restore(chained);
+        if (seen) {
+            chained.alice.tell(new Command.OutputSpentUnconfirmed(before.funded().params().funding(), dropped));
+        }
+        alice.tell(new Command.Connected(TestNode.FEATURES));
+        chained.mine(blocks);
+
+        alice.tell(new Command.PayDebts());
+        alice.tell(new Command.PayDebts());
+
+        assertThat(alice.state()).isInstanceOf(DataLost.class);
+        assertThat(alice.sent(ChannelReestablish.class)).hasSize(asked);
+    }
+
     /** A backup may be older than the close that both sides have agreed on. */
     @ParameterizedTest
     @EnumSource
