@@ -17,6 +17,7 @@ import lnhub.actors.NodeApi.Refused.Code;
 import lnhub.actors.TransactionApi;
 import lnhub.actors.TransactionApi.RaiseFee;
 import lnhub.actors.WalletApi;
+import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Unmined;
 import lnhub.actors.chain.Unspent;
@@ -104,6 +105,16 @@ class TransactionCallsTest {
         assertRefused(transactions.publish(RAW, ""), Code.FAILED_PRECONDITION, "bad-txns");
         assertThatThrownBy(() -> transactions.publish(Bytes.fromHex("0200"), "")).isInstanceOf(Refused.class)
                 .hasMessageContaining("the transaction: ");
+    }
+
+    /** Who is refused funds another PSBT, which the wallet pays from other coins. */
+    @Test
+    void whatBitcoindHasTakenWithoutAnAnswerIsNotCalledRefused() {
+        hub.chain.judged = CompletableFuture.failedFuture(
+                new ChainException(ChainException.Kind.UNREACHABLE, "no answer in time"));
+        CompletionStage<Void> answer = transactions.publish(RAW, "");
+        assertThat(hub.chain.published).containsExactly(RAW);
+        assertRefused(answer, Code.DEADLINE_EXCEEDED, "publish the same transaction again");
     }
 
     private static RaiseFee raise(OutPoint coin, int feerate, long mostSat) {
