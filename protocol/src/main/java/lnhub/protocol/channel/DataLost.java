@@ -28,7 +28,8 @@ public record DataLost(Funded funded, String reason) implements Live {
     public Decision decide(Command command, Link link, Context context) {
         return switch (command) {
             // It has closed. Core Lightning would answer with an error, and part from us with all other channels.
-            case Command.Connected connected when isClosing(link, context) -> Decision.none(link);
+            case Command.Connected connected when isClosing(link, context) ->
+                    Decision.none(link.connected(Link.Phase.DOWN, connected.features()));
             case Command.Connected connected -> {
                 DecisionDraft draft = new DecisionDraft(link.connected(Link.Phase.SYNCING, connected.features()));
                 if (!link.patience().isRebuffed(context.nowMs())) {
@@ -59,11 +60,15 @@ public record DataLost(Funded funded, String reason) implements Live {
 
     private Decision askAgain(Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        if (link.phase() != Link.Phase.DOWN && !isClosing(link, context)
+        if ((link.phase() != Link.Phase.DOWN || link.isSilent()) && !isClosing(link, context)
                 && !link.patience().isRebuffed(context.nowMs())) {
             // A peer that was told nothing since it connected may need both.
-            link.patience().rebuff().ifPresent(before -> draft.effect(
-                    new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer()))));
+            if (link.isSilent() || link.patience().rebuff().isPresent()) {
+                draft.effect(new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())));
+            }
+            if (link.isSilent()) {
+                draft.link(link.connected(Link.Phase.SYNCING, link.features().orElseThrow()));
+            }
             draft.effect(new Effect.Send(request()));
         }
         draft.effect(Live.watch(funded));
