@@ -17,7 +17,7 @@ public interface TransactionApi {
 
     /**
      * Hands a signed transaction to the network. Refuses with FAILED_PRECONDITION, and the reason, when that does not
-     * take it.
+     * take it; with DEADLINE_EXCEEDED when it is not known whether it has.
      *
      * @param label shown beside it, if it is one of the wallet; may be empty
      */
