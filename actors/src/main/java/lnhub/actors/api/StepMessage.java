@@ -21,7 +21,9 @@ sealed interface StepMessage {
         static final Answer DONE = new Answer("", "");
         static final Answer UNKNOWN = new Answer(Refused.Code.NOT_FOUND.name(),
                 "no channel with this pending_chan_id waits for its funding");
-        static final Answer SILENCE = new Answer(Refused.Code.UNAVAILABLE.name(),
-                "a process of the node does not answer");
+        /** The step may still be taken, and the last one publishes. */
+        static final Answer SILENCE = new Answer(Refused.Code.DEADLINE_EXCEEDED.name(),
+                "a process of the node does not answer, and may still take this step: look at pendingchannels before"
+                        + " you fund another channel");
     }
 }
