@@ -13,6 +13,7 @@ import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Subscription;
 import lnhub.actors.NodeApi.Updates;
 import lnhub.actors.StageFailure;
+import lnhub.ops.access.OwnRefusal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,8 +65,8 @@ final class Answers {
     static StatusRuntimeException status(Throwable failure) {
         Throwable cause = StageFailure.cause(failure);
         return switch (cause) {
-            case Refused refused -> Status.fromCode(Status.Code.valueOf(refused.code().name()))
-                    .withDescription(refused.getMessage()).asRuntimeException();
+            case Refused refused -> OwnRefusal.of(Status.fromCode(Status.Code.valueOf(refused.code().name()))
+                    .withDescription(refused.getMessage()));
             case StatusRuntimeException status -> status;
             default -> {
                 LOG.error("A call of the API failed", cause);

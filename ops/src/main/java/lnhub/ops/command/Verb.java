@@ -7,8 +7,8 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.HexFormat;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import lnhub.ops.access.OwnRefusal;
 import lnhub.ops.json.MessageJson;
 import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.ops.lnrpc.OutPoint;
@@ -34,7 +34,7 @@ abstract class Verb extends LocalVerb {
         try (NodeClient node = asked.connect(spec())) {
             return ask(node);
         } catch (StatusRuntimeException e) {
-            progress(explain(e.getStatus()));
+            progress(explain(e));
             return ExitCode.SOFTWARE;
         }
     }
@@ -44,7 +44,8 @@ abstract class Verb extends LocalVerb {
         return "look before you repeat it";
     }
 
-    private String explain(Status status) {
+    private String explain(StatusRuntimeException failure) {
+        Status status = failure.getStatus();
         String rpcServer = asked.server();
         if (status.getCode() == Status.Code.UNAVAILABLE && status.getCause() instanceof SSLException) {
             return "what answers at " + rpcServer + " does not have the certificate " + asked.certificate()
@@ -64,16 +65,15 @@ abstract class Verb extends LocalVerb {
                 + " (" + status.getCode() + ")";
         // With that code the node says that it may yet do what was asked for, and what to do about it.
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED ? "the outcome is not known: " + why
-                : isBroken(status) ? "the outcome is not known: " + why + "; " + beforeRepeating()
+                : isBroken(failure) ? "the outcome is not known: " + why + "; " + beforeRepeating()
                 : "the node refused: " + why;
     }
 
     /** Something has failed on the way, in the node or in a proxy before it, at a point that nobody tells. */
-    private static boolean isBroken(Status status) {
-        return status.getCode() == Status.Code.INTERNAL || status.getCode() == Status.Code.UNKNOWN
-                || status.getCode() == Status.Code.UNAVAILABLE
-                        && Stream.of("HTTP status code", "upstream ") // the second is Envoy's
-                                .anyMatch(String.valueOf(status.getDescription())::startsWith);
+    private static boolean isBroken(StatusRuntimeException failure) {
+        Status.Code code = failure.getStatus().getCode();
+        return code == Status.Code.INTERNAL || code == Status.Code.UNKNOWN
+                || code == Status.Code.UNAVAILABLE && !OwnRefusal.is(failure);
     }
 
     /** Nobody here cancels a call. A node that is stopped does, and what it has begun goes on. */
