@@ -123,13 +123,13 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), FeePolicy.HIGHEST_PER_KW);
     }
 
-    /** What a first transaction with so many coins pays. */
+    /** What a first transaction with so many coins pays. A penalty races in its last blocks already. */
     long rate(int coins, Bytes script, Context context) {
         long highest = highest(coins, script, context);
         long rate = Math.max(Math.min(leastPerKw, highest),
                 FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), highest));
-        double racedSat = claims.stream().filter(claim -> claim.isRacedFor(context.blockHeight() + 1))
-                .mapToLong(Claim::amountSat).sum();
+        double racedSat = claims.stream().filter(claim -> claim.isRacedFor(context.blockHeight() + 1
+                + (claim.kind() == Claim.Kind.PENALTY_DELAYED ? LAST_BLOCKS : 0))).mapToLong(Claim::amountSat).sum();
         return FeePolicy.racingPerKw(rate, (long) (highest * (racedSat / Math.max(1, sumSat()))));
     }
 
