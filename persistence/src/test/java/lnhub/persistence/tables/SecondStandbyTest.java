@@ -22,8 +22,12 @@ class SecondStandbyTest {
     }
 
     private static List<String> warnings(String names, String user) throws IOException, SQLException {
+        return warnings(names, user, "on");
+    }
+
+    private static List<String> warnings(String names, String user, String commit) throws IOException, SQLException {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.builder().setServerConfig("fsync", "on")
-                .setServerConfig("synchronous_commit", "on").setServerConfig("full_page_writes", "on").start();
+                .setServerConfig("synchronous_commit", commit).setServerConfig("full_page_writes", "on").start();
                 Connection admin = postgres.getPostgresDatabase().getConnection();
                 Statement statement = admin.createStatement()) {
             statement.execute("CREATE ROLE hub LOGIN");
@@ -59,5 +63,12 @@ class SecondStandbyTest {
     @CsvSource(delimiter = '|', value = {"2 (a, b)", "FIRST 2 (a, b)", "any 2 (a, b)"})
     void whereEachCommitWaitsForBothNothingIsSaid(String names) throws IOException, SQLException {
         assertThat(warnings(names, "hub")).isEmpty();
+    }
+
+    /** With remote_write a standby answers before it has flushed: a loss of power that hits both takes the commit. */
+    @ParameterizedTest
+    @CsvSource({"remote_apply, 0", "remote_write, 1"})
+    void oneThatAnswersBeforeItsDiskHasTheCommitIsWarnedOf(String commit, int count) throws IOException, SQLException {
+        assertThat(warnings("2 (a, b)", "hub", commit)).hasSize(count);
     }
 }
