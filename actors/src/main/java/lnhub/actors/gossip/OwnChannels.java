@@ -55,6 +55,7 @@ final class OwnChannels {
      */
     void local(LocalChannelUpdate now, boolean maySpeak) {
         if (maySpeak) {
+            early.remove(now.shortChannelId());
             local(now);
         } else {
             early.put(now.shortChannelId(), now);
