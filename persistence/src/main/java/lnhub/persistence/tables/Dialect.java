@@ -83,7 +83,7 @@ public enum Dialect {
                 OR (SELECT COUNT(*) FROM pg_stat_replication) > COALESCE(CAST(
                     SUBSTRING(current_setting('synchronous_standby_names') FROM '([0-9]+) *[(]') AS INTEGER), 1)
                 OR current_setting('synchronous_standby_names') = ''
-                OR current_setting('synchronous_commit') IN ('off', 'local')
+                OR current_setting('synchronous_commit') IN ('off', 'local', 'remote_write')
                 """;
 
         @Override
@@ -146,7 +146,8 @@ public enum Dialect {
             }
             if (!Sql.query(connection, LATE_STANDBY, row -> true).isEmpty()) {
                 warnings.add("PostgreSQL has a standby that may lack the latest commits: if it takes over, a channel's "
-                        + "balance can be lost. Wait for it (synchronous_standby_names), or never let it take over.");
+                        + "balance can be lost. Wait for it (synchronous_standby_names, synchronous_commit = on), or "
+                        + "never let it take over.");
             }
             return warnings;
         }
