@@ -131,6 +131,7 @@ public final class CoinTurns {
     private final Map<Bytes32, Lack> lacks = new HashMap<>();
     /** The height at which the latest trial of a claim that gives way begins, for whomever. */
     private final Map<Bytes32, Integer> trials = new HashMap<>();
+    private final SpareCoins spare = new SpareCoins();
     private int askedAt;
 
     static Need need(ClaimBatch wanted, OnChain state, Hearsay chain, Context context) {
@@ -172,6 +173,9 @@ public final class CoinTurns {
     public synchronized Turn turnOf(Effect.ReserveCoins request, int height) {
         if (height != askedAt) {
             forgetLacks(height);
+        }
+        if (!spare.sufficeFor(request, height)) {
+            return Turn.WAIT;
         }
         trials.values().removeIf(from -> height - from >= TRIALS_APART);
         Function<Bytes32, Integer> nextTrial = purpose ->
