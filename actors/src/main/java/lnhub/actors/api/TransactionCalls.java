@@ -307,7 +307,8 @@ final class TransactionCalls implements TransactionApi {
                         Refusals.precondition("it would cost more than " + mostSat + " sat, or leave nothing of the"
                                 + " coin: choose a lower fee rate, or allow more (budget)"));
         return services.chain().wallet().signFeeInputs(child, Optional.of(parent.raw())).thenCompose(signed ->
-                services.chain().blocks().publishPackage(List.of(parent.raw(), signed)).thenApply(answer -> {
+                WalletCalls.certain("", "look for the child " + ChainTransaction.parse(signed).txid().reversed(),
+                        services.chain().blocks().publishPackage(List.of(parent.raw(), signed))).thenApply(answer -> {
                     requireTaken(answer);
                     return ChainTransaction.parse(signed).txid();
                 }));

@@ -117,6 +117,13 @@ class TransactionCallsTest {
         assertRefused(answer, Code.DEADLINE_EXCEEDED, "publish the same transaction again");
     }
 
+    @Test
+    void norIsAChild() {
+        hub.chain.judged = CompletableFuture.failedFuture(
+                new ChainException(ChainException.Kind.UNREACHABLE, "no answer in time"));
+        assertRefused(transactions.raiseFee(raise(COIN, 0, 0)), Code.DEADLINE_EXCEEDED, "look for the child");
+    }
+
     private static RaiseFee raise(OutPoint coin, int feerate, long mostSat) {
         return new RaiseFee(coin, feerate == 0 ? OptionalInt.empty() : OptionalInt.of(feerate), OptionalInt.empty(),
                 mostSat == 0 ? OptionalLong.empty() : OptionalLong.of(mostSat));

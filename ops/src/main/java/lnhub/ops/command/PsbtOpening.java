@@ -135,7 +135,8 @@ final class PsbtOpening implements Iterator<OpenStatusUpdate>, AutoCloseable {
                         next = told.update;
                     }
                     case Ended ended when ended.why != null ->
-                            throw Status.fromThrowable(ended.why).asRuntimeException();
+                            throw Status.fromThrowable(ended.why)
+                                    .asRuntimeException(Status.trailersFromThrowable(ended.why));
                     case Ended ended -> over = true;
                     case Typed typed -> typed(typed.text);
                     case NothingMore end -> over = step != Step.DONE;
