@@ -52,13 +52,12 @@ final class RoutingCalls implements RoutingApi {
         Refusals.within("the amount of the first HTLC in millisatoshi", htlcs.getFirst().amountMsat(),
                 last.amountMsat(), RouteQueries.MAX_AMOUNT_MSAT);
         Refusals.customTypes(route.records().keySet());
-        int height = services.chain().view().height();
-        Refusals.within("the total time lock", htlcs.getFirst().cltvExpiry(), height + 1,
-                height + MAX_CLTV_EXPIRY_DELTA);
-        NodeChannel first = services.channels().all().get(htlcs.getFirst().shortChannelId())
-                .filter(channel -> channel.usable() && channel.peer().equals(htlcs.getFirst().nodeId()))
-                .orElseThrow(() -> Refusals.precondition("channel " + htlcs.getFirst().shortChannelId() + " to "
-                        + htlcs.getFirst().nodeId() + " is not there, or cannot be used now"));
+        NodeChannel first;
+        try {
+            first = firstChannel(htlcs.getFirst());
+        } catch (Refused notNow) {
+            return UnusableRoute.refuse(services.payments(), route.paymentHash(), notNow);
+        }
         // No other route fits these limits: should this one fail, none is looked for.
         PaymentApi.Order order = new PaymentApi.Order(route.paymentHash(), last.nodeId(), last.amountMsat(),
                 MAX_CLTV_EXPIRY_DELTA, route.paymentSecret(), Optional.empty(), List.of(), Optional.empty(),
@@ -72,6 +71,16 @@ final class RoutingCalls implements RoutingApi {
             }
             return payment;
         });
+    }
+
+    /** @throws Refused for what may have been different a while ago */
+    private NodeChannel firstChannel(RoutedHtlc htlc) {
+        int height = services.chain().view().height();
+        Refusals.within("the total time lock", htlc.cltvExpiry(), height + 1, height + MAX_CLTV_EXPIRY_DELTA);
+        return services.channels().all().get(htlc.shortChannelId())
+                .filter(channel -> channel.usable() && channel.peer().equals(htlc.nodeId()))
+                .orElseThrow(() -> Refusals.precondition("channel " + htlc.shortChannelId() + " to "
+                        + htlc.nodeId() + " is not there, or cannot be used now"));
     }
 
     /** Completes with the last state of a payment. */

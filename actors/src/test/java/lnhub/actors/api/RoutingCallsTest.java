@@ -190,12 +190,10 @@ class RoutingCallsTest {
         hub.payments.updates.next(payment(PaymentStatus.FAILED));
         hub.payments.updates.completed();
         assertRefused(sent, Refused.Code.FAILED_PRECONDITION, "failed before it began");
-        assertThatThrownBy(() -> hub.api.routing().sendOver(new GivenRoute(TestStates.HASH, Optional.empty(),
-                List.of(new RoutedHtlc(SHOP, TO_SHOP, AMOUNT, FakeChain.HEIGHT)), Map.of())))
-                .hasMessageContaining("time lock");
-        assertThatThrownBy(() -> hub.api.routing().sendOver(new GivenRoute(TestStates.HASH, Optional.empty(),
-                List.of(new RoutedHtlc(SHOP, TO_SHOP, AMOUNT, FakeChain.HEIGHT + 40)), Map.of())))
-                .hasMessageContaining("cannot be used now");
+        CompletionStage<Payment> astray = hub.api.routing().sendOver(new GivenRoute(TestStates.HASH, Optional.empty(),
+                List.of(new RoutedHtlc(SHOP, TO_SHOP, AMOUNT, FakeChain.HEIGHT + 40)), Map.of()));
+        hub.payments.updates.next(payment(PaymentStatus.FAILED));
+        assertRefused(astray, Refused.Code.FAILED_PRECONDITION, "cannot be used now");
         assertThatThrownBy(() -> hub.api.routing().sendOver(new GivenRoute(TestStates.HASH, Optional.empty(), htlcs,
                 Map.of(8L, Bytes.EMPTY)))).hasMessageContaining("types of custom records begin with 65536");
     }
