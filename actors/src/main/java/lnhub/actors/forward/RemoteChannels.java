@@ -95,7 +95,9 @@ public final class RemoteChannels {
         claims.computeIfPresent(ref, (key, known) -> {
             List<Claim> rest = without(known, member);
             keep(member, claimWeights.getOrDefault(member, 0L));
-            if (rest.isEmpty() && known.stream().anyMatch(claim -> claim.channel.anchors())) {
+            // One that has recorded nothing wakes up nowhere.
+            if (rest.isEmpty() && known.stream().anyMatch(claim -> claim.channel.anchors()
+                    && claim.channel.revision() > 0)) {
                 moves(ref);
             }
             return rest.isEmpty() ? null : rest;
