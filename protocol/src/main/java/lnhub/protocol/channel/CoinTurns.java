@@ -175,7 +175,8 @@ public final class CoinTurns {
             forgetLacks(height);
         }
         if (!spare.sufficeFor(request, height)) {
-            return Turn.WAIT;
+            // A child that it has made before is not raised: no block may take that, and its coins would stay with it.
+            return Turn.GIVE_BACK;
         }
         trials.values().removeIf(from -> height - from >= TRIALS_APART);
         Function<Bytes32, Integer> nextTrial = purpose ->
