@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import lnhub.protocol.claims.Deadlines;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -20,11 +21,18 @@ final class SpareCoins {
     static OptionalLong of(ClaimBatch wanted, OnChain state, Hearsay chain, Context context) {
         long reserveSat = context.policy().claimReserveSat();
         if (wanted.parent().isEmpty() || chain.haste().isPresent() || reserveSat == 0
-                || !state.funded().params().format().hasAnchors() || ClaimWeight.of(state) > 0) {
+                || !state.funded().params().format().hasAnchors() || ClaimWeight.of(state) > 0
+                || carriesMoreThanDust(wanted, context)) {
             return OptionalLong.empty();
         }
         long knownSat = context.feerates().claimSat(0);
         return OptionalLong.of(knownSat == 0 ? reserveSat : knownSat);
+    }
+
+    /** While fees are low small HTLCs are worth their claims, and any number of them is taken on. */
+    private static boolean carriesMoreThanDust(ClaimBatch wanted, Context context) {
+        return wanted.deadlines().all().stream().mapToLong(Deadlines.Due::amountSat).sum()
+                > context.policy().maxDustExposureMsat() / 1000;
     }
 
     boolean sufficeFor(Effect.ReserveCoins request, int height) {
