@@ -198,6 +198,10 @@ final class PaymentVerbs {
                         decoded.getNumMsat() != 0 ? decoded.getNumMsat() : amountSat * 1000);
             }
             ByteString dest = bytes("--dest", either(destination, null, "--dest or --pay_req"));
+            if (keysend && paymentHash != null) {
+                throw wrong("--keysend makes a new payment with a hash of its own, so --payment_hash cannot be given:"
+                        + " trackpayment " + paymentHash + " says what became of that one");
+            }
             if (keysend) {
                 byte[] preimage = new byte[Bytes32.SIZE];
                 new SecureRandom().nextBytes(preimage);
