@@ -38,10 +38,28 @@ class WalletOfTwoProcessesTest {
         assertThat(forTheLastOne(moved)).as("its equal part").isEqualTo(WALLET_SAT / CHANNELS);
     }
 
+    @ParameterizedTest(name = "the process that has promised it is gone: {0}")
+    @ValueSource(booleans = {false, true})
+    void norWhileItsChannelsHaveNoHost(boolean gone) {
+        IntStream.rangeClosed(1, CHANNELS).forEach(n -> (n > CHANNELS / 2 ? back : stayed)
+                .update(TestStates.ref(n), n == 1 ? BUSY : TestStates.normal(n), true, 1));
+        assertThat(forTheLastOne(true)).isEqualTo(WALLET_SAT / CHANNELS);
+
+        if (gone) {
+            back.remote().removed("stayed");
+        }
+
+        assertThat(shareOf(back)).as("its equal part").isEqualTo(WALLET_SAT / CHANNELS);
+    }
+
     private long forTheLastOne(boolean moved) {
         stayed.hosted().forEach(channel -> back.remote().here("stayed", channel));
         back.remote().claimWeight("stayed", stayed.claimWeight());
-        WalletShare share = new WalletShare(moved ? back : stayed, 1, false);
+        return shareOf(moved ? back : stayed);
+    }
+
+    private static long shareOf(NodeChannels channels) {
+        WalletShare share = new WalletShare(channels, 1, false);
         share.has(800_000, new Wallet.Balance(WALLET_SAT, 0, 0, 0));
         return share.of(0, FEERATE_PER_KW);
     }
