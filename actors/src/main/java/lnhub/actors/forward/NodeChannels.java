@@ -196,9 +196,10 @@ public final class NodeChannels {
             weigh(seen.put(ref, new Seen(ref, state, connected, revision)), Optional.of(state));
             uptimes.saw(ref, connected);
         }
-        Optional<NodeChannel> now = state instanceof Normal normal
-                ? Optional.of(channel(ref, normal, connected)) : Optional.empty();
-        NodeChannel before = now.isPresent() ? open.put(ref, now.get()) : open.remove(ref);
+        NodeChannel before = open.get(ref);
+        // Its policy is read in the same step: one that is set meanwhile is found here, or applied afterwards.
+        Optional<NodeChannel> now = Optional.ofNullable(open.compute(ref, (key, was) ->
+                state instanceof Normal normal ? channel(ref, normal, connected) : null));
         show(ref, state instanceof Closed);
         if (now.isEmpty()) {
             return Optional.ofNullable(before).map(NodeChannel::unusable);
