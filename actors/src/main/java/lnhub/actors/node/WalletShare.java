@@ -188,7 +188,7 @@ final class WalletShare {
         long all = Math.max(1, sharing);
         long othersSat = Math.max(0, channels.claimWeight() - ownWeight) * feeratePerKw / 1000;
         // Another process may have promised more than its part: when it had more channels, or the wallet more coins.
-        long elsewhereSat = channels.remote().claimWeight() * feeratePerKw / 1000;
+        long elsewhereSat = Math.max(0, channels.promisedWeight() - channels.claimWeight()) * feeratePerKw / 1000;
         long leftSat = Math.min(allSat * Math.max(1, here) / all, allSat - elsewhereSat) - othersSat;
         return Math.max(assumed ? reserveSat : 1, Math.max(allSat / all, leftSat));
     }
