@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import lnhub.actors.LedgerApi;
 import lnhub.actors.NodeApi;
 import lnhub.actors.api.InvoiceApi;
@@ -40,32 +41,37 @@ record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Clock clock
         OptionalLong amount = request.amountMsat() == 0 ? OptionalLong.empty() : OptionalLong.of(request.amountMsat());
         NewInvoice wanted = new NewInvoice(amount, request.description(), request.descriptionHash(),
                 request.preimage(), request.expiry().toSeconds(), finalCltvExpiryDelta, hints);
-        return held.map(hash -> invoices.hold(hash, wanted)).orElseGet(() -> invoices.add(wanted))
-                .thenCompose(this::found);
+        return ask(() -> held.map(hash -> invoices.hold(hash, wanted)).orElseGet(() -> invoices.add(wanted)));
     }
 
     @Override
     public CompletionStage<NodeApi.Invoice> lookup(Bytes32 paymentHash) {
-        return invoices.lookup(paymentHash).thenCompose(this::found);
+        return ask(() -> invoices.lookup(paymentHash));
     }
 
     @Override
     public CompletionStage<NodeApi.Invoice> settle(Bytes32 preimage) {
-        return invoices.settle(preimage, blockHeight.getAsInt()).thenCompose(this::found);
+        return ask(() -> invoices.settle(preimage, blockHeight.getAsInt()));
     }
 
     @Override
     public CompletionStage<NodeApi.Invoice> cancel(Bytes32 paymentHash) {
-        return invoices.cancel(paymentHash).thenCompose(this::found);
+        return ask(() -> invoices.cancel(paymentHash));
+    }
+
+    /** Its age counts as it was before the question: what was open at the answer may have been paid since. */
+    private CompletionStage<NodeApi.Invoice> ask(Supplier<CompletionStage<InvoiceAnswer>> question) {
+        Clock asked = Clock.fixed(clock.instant(), clock.getZone());
+        return question.get().thenCompose(answer -> found(answer, asked));
     }
 
     /** Listed before anybody is told of it. */
-    private CompletionStage<NodeApi.Invoice> found(InvoiceAnswer answer) {
+    private CompletionStage<NodeApi.Invoice> found(InvoiceAnswer answer, Clock asked) {
         return switch (answer) {
-            case InvoiceAnswer.Found found -> list.find(found.view()).thenApply(listed -> invoice(listed, clock));
+            case InvoiceAnswer.Found found -> list.find(found.view()).thenApply(listed -> invoice(listed, asked));
             case InvoiceAnswer.AlreadyExists exists -> throw new NodeApi.Refused(
                     NodeApi.Refused.Code.ALREADY_EXISTS, "invoice with payment hash already exists");
-            case InvoiceAnswer.Refused refused -> throw refusal(state(refused.view(), clock));
+            case InvoiceAnswer.Refused refused -> throw refusal(state(refused.view(), asked));
             case InvoiceAnswer.Unknown unknown -> throw new NodeApi.Refused(NodeApi.Refused.Code.NOT_FOUND, NONE);
         };
     }
