@@ -2,9 +2,11 @@ package lnhub.protocol.channel;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Random;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
@@ -101,6 +103,11 @@ final class HubWithOneWallet {
 
     private static Bytes32 txid(Bytes transaction) {
         return ChainTransaction.parse(transaction).txid();
+    }
+
+    /** The order in which the channels hear of blocks, and ask for coins. */
+    void shuffle(Random random) {
+        Collections.shuffle(pairs, random);
     }
 
     void mineUntil(int height) {

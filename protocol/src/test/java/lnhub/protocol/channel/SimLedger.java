@@ -132,9 +132,9 @@ final class SimLedger implements TestLedger {
                 .toList();
     }
 
-    /** What waits in the mempool, and pays less than this by itself. */
+    /** What waits in the mempool, and pays less than this by itself or with its parents. */
     List<SimMempool.Entry> waitingBelow(long feeratePerKw) {
-        return mempool.entries().stream().filter(entry -> !entry.pays(feeratePerKw)).toList();
+        return mempool.entries().stream().filter(entry -> mempool.isBehind(entry, feeratePerKw)).toList();
     }
 
     /** The chain with what is in the mempool and would stay there beside these. */

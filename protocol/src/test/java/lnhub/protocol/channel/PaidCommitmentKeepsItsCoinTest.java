@@ -1,0 +1,69 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Twelve channels of the hub end with nothing but balances, and no HTLC is anywhere. The next block costs 120 satoshi
+ * per virtual byte, every twelfth takes 100, and the estimates say so. Nothing changes, and nobody attacks.
+ */
+class PaidCommitmentKeepsItsCoinTest {
+    private static final int CHANNELS = 12;
+    private static final long WALLET_SAT = 600_000;
+    private static final int NEXT_PER_KW = 30_000;
+    private static final int PATIENT_PER_KW = 25_000;
+    private static final int CHEAP_EVERY = 12;
+    /** A commitment and its child at the rate of the next block. */
+    private static final long EACH_SAT = 60_000;
+
+    private final HubWithOneWallet node = new HubWithOneWallet();
+    private final List<Pair> idle = new ArrayList<>();
+
+    /** @param reserveSat with 0 none waits for spare coins */
+    @ParameterizedTest
+    @CsvSource({"0, 1, 1", "0, 3, 1", "0, 6, 1", "50000, 1, 1", "50000, 3, 1", "50000, 6, 1", "50000, 6, 2"})
+    void noFeeIsPaidForNothing(long reserveSat, int coins, long seed) {
+        node.earn(coins, WALLET_SAT / coins);
+        Stream.generate(() -> node.open(5_000_000)).limit(CHANNELS).forEach(idle::add);
+        node.hub.policy = Records.with(node.hub.policy, "claimReserveSat", reserveSat);
+        node.estimates(PATIENT_PER_KW);
+        node.hub.soonPerKw = NEXT_PER_KW;
+        share();
+        idle.forEach(node::close);
+        Random timers = new Random(seed);
+        for (int block = 1; block <= 4 * CHEAP_EVERY; block++) {
+            mine(block % CHEAP_EVERY == 0 ? PATIENT_PER_KW : NEXT_PER_KW, timers);
+        }
+
+        long closed = idle.stream().filter(pair -> HubWithOneWallet.state(pair).spend().isPresent()).count();
+        assertThat(closed).isPositive();
+        assertThat(WALLET_SAT - walletSat()).as("what the wallet has paid for %d commitments", closed)
+                .isLessThanOrEqualTo(closed * EACH_SAT);
+    }
+
+    /** Each channel has a timer of its own: any of them may be the first to ask after a block. */
+    private void mine(int blockAsksPerKw, Random timers) {
+        node.chain.ledger.fullBelowPerKw = blockAsksPerKw * 19L / 20;
+        node.shuffle(timers);
+        node.mineUntil(node.chain.ledger.height() + 1);
+        share();
+        idle.forEach(pair -> node.tell(pair, new Command.PayDebts()));
+        share();
+    }
+
+    /** As WalletShare has it without HTLCs: all, less the fees of what waits. */
+    private void share() {
+        node.hub.claimSat = Math.max(1, walletSat() - node.chain.ledger.waitingBelow(Integer.MAX_VALUE).stream()
+                .filter(waiting -> waiting.parsed().outputs().size() == 1).mapToLong(SimMempool.Entry::feeSat).sum());
+    }
+
+    private long walletSat() {
+        return node.chain.book.unspentSat(node.hub.coinScript()).values().stream().mapToLong(sat -> sat).sum();
+    }
+}
