@@ -46,8 +46,6 @@ public final class CoinTurns {
          * the miners see it: then no block takes it, whatever it pays, and each would hold a coin for good.
          */
         OVERDUE,
-        /** A commitment whose child offers the estimate already: to bring its coins back would cost that fee. */
-        PAID,
         OTHER;
 
         boolean isDue() {
@@ -144,10 +142,6 @@ public final class CoinTurns {
         if (published(wanted, state).findAny().isEmpty()) {
             return claims.getFirst().kind() == Claim.Kind.HTLC_TIMEOUT ? Need.EXPIRED : Need.OTHER;
         }
-        if (wanted.parent().isPresent() && published(wanted, state)
-                .anyMatch(child -> child.feeratePerKw() >= wanted.leastWorthACoin(context))) {
-            return Need.PAID;
-        }
         int nextHeight = context.blockHeight() + 1;
         return wanted.parent().isEmpty() && claims.stream().allMatch(claim ->
                 ClaimBatch.mayBePinned(claim, nextHeight - FeePolicy.PATIENCE)) ? Need.OVERDUE : Need.OTHER;
@@ -171,7 +165,7 @@ public final class CoinTurns {
                 .mapToLong(Claim::amountSat).sum();
     }
 
-    private static Stream<PublishedClaim> published(ClaimBatch wanted, OnChain state) {
+    static Stream<PublishedClaim> published(ClaimBatch wanted, OnChain state) {
         return state.claims().stream()
                 .filter(made -> wanted.claims().stream().map(Claim::outPoint).anyMatch(made::spends));
     }
@@ -181,8 +175,8 @@ public final class CoinTurns {
             forgetLacks(height);
         }
         if (!spare.sufficeFor(request, height)) {
-            // A child that it has made before is not raised: where no block takes that, its coins would stay with it.
-            return request.need() == Need.PAID ? Turn.WAIT : Turn.GIVE_BACK;
+            // A child that it has made before is not raised: no block may take that, and its coins would stay with it.
+            return Turn.GIVE_BACK;
         }
         trials.values().removeIf(from -> height - from >= TRIALS_APART);
         Function<Bytes32, Integer> nextTrial = purpose ->
@@ -203,7 +197,7 @@ public final class CoinTurns {
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
     public synchronized void answered(Effect.ReserveCoins request, List<FeeInput> given, int height) {
         List<FeeInput> coins = request.need() == Need.DUE_TOO_DEAR ? carried(request, given) : List.copyOf(given);
-        if (request.need() == Need.OTHER || request.need() == Need.PAID
+        if (request.need() == Need.OTHER
                 || FeeCoins.isEnough(coins, List.of(), request.amountSat(), request.feeratePerKw())) {
             lacks.remove(request.purpose());
             return;

@@ -22,11 +22,17 @@ final class SpareCoins {
         long reserveSat = context.policy().claimReserveSat();
         if (wanted.parent().isEmpty() || chain.haste().isPresent() || reserveSat == 0
                 || !state.funded().params().format().hasAnchors() || ClaimWeight.of(state) > 0
-                || carriesMoreThanDust(wanted, context)) {
+                || carriesMoreThanDust(wanted, context) || isPaidFor(wanted, state, context)) {
             return OptionalLong.empty();
         }
         long knownSat = context.feerates().claimSat(0);
         return OptionalLong.of(knownSat == 0 ? reserveSat : knownSat);
+    }
+
+    /** A child that offers the estimate goes on, and is published again: to bring its coins back would cost its fee. */
+    private static boolean isPaidFor(ClaimBatch wanted, OnChain state, Context context) {
+        return CoinTurns.published(wanted, state)
+                .anyMatch(child -> child.feeratePerKw() >= wanted.leastWorthACoin(context));
     }
 
     /** While fees are low small HTLCs are worth their claims, and any number of them is taken on. */
