@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import lnhub.actors.BriefFailure;
 import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
@@ -136,7 +137,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
 
     private void again(ChannelStateChanges.Change change, Throwable failure) {
         LOG.warn("channel {} could not be written down, it will be tried again: {}", change.ref(),
-                failure.getMessage());
+                new BriefFailure(failure));
         timers.startSingleTimer(change.ref(), new StateChanged(change), retry);
     }
 

@@ -3,6 +3,7 @@ package lnhub.actors.api;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import lnhub.actors.BriefFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ final class ProgramNote {
         return services.tables().ask(() -> services.tables().program().set(decides))
                 .exceptionallyComposeAsync(failed -> {
                     LOG.warn("the next start would not know whether to wait for a program that decides on HTLCs: {}",
-                            failed.toString());
+                            new BriefFailure(failed));
                     return put(decides, number);
                 }, CompletableFuture.delayedExecutor(AGAIN_AFTER_MS, TimeUnit.MILLISECONDS));
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import lnhub.actors.StageFailure;
+import lnhub.actors.BriefFailure;
 import lnhub.actors.cluster.ServiceKeys;
 import lnhub.actors.forward.BalanceChange;
 import lnhub.actors.forward.HostedChannel;
@@ -233,7 +233,7 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
         loading = false;
         if (failure != null) {
             LOG.warn("policies that another process has stored cannot be read, it will be tried again: {}",
-                    StageFailure.cause(failure).toString());
+                    new BriefFailure(failure));
             loadAgain = true;
         } else if (loadAgain) {
             load();

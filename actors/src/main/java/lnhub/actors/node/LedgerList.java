@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import lnhub.actors.BriefFailure;
 import lnhub.actors.payment.OperatorList;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.Ledger;
@@ -94,7 +95,7 @@ final class LedgerList<T> implements OperatorList<T> {
                 }
             } catch (SQLException | RuntimeException failed) {
                 LOG.warn("{} entries of the operator's list could not be written ({}): {}", batch.size(),
-                        type.getSimpleName(), failed.toString());
+                        type.getSimpleName(), new BriefFailure(failed));
                 batch.forEach(each -> each.written().completeExceptionally(failed));
             }
         }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import lnhub.actors.BriefFailure;
 import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.NodePortrait;
 import lnhub.actors.PeerMessage;
@@ -78,7 +79,7 @@ public record NodeFeeds(Feed<Tip> blocks, Feed<PeerPresence> peers, Feed<Channel
                 if (failure == null) {
                     invoices.tell(new ListedInvoice(listed.view(), listed.number(), listed.success()));
                 } else {
-                    LOG.warn("an invoice is in no list yet, and is told of later: {}", failure.toString());
+                    LOG.warn("an invoice is in no list yet, and is told of later: {}", new BriefFailure(failure));
                     CompletableFuture.delayedExecutor(LIST_AGAIN_SECONDS, TimeUnit.SECONDS)
                             .execute(() -> tell(invoice, list));
                 }

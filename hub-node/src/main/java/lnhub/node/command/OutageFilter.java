@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import lnhub.actors.BriefFailure;
 import lnhub.node.membership.Membership;
 import org.slf4j.Marker;
 
@@ -38,8 +39,9 @@ public final class OutageFilter extends TurboFilter {
     @Override
     public FilterReply decide(Marker marker, Logger logger, Level level, String format, Object[] arguments,
             Throwable thrown) {
-        Throwable why = arguments != null && arguments.length > 0
-                && arguments[arguments.length - 1] instanceof Throwable last ? last : thrown;
+        Object last = arguments == null || arguments.length == 0 ? null : arguments[arguments.length - 1];
+        Throwable why = last instanceof BriefFailure brief ? brief.failure()
+                : last instanceof Throwable failure ? failure : thrown;
         while (why != null && !isOutage(why)) {
             why = why.getCause();
         }
