@@ -201,10 +201,8 @@ public final class NodeChannels {
         Optional<NodeChannel> now = Optional.ofNullable(open.compute(ref, (key, was) ->
                 state instanceof Normal normal ? channel(ref, normal, connected) : null));
         show(ref, state instanceof Closed);
-        if (now.isEmpty()) {
-            return Optional.ofNullable(before).map(NodeChannel::unusable);
-        }
-        return before == null || before.usable() != now.get().usable() ? now : Optional.empty();
+        return now.isEmpty() ? Optional.ofNullable(before).map(NodeChannel::unusable)
+                : now.filter(channel -> before == null || before.usable() != channel.usable());
     }
 
     private NodeChannel channel(ChannelRef ref, Normal normal, boolean connected) {
