@@ -15,6 +15,8 @@ import lnhub.actors.FundingApi.Outside;
 import lnhub.actors.FundingApi.Step;
 import lnhub.actors.NodeApi.OpenChannel;
 import lnhub.actors.NodeApi.OpenUpdate;
+import lnhub.actors.NodeApi.PendingChannel;
+import lnhub.actors.NodeApi.PendingState;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Refused.Code;
 import lnhub.actors.chain.Published;
@@ -173,6 +175,24 @@ class OutsideFundingTest {
         channel.expectMessage(new Command.FundingPrepared(Bytes.EMPTY, funding));
         outcomes.tell(new Outcome.Agreed(funding));
         updates.expect(new OpenUpdate.Pending(funding));
+    }
+
+    private List<OutPoint> listedAsOpening() throws Exception {
+        return TestHub.get(hub.api.pendingChannels()).stream().filter(one -> one.state() == PendingState.OPENING)
+                .map(PendingChannel::channelPoint).toList();
+    }
+
+    @Test
+    void itIsListedAsOpeningWhenThePeerHasSigned() throws Exception {
+        show(TestStates.funding(7), true);
+        assertThat(listedAsOpening()).containsExactly(TestStates.funding(7));
+    }
+
+    /** Whoever has the transaction publishes it when the channel is pending: only the peer could free the money. */
+    @Test
+    void itIsNotListedAsOpeningBeforeThePeerHasSigned() throws Exception {
+        show(TestStates.funding(7), false);
+        assertThat(listedAsOpening()).isEmpty();
     }
 
     @Test
