@@ -16,7 +16,6 @@ import lnhub.actors.FundingApi.Step;
 import lnhub.actors.NodeApi.OpenChannel;
 import lnhub.actors.NodeApi.OpenUpdate;
 import lnhub.actors.NodeApi.PendingChannel;
-import lnhub.actors.NodeApi.PendingState;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Refused.Code;
 import lnhub.actors.chain.Published;
@@ -177,22 +176,21 @@ class OutsideFundingTest {
         updates.expect(new OpenUpdate.Pending(funding));
     }
 
-    private List<OutPoint> listedAsOpening() throws Exception {
-        return TestHub.get(hub.api.pendingChannels()).stream().filter(one -> one.state() == PendingState.OPENING)
-                .map(PendingChannel::channelPoint).toList();
+    private List<OutPoint> listed() throws Exception {
+        return TestHub.get(hub.api.pendingChannels()).stream().map(PendingChannel::channelPoint).toList();
     }
 
     @Test
-    void itIsListedAsOpeningWhenThePeerHasSigned() throws Exception {
+    void itIsListedWhenThePeerHasSigned() throws Exception {
         show(TestStates.funding(7), true);
-        assertThat(listedAsOpening()).containsExactly(TestStates.funding(7));
+        assertThat(listed()).containsExactly(TestStates.funding(7));
     }
 
     /** Whoever has the transaction publishes it when the channel is pending: only the peer could free the money. */
     @Test
-    void itIsNotListedAsOpeningBeforeThePeerHasSigned() throws Exception {
+    void itIsNotListedBeforeThePeerHasSigned() throws Exception {
         show(TestStates.funding(7), false);
-        assertThat(listedAsOpening()).isEmpty();
+        assertThat(listed()).isEmpty();
     }
 
     @Test
