@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Twelve channels of the hub end with nothing but balances, and no HTLC is anywhere. The next block costs 120 satoshi
- * per virtual byte, every twelfth takes 100, and the estimates say so. Nothing changes, and nobody attacks.
+ * per virtual byte, every twelfth takes 100, and the estimates say so. Nobody attacks.
  */
 class PaidCommitmentKeepsItsCoinTest {
     private static final int CHANNELS = 12;
@@ -29,6 +29,30 @@ class PaidCommitmentKeepsItsCoinTest {
     @ParameterizedTest
     @CsvSource({"0, 1, 1", "0, 3, 1", "0, 6, 1", "50000, 1, 1", "50000, 3, 1", "50000, 6, 1", "50000, 6, 2"})
     void noFeeIsPaidForNothing(long reserveSat, int coins, long seed) {
+        end(reserveSat, coins);
+        Random timers = new Random(seed);
+        for (int block = 1; block <= 4 * CHEAP_EVERY; block++) {
+            mine(block % CHEAP_EVERY == 0 ? PATIENT_PER_KW : NEXT_PER_KW, timers);
+        }
+
+        assertOnlyCommitmentsWerePaidFor();
+    }
+
+    /** By a tenth of a satoshi per virtual byte with each block: no child offers all of it, and none is far behind. */
+    @ParameterizedTest
+    @CsvSource({"0, 3", "0, 6", "50000, 3", "50000, 6"})
+    void norWhereTheEstimateCreepsUp(long reserveSat, int coins) {
+        end(reserveSat, coins);
+        Random timers = new Random(1);
+        for (int block = 1; block <= 3 * CHEAP_EVERY; block++) {
+            node.estimates(PATIENT_PER_KW + 25 * block);
+            mine(block % CHEAP_EVERY == 0 ? PATIENT_PER_KW : NEXT_PER_KW, timers);
+        }
+
+        assertOnlyCommitmentsWerePaidFor();
+    }
+
+    private void end(long reserveSat, int coins) {
         node.earn(coins, WALLET_SAT / coins);
         Stream.generate(() -> node.open(5_000_000)).limit(CHANNELS).forEach(idle::add);
         node.hub.policy = Records.with(node.hub.policy, "claimReserveSat", reserveSat);
@@ -36,11 +60,9 @@ class PaidCommitmentKeepsItsCoinTest {
         node.hub.soonPerKw = NEXT_PER_KW;
         share();
         idle.forEach(node::close);
-        Random timers = new Random(seed);
-        for (int block = 1; block <= 4 * CHEAP_EVERY; block++) {
-            mine(block % CHEAP_EVERY == 0 ? PATIENT_PER_KW : NEXT_PER_KW, timers);
-        }
+    }
 
+    private void assertOnlyCommitmentsWerePaidFor() {
         long closed = idle.stream().filter(pair -> HubWithOneWallet.state(pair).spend().isPresent()).count();
         assertThat(closed).isPositive();
         assertThat(WALLET_SAT - walletSat()).as("what the wallet has paid for %d commitments", closed)
