@@ -29,10 +29,13 @@ final class SpareCoins {
         return OptionalLong.of(knownSat == 0 ? reserveSat : knownSat);
     }
 
-    /** A child that offers the estimate goes on, and is published again: to bring its coins back would cost its fee. */
+    /**
+     * A child that offers half of the estimate goes on, and is published again: to bring its coins back would cost its
+     * fee, which is more than it lacks.
+     */
     private static boolean isPaidFor(ClaimBatch wanted, OnChain state, Context context) {
         return CoinTurns.published(wanted, state)
-                .anyMatch(child -> child.feeratePerKw() >= wanted.leastWorthACoin(context));
+                .anyMatch(child -> 2 * child.feeratePerKw() >= wanted.leastWorthACoin(context));
     }
 
     /** While fees are low small HTLCs are worth their claims, and any number of them is taken on. */
