@@ -3,7 +3,6 @@ package lnhub.protocol.channel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -121,13 +120,13 @@ public sealed interface Effect {
      * @param amountSat what they must be worth after the fee for spending them
      * @param worthSat of the HTLCs that are due, or have expired; of what looks pinned only its fee
      * @param sumSat of all that it takes
-     * @param spareSat where it may have only what the HTLCs of other channels leave of the wallet: so much that is
+     * @param spare where it may have only what the HTLCs of other channels leave of the wallet
      */
     record ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat,
-            long sumSat, OptionalLong spareSat) implements Unbinding {
+            long sumSat, Optional<SpareCoins.Left> spare) implements Unbinding {
         public ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat,
                 long sumSat) {
-            this(purpose, amountSat, feeratePerKw, need, worthSat, sumSat, OptionalLong.empty());
+            this(purpose, amountSat, feeratePerKw, need, worthSat, sumSat, Optional.empty());
         }
 
         public ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat) {

@@ -2,7 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import lnhub.protocol.claims.Deadlines;
 import lnhub.protocol.units.Bytes32;
 
@@ -10,23 +10,34 @@ import lnhub.protocol.units.Bytes32;
  * HTLCs were taken on because the wallet pays for their claims. A commitment that carries none which counts has been
  * promised nothing, and nobody can take its balance: it is paid for out of what they leave, or waits for lower fees.
  */
-final class SpareCoins {
+public final class SpareCoins {
+    /**
+     * @param sat what the HTLCs leave
+     * @param hasChild whether the commitment that asks has one already, which has fallen behind
+     */
+    public record Left(long sat, boolean hasChild) {
+    }
+
     private record Asked(long amountSat, int height) {
     }
 
     /** Of this block and the last. Many may close at once, and the wallet shows their fees only seconds later. */
     private final Map<Bytes32, Asked> asked = new HashMap<>();
 
+    SpareCoins() {
+    }
+
     /** Empty where it is not held to that: also where the operator has said what it may cost. */
-    static OptionalLong of(ClaimBatch wanted, OnChain state, Hearsay chain, Context context) {
+    static Optional<Left> of(ClaimBatch wanted, OnChain state, Hearsay chain, Context context) {
         long reserveSat = context.policy().claimReserveSat();
         if (wanted.parent().isEmpty() || chain.haste().isPresent() || reserveSat == 0
                 || !state.funded().params().format().hasAnchors() || ClaimWeight.of(state) > 0
                 || carriesMoreThanDust(wanted, context) || isPaidFor(wanted, state, context)) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         long knownSat = context.feerates().claimSat(0);
-        return OptionalLong.of(knownSat == 0 ? reserveSat : knownSat);
+        return Optional.of(new Left(knownSat == 0 ? reserveSat : knownSat,
+                CoinTurns.published(wanted, state).findAny().isPresent()));
     }
 
     /**
@@ -45,15 +56,17 @@ final class SpareCoins {
     }
 
     boolean sufficeFor(Effect.ReserveCoins request, int height) {
-        if (request.spareSat().isEmpty()) {
+        if (request.spare().isEmpty()) {
             return true;
         }
+        Left left = request.spare().get();
         asked.values().removeIf(before -> Math.abs(height - before.height) > 1);
         long othersSat = asked.entrySet().stream().filter(other -> !other.getKey().equals(request.purpose()))
                 .mapToLong(other -> other.getValue().amountSat).sum();
         // Half: what stays must also pay for its own weight, in more and smaller coins than were planned for.
-        boolean suffice = othersSat + request.amountSat() <= request.spareSat().getAsLong() / 2;
-        if (suffice) {
+        boolean suffice = othersSat + request.amountSat() <= left.sat / 2;
+        // A child that waits gives its coins back, and whoever went on meanwhile would pay its fee to get them.
+        if (suffice || left.hasChild) {
             asked.put(request.purpose(), new Asked(request.amountSat(), height));
         }
         return suffice;

@@ -21,6 +21,8 @@ class PaidCommitmentKeepsItsCoinTest {
     private static final int CHEAP_EVERY = 12;
     /** A commitment and its child at the rate of the next block. */
     private static final long EACH_SAT = 60_000;
+    /** In tenths. */
+    private static final int LEAP = 22;
 
     private final HubWithOneWallet node = new HubWithOneWallet();
     private final List<Pair> idle = new ArrayList<>();
@@ -35,7 +37,7 @@ class PaidCommitmentKeepsItsCoinTest {
             mine(block % CHEAP_EVERY == 0 ? PATIENT_PER_KW : NEXT_PER_KW, timers);
         }
 
-        assertOnlyCommitmentsWerePaidFor();
+        assertOnlyCommitmentsWerePaidFor(EACH_SAT);
     }
 
     /** By a tenth of a satoshi per virtual byte with each block: no child offers all of it, and none is far behind. */
@@ -49,7 +51,25 @@ class PaidCommitmentKeepsItsCoinTest {
             mine(block % CHEAP_EVERY == 0 ? PATIENT_PER_KW : NEXT_PER_KW, timers);
         }
 
-        assertOnlyCommitmentsWerePaidFor();
+        assertOnlyCommitmentsWerePaidFor(EACH_SAT);
+    }
+
+    /** All children have fallen behind at once, and the wallet is too short to raise them together. Then fees fall. */
+    @ParameterizedTest
+    @CsvSource({"0, 3", "0, 6", "50000, 3", "50000, 6"})
+    void norWhereItLeaps(long reserveSat, int coins) {
+        end(reserveSat, coins);
+        Random timers = new Random(1);
+        node.estimates(LEAP * PATIENT_PER_KW / 10);
+        node.hub.soonPerKw = LEAP * NEXT_PER_KW / 10;
+        for (int block = 1; block <= 3 * CHEAP_EVERY; block++) {
+            mine(LEAP * (block % CHEAP_EVERY == 0 ? PATIENT_PER_KW : NEXT_PER_KW) / 10, timers);
+        }
+        node.estimates(PATIENT_PER_KW);
+        node.hub.soonPerKw = NEXT_PER_KW;
+        mine(PATIENT_PER_KW, timers);
+
+        assertOnlyCommitmentsWerePaidFor(LEAP * EACH_SAT / 10);
     }
 
     private void end(long reserveSat, int coins) {
@@ -62,11 +82,11 @@ class PaidCommitmentKeepsItsCoinTest {
         idle.forEach(node::close);
     }
 
-    private void assertOnlyCommitmentsWerePaidFor() {
+    private void assertOnlyCommitmentsWerePaidFor(long eachSat) {
         long closed = idle.stream().filter(pair -> HubWithOneWallet.state(pair).spend().isPresent()).count();
         assertThat(closed).isPositive();
         assertThat(WALLET_SAT - walletSat()).as("what the wallet has paid for %d commitments", closed)
-                .isLessThanOrEqualTo(closed * EACH_SAT);
+                .isLessThanOrEqualTo(closed * eachSat);
     }
 
     /** Each channel has a timer of its own: any of them may be the first to ask after a block. */
