@@ -12,6 +12,7 @@ import lnhub.actors.NodeApi.CloseChannel;
 import lnhub.actors.NodeApi.CloseUpdate;
 import lnhub.actors.NodeApi.OpenChannel;
 import lnhub.actors.NodeApi.OpenUpdate;
+import lnhub.actors.NodeApi.PendingChannel;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.ChannelState;
@@ -20,6 +21,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
@@ -79,6 +81,31 @@ class ForeignFundingTest {
         hub.api.closeChannel(new CloseChannel(FUNDING, true, OptionalInt.empty(), Optional.empty(),
                 OptionalInt.empty()), new RecordedUpdates<CloseUpdate>());
         assertThat(asked.receiveMessage()).isEqualTo(TestStates.ref(REAL));
+    }
+
+    /** Another wallet pays for it, and its peer has the funding output from funding_created. */
+    private static ChannelState unsigned() {
+        Event.FundingCreatedSent sent = (Event.FundingCreatedSent) TestStates.normalEvents(REAL).getFirst();
+        return ChannelState.NEW.apply(new Event.FundingCreatedSent(sent.params(), sent.opened(), Bytes.EMPTY));
+    }
+
+    private List<OutPoint> listed() throws Exception {
+        return TestHub.get(hub.api.pendingChannels()).stream().map(PendingChannel::channelPoint).toList();
+    }
+
+    /** Whoever has the transaction publishes it when its output is listed: only the peer could free the money. */
+    @Test
+    void aStrangersChannelIsNotListedInPlaceOfOneThatItsPeerHasNotSigned() throws Exception {
+        hub.show(REAL, unsigned());
+        assertThat(listed()).isEmpty();
+        hub.show(STRANGERS, strangers());
+        assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void aStrangersChannelIsListedWhereItNamesNoTransactionOfOurs() throws Exception {
+        hub.show(STRANGERS, strangers());
+        assertThat(listed()).containsExactly(FUNDING);
     }
 
     /** Who is told that his channel has come to nothing opens another one. */

@@ -193,6 +193,24 @@ class OutsideFundingTest {
         assertThat(listed()).isEmpty();
     }
 
+    /** Programs hand the transaction over and publish it at once: psbt_finalize does not wait for the peer. */
+    @Test
+    void aProgramCannotPublishItThroughTheNodeBeforeThePeerHasSigned() throws Exception {
+        Psbt psbt = paying(OTHER_CHANNEL);
+        show(new OutPoint(psbt.transaction().txid(), 0), false);
+        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(signed(psbt), ""))).cause()
+                .isInstanceOf(Refused.class).hasMessageContaining("has not signed");
+        assertThat(hub.chain.published).isEmpty();
+    }
+
+    @Test
+    void aProgramPublishesItThroughTheNodeWhenThePeerHasSigned() throws Exception {
+        Psbt psbt = paying(OTHER_CHANNEL);
+        show(new OutPoint(psbt.transaction().txid(), 0), true);
+        TestHub.get(hub.api.transactions().publish(signed(psbt), ""));
+        assertThat(hub.chain.published).hasSize(1);
+    }
+
     @Test
     void aSignedTransactionThatOthersPublishIsNotKept() throws Exception {
         begin(false);
