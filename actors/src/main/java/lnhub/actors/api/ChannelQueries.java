@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import lnhub.actors.NodeApi.Channel;
@@ -32,6 +33,7 @@ import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
@@ -97,9 +99,16 @@ final class ChannelQueries {
     // --- opening and closing ---
 
     CompletionStage<List<PendingChannel>> pending() {
-        return new AwakeChannels(services).soon().thenApply(all -> all.stream().flatMap(seen ->
+        return new AwakeChannels(services).soon().thenApply(all -> withoutImpostors(all).flatMap(seen ->
                 seen.state() instanceof Live live ? pending(seen.ref(), live).stream() : Stream.empty()).toList())
                 .thenCompose(this::checked);
+    }
+
+    /** A peer that has not signed knows the transaction's id, and can name it in a channel that he opens to us. */
+    private static Stream<ShownChannel> withoutImpostors(List<ShownChannel> all) {
+        Set<Bytes32> unsigned = UnpublishedFunding.unsigned(all);
+        return all.stream().filter(seen -> !(seen.state() instanceof Live live && live.funded().awaitsFunding()
+                && unsigned.contains(live.funded().params().funding().txid())));
     }
 
     private CompletionStage<List<PendingChannel>> checked(List<PendingChannel> all) {

@@ -152,8 +152,7 @@ final class OutsideFunding {
         });
         for (int i = 0; i < transaction.outputs().size(); i++) {
             Output output = transaction.outputs().get(i);
-            if (output.scriptPubkey().length() == P2WSH_SIZE && output.scriptPubkey().at(0) == 0
-                    && !output.equals(output())) {
+            if (mayPayChannel(output) && !output.equals(output())) {
                 CompletionStage<Boolean> other = services.channels().members().find(transaction.outPoint(i))
                         .thenApply(found -> found.filter(channel -> channel.state() instanceof Live live
                                 && !(live instanceof AwaitingSignature) && live.funded().params().funder())
@@ -162,6 +161,10 @@ final class OutsideFunding {
             }
         }
         return agreed;
+    }
+
+    static boolean mayPayChannel(Output output) {
+        return output.scriptPubkey().length() == P2WSH_SIZE && output.scriptPubkey().at(0) == 0;
     }
 
     Command published() {

@@ -68,8 +68,9 @@ final class TransactionCalls implements TransactionApi {
     public CompletionStage<Void> publish(Bytes transaction, String label) {
         check(label);
         ChainTransaction tx = Refusals.read("the transaction", transaction, ChainTransaction::parse);
-        CompletionStage<Void> published = WalletCalls.certain("", "publish the same transaction again, which does not"
-                + " pay twice, or look for " + tx.txid().reversed(), services.chain().blocks().publish(transaction))
+        CompletionStage<Void> published = new UnpublishedFunding(services).requireSigned(tx).thenCompose(signed ->
+                WalletCalls.certain("", "publish the same transaction again, which does not pay twice, or look for "
+                        + tx.txid().reversed(), services.chain().blocks().publish(transaction)))
                 .thenAccept(TransactionCalls::requireTaken);
         // It is on its way, with or without its label.
         return label.isEmpty() ? published : published.thenCompose(taken ->

@@ -1,9 +1,17 @@
 package lnhub.actors.api;
 
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import lnhub.actors.directory.ShownChannel;
+import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
 
 /**
  * Whether a channel that waits for a transaction of somebody else's may be given up: when that was published all the
@@ -14,6 +22,25 @@ final class UnpublishedFunding {
 
     UnpublishedFunding(ApiServices services) {
         this.services = services;
+    }
+
+    /** The ids of the transactions that pay to a channel of ours whose peer has not signed. */
+    static Set<Bytes32> unsigned(List<ShownChannel> all) {
+        return all.stream().flatMap(seen -> seen.state() instanceof AwaitingSignature waiting
+                ? Stream.of(waiting.funded().params().funding().txid()) : Stream.empty()).collect(Collectors.toSet());
+    }
+
+    /** Fails with a refusal when it pays to such a channel. No process is asked about one that can pay to none. */
+    CompletionStage<Void> requireSigned(ChainTransaction transaction) {
+        if (transaction.outputs().stream().noneMatch(OutsideFunding::mayPayChannel)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return services.channels().members().channels().thenAccept(all -> {
+            if (unsigned(all).contains(transaction.txid())) {
+                throw Refusals.precondition("it pays to a channel whose peer has not signed, and the money could be"
+                        + " lost: publish it when all its channels are pending");
+            }
+        });
     }
 
     /** Fails with a refusal when the transaction is published, or another channel of this node may publish it. */
