@@ -26,6 +26,7 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,17 @@ class ForeignFundingTest {
     void aStrangersChannelIsNotListedInPlaceOfOneThatItsPeerHasNotSigned() throws Exception {
         hub.show(REAL, unsigned());
         assertThat(listed()).isEmpty();
+        hub.show(STRANGERS, strangers());
+        assertThat(listed()).isEmpty();
+    }
+
+    /** The program has the transaction still, and waits for its channels to be listed. */
+    @Test
+    @Tag("found")
+    void norInPlaceOfOneThatItsPeerHasRefusedToSign() throws Exception {
+        hub.startLog();
+        ChannelState asked = hub.show(REAL, unsigned());
+        hub.show(REAL, asked.apply(new Event.FundingAbandoned("the peer refused: never mind")));
         hub.show(STRANGERS, strangers());
         assertThat(listed()).isEmpty();
     }
