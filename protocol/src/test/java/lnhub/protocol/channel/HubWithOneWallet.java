@@ -90,6 +90,7 @@ final class HubWithOneWallet {
     /** The process dies, is back before the next block, and looks into the mempool. */
     void restarts() {
         hub.followedSince = hub.height;
+        chain.wallet(hub).restarts();
         for (Pair pair : pairs) {
             pair.bob.crash();
             chain.forget(pair.bob.ref);

@@ -72,6 +72,29 @@ class PaidCommitmentKeepsItsCoinTest {
         assertOnlyCommitmentsWerePaidFor(LEAP * EACH_SAT / 10);
     }
 
+    /** The same with one restart while they wait. Channels wake in any order: the first may be one without a child. */
+    @ParameterizedTest
+    @CsvSource({"0, 3, true", "0, 6, true", "50000, 3, false", "50000, 6, false", "50000, 3, true", "50000, 6, true"})
+    void norAfterARestart(long reserveSat, int coins, boolean restarts) {
+        end(reserveSat, coins);
+        Random timers = new Random(1);
+        node.estimates(LEAP * PATIENT_PER_KW / 10);
+        node.hub.soonPerKw = LEAP * NEXT_PER_KW / 10;
+        for (int block = 1; block <= CHEAP_EVERY; block++) {
+            mine(LEAP * (block % CHEAP_EVERY == 0 ? PATIENT_PER_KW : NEXT_PER_KW) / 10, timers);
+            if (restarts && block == 3) {
+                node.restarts();
+            }
+        }
+        node.estimates(PATIENT_PER_KW);
+        node.hub.soonPerKw = NEXT_PER_KW;
+        mine(PATIENT_PER_KW, timers);
+
+        long closed = idle.stream().filter(pair -> HubWithOneWallet.state(pair).spend().isPresent()).count();
+        assertThat(WALLET_SAT - walletSat()).as("what the wallet has paid for %d commitments", closed)
+                .isLessThanOrEqualTo(closed * LEAP * EACH_SAT / 10);
+    }
+
     private void end(long reserveSat, int coins) {
         node.earn(coins, WALLET_SAT / coins);
         Stream.generate(() -> node.open(5_000_000)).limit(CHANNELS).forEach(idle::add);

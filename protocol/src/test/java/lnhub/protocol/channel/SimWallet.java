@@ -20,7 +20,7 @@ final class SimWallet {
     private final Bytes script;
     private final Ledgerbook book;
     private final SimLedger ledger;
-    private final CoinTurns turns = new CoinTurns();
+    private CoinTurns turns = new CoinTurns();
     private final Map<Bytes32, List<OutPoint>> reserved = new HashMap<>();
     SimChainFault fault = SimChainFault.NONE;
 
@@ -94,6 +94,11 @@ final class SimWallet {
     private static List<FeeInput> inputs(List<OutPoint> outPoints, Map<OutPoint, Long> coins) {
         return outPoints.stream().map(coin -> new FeeInput(coin, coins.get(coin), FeeInput.P2WPKH_WITNESS_SIZE))
                 .toList();
+    }
+
+    /** Whose turn it is a process has in its memory only. */
+    void restarts() {
+        turns = new CoinTurns();
     }
 
     void release(Bytes32 purpose) {
