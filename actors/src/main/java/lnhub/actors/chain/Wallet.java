@@ -116,6 +116,9 @@ public interface Wallet extends AutoCloseable {
      */
     CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw);
 
+    /** The same for what can wait: where coins are lacking no fee is paid to bring any back. */
+    CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw);
+
     /**
      * Signs the inputs that have no witness yet and spend coins of the wallet, with SIGHASH_ALL; so all else in the
      * transaction must be what it will be. Inputs with a witness, and the txid, stay as they are. Fails with

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainWatcher;
+import lnhub.actors.chain.Wallet;
 import lnhub.protocol.channel.CoinTurns;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
@@ -134,8 +135,7 @@ final class OnChainEffects {
             return CompletableFuture.supplyAsync(List::of);
         }
         accounted.remove(reserve.purpose());
-        return findWallet().thenCompose(known -> services.chain().wallet().reserveForFees(
-                reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw())).whenComplete((coins, failure) -> {
+        return findWallet().thenCompose(known -> coinsFor(reserve)).whenComplete((coins, failure) -> {
             turns.answered(reserve, failure == null ? coins : List.of(), services.chain().view().height());
             if (asked.isEmpty()) {
                 // The release may have come first, and what has got no answer may still be done.
@@ -149,6 +149,13 @@ final class OnChainEffects {
                         ref, reserve.amountSat(), failure.getMessage());
             }
         });
+    }
+
+    private CompletionStage<List<FeeInput>> coinsFor(Effect.ReserveCoins reserve) {
+        Wallet wallet = services.chain().wallet();
+        return reserve.takesOnlyFreeCoins()
+                ? wallet.reserveFreeForFees(reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw())
+                : wallet.reserveForFees(reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw());
     }
 
     /** While the wallet has not answered the channel asks again each time that it looks. */

@@ -37,8 +37,9 @@ final class BitcoindFeeCoins {
         this.spends = spends;
     }
 
-    /** As {@link lnhub.actors.chain.Wallet#reserveForFees}. */
-    List<FeeInput> reserve(Bytes32 purpose, long amountSat, int feeratePerKw) throws InterruptedException {
+    /** As {@link lnhub.actors.chain.Wallet#reserveForFees}. @param bringsBack false: only what is free */
+    List<FeeInput> reserve(Bytes32 purpose, long amountSat, int feeratePerKw, boolean bringsBack)
+            throws InterruptedException {
         FeeCoinSelection.checkRequest(amountSat, feeratePerKw);
         locks.set();
         Set<OutPoint> inChain = inChain(reservedCoins.feeCoins(purpose));
@@ -53,8 +54,11 @@ final class BitcoindFeeCoins {
             // What is spent cannot be locked.
             reservedCoins.keep(purpose, again);
             all.addAll(again);
-            stuck.bringBack(purpose, amountSat, feeratePerKw, rpc.idle(waiting, reservedCoins.all(), stuck::isGivenUp));
-            stuck.change().hurry(amountSat, change(waiting), reservedCoins);
+            if (bringsBack) {
+                stuck.bringBack(purpose, amountSat, feeratePerKw,
+                        rpc.idle(waiting, reservedCoins.all(), stuck::isGivenUp));
+                stuck.change().hurry(amountSat, change(waiting), reservedCoins);
+            }
         }
         List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
         locks.keep(purpose, missing);

@@ -333,7 +333,12 @@ public final class BitcoindWallet implements Wallet {
 
     @Override
     public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return turn.run(() -> fees.reserve(purpose, amountSat, feeratePerKw));
+        return turn.run(() -> fees.reserve(purpose, amountSat, feeratePerKw, true));
+    }
+
+    @Override
+    public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
+        return turn.run(() -> fees.reserve(purpose, amountSat, feeratePerKw, false));
     }
 
     @Override

@@ -332,12 +332,13 @@ final class SeedCoins {
     // --- the fees of claims ---
 
     /** @param stuck told of what it may bring back, when the coins do not suffice */
-    synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, StuckCoins stuck) {
+    synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, Optional<StuckCoins> stuck) {
         List<FeeInput> free = free().stream().map(own -> FeeCoinSelection.of(own.outPoint(), own.amountSat())).toList();
         if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
             reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.all()));
-            stuck.bringBack(purpose, amountSat, feeratePerKw, ledger.idle(reservedCoins.all(), stuck::isGivenUp));
-            stuck.change().hurry(amountSat, ledger.change(), reservedCoins);
+            stuck.ifPresent(coins -> coins.bringBack(purpose, amountSat, feeratePerKw,
+                    ledger.idle(reservedCoins.all(), coins::isGivenUp)));
+            stuck.ifPresent(coins -> coins.change().hurry(amountSat, ledger.change(), reservedCoins));
         }
         return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw));
     }

@@ -285,12 +285,22 @@ public final class SeedWallet implements Wallet {
 
     @Override
     public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
+        return reserve(purpose, amountSat, feeratePerKw, true);
+    }
+
+    @Override
+    public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
+        return reserve(purpose, amountSat, feeratePerKw, false);
+    }
+
+    private CompletionStage<List<FeeInput>> reserve(Bytes32 purpose, long amountSat, int feeratePerKw,
+            boolean bringsBack) {
         try {
             FeeCoinSelection.checkRequest(amountSat, feeratePerKw);
         } catch (IllegalArgumentException unusable) {
             return CompletableFuture.failedFuture(unusable);
         }
-        return inTurn(() -> keep(purpose, amountSat, feeratePerKw));
+        return inTurn(() -> keep(purpose, amountSat, feeratePerKw, bringsBack));
     }
 
     /**
@@ -304,8 +314,10 @@ public final class SeedWallet implements Wallet {
     }
 
     /** What was kept before may be spent in the mempool, by the claim it was kept for; what is new must not be. */
-    private CompletionStage<List<FeeInput>> keep(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw, stuck);
+    private CompletionStage<List<FeeInput>> keep(Bytes32 purpose, long amountSat, int feeratePerKw,
+            boolean bringsBack) {
+        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw,
+                bringsBack ? Optional.of(stuck) : Optional.empty());
         List<OutPoint> added = fees.missing().stream().map(FeeInput::outPoint).toList();
         return gone(added, () -> { }, this::dueNow).thenCompose(gone -> {
             coins.avoid(gone);
@@ -313,7 +325,7 @@ public final class SeedWallet implements Wallet {
             return coins.keep(purpose, fees.missing())
                     ? CompletableFuture.completedFuture(
                             Stream.concat(fees.kept().stream(), fees.missing().stream()).toList())
-                    : keep(purpose, amountSat, feeratePerKw);
+                    : keep(purpose, amountSat, feeratePerKw, bringsBack);
         });
     }
 

@@ -59,6 +59,20 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         assertThat(amounts(reserve(OTHER_PURPOSE, 20_000))).containsExactly(restSat);
     }
 
+    @Test
+    void bringsNoneBackForWhatCanWait() throws Exception {
+        deposit(100_000);
+        Transaction commitment = parent(330);
+        mine(1, TestMoney.ADDRESS);
+        child(commitment, get(wallet.reserveFreeForFees(PURPOSE, 50_000, 253)).getFirst());
+        balance(0, 100_000 + 330 - 400, 0);
+        get(wallet.releaseFees(PURPOSE));
+        assertThatThrownBy(() -> get(wallet.reserveFreeForFees(OTHER_PURPOSE, 20_000, 253)))
+                .hasCauseInstanceOf(InsufficientFunds.class);
+        mine(1, TestMoney.ADDRESS);
+        balance(100_000 + 330 - 400, 0, 0);
+    }
+
     /** The only coin has paid somebody at 1 sat/vB, and the next blocks ask for 10. */
     @Test
     void paysForAPaymentWhoseChangeAClaimLacks() throws Exception {

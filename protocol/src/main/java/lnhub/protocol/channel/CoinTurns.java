@@ -196,6 +196,9 @@ public final class CoinTurns {
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
     public synchronized void answered(Effect.ReserveCoins request, List<FeeInput> given, int height) {
+        if (given.isEmpty()) {
+            spare.gotNothing(request.purpose());
+        }
         List<FeeInput> coins = request.need() == Need.DUE_TOO_DEAR ? carried(request, given) : List.copyOf(given);
         if (request.need() == Need.OTHER
                 || FeeCoins.isEnough(coins, List.of(), request.amountSat(), request.feeratePerKw())) {

@@ -132,6 +132,11 @@ public sealed interface Effect {
         public ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat) {
             this(purpose, amountSat, feeratePerKw, need, worthSat, worthSat);
         }
+
+        /** For a balance no other transaction is replaced or hurried: that would pay one fee to get at another. */
+        public boolean takesOnlyFreeCoins() {
+            return spare.isPresent() && !need.isDue();
+        }
     }
 
     /** Ask the wallet where it is paid, and look again at what can be claimed once it has said so. */

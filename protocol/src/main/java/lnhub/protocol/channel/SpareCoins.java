@@ -13,9 +13,9 @@ import lnhub.protocol.units.Bytes32;
 public final class SpareCoins {
     /**
      * @param sat what the HTLCs leave
-     * @param hasChild whether the commitment that asks has one already, which has fallen behind
+     * @param paidFor whether the commitment that asks has a child that goes on in any case
      */
-    public record Left(long sat, boolean hasChild) {
+    public record Left(long sat, boolean paidFor) {
     }
 
     private record Asked(long amountSat, int height) {
@@ -32,12 +32,11 @@ public final class SpareCoins {
         long reserveSat = context.policy().claimReserveSat();
         if (wanted.parent().isEmpty() || chain.haste().isPresent() || reserveSat == 0
                 || !state.funded().params().format().hasAnchors() || ClaimWeight.of(state) > 0
-                || carriesMoreThanDust(wanted, context) || isPaidFor(wanted, state, context)) {
+                || carriesMoreThanDust(wanted, context)) {
             return Optional.empty();
         }
         long knownSat = context.feerates().claimSat(0);
-        return Optional.of(new Left(knownSat == 0 ? reserveSat : knownSat,
-                CoinTurns.published(wanted, state).findAny().isPresent()));
+        return Optional.of(new Left(knownSat == 0 ? reserveSat : knownSat, isPaidFor(wanted, state, context)));
     }
 
     /**
@@ -56,7 +55,7 @@ public final class SpareCoins {
     }
 
     boolean sufficeFor(Effect.ReserveCoins request, int height) {
-        if (request.spare().isEmpty()) {
+        if (request.spare().map(Left::paidFor).orElse(true)) {
             return true;
         }
         Left left = request.spare().get();
@@ -65,10 +64,14 @@ public final class SpareCoins {
                 .mapToLong(other -> other.getValue().amountSat).sum();
         // Half: what stays must also pay for its own weight, in more and smaller coins than were planned for.
         boolean suffice = othersSat + request.amountSat() <= left.sat / 2;
-        // A child that waits gives its coins back, and whoever went on meanwhile would pay its fee to get them.
-        if (suffice || left.hasChild) {
+        if (suffice) {
             asked.put(request.purpose(), new Asked(request.amountSat(), height));
         }
         return suffice;
+    }
+
+    /** The wallet had no coin for it: it pays nothing, and holds up nobody who has one. */
+    void gotNothing(Bytes32 purpose) {
+        asked.remove(purpose);
     }
 }

@@ -57,7 +57,8 @@ final class SimWallet {
                 .filter(coin -> !isReserved(coin) && !isSpentByAnother(coin, wanted.purpose())).toList();
         FeeCoins.missing(inputs(given, coins), inputs(free, coins), wanted.amountSat(), wanted.feeratePerKw())
                 .forEach(coin -> given.add(coin.outPoint()));
-        if (!FeeCoins.isEnough(inputs(given, coins), List.of(), wanted.amountSat(), wanted.feeratePerKw())) {
+        if (!wanted.takesOnlyFreeCoins()
+                && !FeeCoins.isEnough(inputs(given, coins), List.of(), wanted.amountSat(), wanted.feeratePerKw())) {
             bringBack(wanted.purpose(), coins);
         }
         return inputs(given, coins);

@@ -181,6 +181,12 @@ public final class SharedWallet implements Wallet {
     }
 
     @Override
+    public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
+        return all(new WalletRequest.ReserveFreeForFees(purpose, amountSat, feeratePerKw),
+                WalletAnswer.FeeInputs.class, WalletAnswer.FeeInputs::items);
+    }
+
+    @Override
     public CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent) {
         return one(new WalletRequest.SignFeeInputs(transaction, parent), WalletAnswer.Signed.class,
                 WalletAnswer.Signed::transaction);

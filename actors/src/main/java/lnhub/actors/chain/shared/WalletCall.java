@@ -43,6 +43,8 @@ final class WalletCall {
                     .thenApply(WalletAnswer.Made::new).thenApply(List::of);
             case WalletRequest.ReserveForFees reserve -> wallet.reserveForFees(reserve.purpose(), reserve.amountSat(),
                     reserve.feeratePerKw()).thenApply(coins -> parts(coins, coin -> 0, WalletAnswer.FeeInputs::new));
+            case WalletRequest.ReserveFreeForFees free -> wallet.reserveFreeForFees(free.purpose(), free.amountSat(),
+                    free.feeratePerKw()).thenApply(coins -> parts(coins, coin -> 0, WalletAnswer.FeeInputs::new));
             case WalletRequest.SignFeeInputs sign -> wallet.signFeeInputs(sign.transaction(), sign.parent())
                     .thenApply(WalletAnswer.Signed::new).thenApply(List::of);
             case WalletRequest.ReleaseFees release -> done(wallet.releaseFees(release.purpose()));

@@ -48,6 +48,9 @@ sealed interface WalletRequest {
     record ReserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) implements WalletRequest {
     }
 
+    record ReserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) implements WalletRequest {
+    }
+
     record SignFeeInputs(Bytes transaction, Optional<Bytes> parent) implements WalletRequest {
     }
 
@@ -89,6 +92,7 @@ sealed interface WalletRequest {
             case Adopt adopt -> true;
             case GetSent get -> true;
             case ReserveForFees reserve -> true;
+            case ReserveFreeForFees reserve -> true;
             case SignFeeInputs sign -> true;
             case ReleaseFees release -> true;
             case Lease lease -> true;

@@ -88,6 +88,9 @@ class SharedWalletTest {
         assertThat(get(two.wallet.reserveForFees(PURPOSE, 9, 255))).containsExactly(feeInput(1), feeInput(2));
         assertThat(one.own.asked).containsExactly("fund " + SCRIPT.toHex() + " 5 253",
                 "send " + SCRIPT.toHex() + " 6 254", "reserve " + PURPOSE + " 9 255");
+        one.own.reserved.add(CompletableFuture.completedFuture(List.of(feeInput(3))));
+        assertThat(get(two.wallet.reserveFreeForFees(PURPOSE, 8, 256))).containsExactly(feeInput(3));
+        assertThat(one.own.asked).last().isEqualTo("reserve free " + PURPOSE + " 8 256");
         assertThat(get(two.wallet.signFeeInputs(SCRIPT, Optional.empty())).toHex()).isEqualTo(SCRIPT.toHex() + "ff");
         get(two.wallet.release(TestWallet.TXID));
         get(two.wallet.releaseFees(PURPOSE));

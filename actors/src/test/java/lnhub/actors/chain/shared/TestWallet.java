@@ -111,6 +111,12 @@ final class TestWallet implements Wallet {
     }
 
     @Override
+    public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
+        asked.add("reserve free " + purpose + " " + amountSat + " " + feeratePerKw);
+        return next(reserved);
+    }
+
+    @Override
     public CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent) {
         return CompletableFuture.completedFuture(Bytes.fromHex(transaction.toHex() + "ff"));
     }
