@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,9 +96,36 @@ class PaidCommitmentKeepsItsCoinTest {
                 .isLessThanOrEqualTo(closed * LEAP * EACH_SAT / 10);
     }
 
+    /** The last channel gets no coin, and has one HTLC of 1,000 sat whose preimage is known. */
+    @ParameterizedTest
+    @CsvSource({"0, 19", "50000, 500", "50000, 19"})
+    void norForACrumbThatIsDue(long reserveSat, int expiresIn) {
+        end(reserveSat, 6, last -> {
+            last.pay(last.alice, 1, 1_000_000, TestNode.HEIGHT + expiresIn);
+            last.exchange();
+        });
+        node.learnsPreimage(idle.getLast());
+        Random timers = new Random(1);
+        node.estimates(LEAP * PATIENT_PER_KW / 10);
+        node.hub.soonPerKw = LEAP * NEXT_PER_KW / 10;
+        for (int block = 1; block <= CHEAP_EVERY; block++) {
+            mine(LEAP * (block % CHEAP_EVERY == 0 ? PATIENT_PER_KW : NEXT_PER_KW) / 10, timers);
+        }
+        node.estimates(PATIENT_PER_KW);
+        node.hub.soonPerKw = NEXT_PER_KW;
+        mine(PATIENT_PER_KW, timers);
+
+        assertOnlyCommitmentsWerePaidFor(LEAP * EACH_SAT / 10);
+    }
+
     private void end(long reserveSat, int coins) {
+        end(reserveSat, coins, last -> { });
+    }
+
+    private void end(long reserveSat, int coins, Consumer<Pair> inTheLast) {
         node.earn(coins, WALLET_SAT / coins);
         Stream.generate(() -> node.open(5_000_000)).limit(CHANNELS).forEach(idle::add);
+        inTheLast.accept(idle.getLast());
         node.hub.policy = Records.with(node.hub.policy, "claimReserveSat", reserveSat);
         node.estimates(PATIENT_PER_KW);
         node.hub.soonPerKw = NEXT_PER_KW;
