@@ -133,9 +133,12 @@ public sealed interface Effect {
             this(purpose, amountSat, feeratePerKw, need, worthSat, worthSat);
         }
 
-        /** For a balance no other transaction is replaced or hurried: that would pay one fee to get at another. */
+        /**
+         * For a balance no other transaction is replaced or hurried: that would pay one fee to get at another. Nor for
+         * small HTLCs that are due, and worth less than what their commitment asks for.
+         */
         public boolean takesOnlyFreeCoins() {
-            return spare.isPresent() && !need.isDue();
+            return spare.isPresent() && (!need.isDue() || worthSat < amountSat);
         }
     }
 
