@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import lnhub.actors.NodeApi.Channel;
@@ -99,16 +99,26 @@ final class ChannelQueries {
     // --- opening and closing ---
 
     CompletionStage<List<PendingChannel>> pending() {
-        return new AwakeChannels(services).soon().thenApply(all -> withoutImpostors(all).flatMap(seen ->
-                seen.state() instanceof Live live ? pending(seen.ref(), live).stream() : Stream.empty()).toList())
-                .thenCompose(this::checked);
+        return new AwakeChannels(services).soon().thenCompose(this::withoutImpostors).thenApply(all ->
+                all.stream().flatMap(seen -> seen.state() instanceof Live live
+                        ? pending(seen.ref(), live).stream() : Stream.empty()).toList()).thenCompose(this::checked);
     }
 
-    /** A peer that has not signed knows the transaction's id, and can name it in a channel that he opens to us. */
-    private static Stream<ShownChannel> withoutImpostors(List<ShownChannel> all) {
-        Set<Bytes32> unsigned = UnpublishedFunding.unsigned(all);
-        return all.stream().filter(seen -> !(seen.state() instanceof Live live && live.funded().awaitsFunding()
-                && unsigned.contains(live.funded().params().funding().txid())));
+    /**
+     * A peer that has not signed knows the transaction's id, and can name it in a channel that he opens to us. That one
+     * is not refused, since one transaction may honestly pay for channels in both directions.
+     */
+    private CompletionStage<List<ShownChannel>> withoutImpostors(List<ShownChannel> all) {
+        if (all.stream().allMatch(seen -> awaitedFromPeer(seen).isEmpty())) {
+            return CompletableFuture.completedFuture(all);
+        }
+        return new UnpublishedFunding(services).unsigned(all).thenApply(unsigned ->
+                all.stream().filter(seen -> awaitedFromPeer(seen).filter(unsigned).isEmpty()).toList());
+    }
+
+    private static Optional<Bytes32> awaitedFromPeer(ShownChannel seen) {
+        return seen.state() instanceof Live live && live.funded().awaitsFunding() && !live.funded().params().funder()
+                ? Optional.of(live.funded().params().funding().txid()) : Optional.empty();
     }
 
     private CompletionStage<List<PendingChannel>> checked(List<PendingChannel> all) {

@@ -1,16 +1,19 @@
 package lnhub.actors.api;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -24,10 +27,32 @@ final class UnpublishedFunding {
         this.services = services;
     }
 
-    /** The ids of the transactions that pay to a channel of ours whose peer has not signed. */
-    static Set<Bytes32> unsigned(List<ShownChannel> all) {
-        return all.stream().flatMap(seen -> seen.state() instanceof AwaitingSignature waiting
-                ? Stream.of(waiting.funded().params().funding().txid()) : Stream.empty()).collect(Collectors.toSet());
+    /**
+     * Which transactions pay to a channel that we began and that nobody could close: its peer has not signed, or it was
+     * given up. One that is not shown any more is in the directory until its end is written, so that is read first.
+     */
+    CompletionStage<Predicate<Bytes32>> unsigned(List<ShownChannel> all) {
+        Set<String> shown = all.stream().map(seen -> seen.ref().toHex()).collect(Collectors.toSet());
+        Set<Bytes> unsigned = new HashSet<>();
+        all.forEach(seen -> {
+            if (seen.state() instanceof AwaitingSignature waiting) {
+                unsigned.add(withoutIndex(waiting.funded().params().channelId()));
+            }
+        });
+        Tables tables = services.tables();
+        return tables.ask(() -> {
+            tables.directory().inState(AwaitingSignature.class.getSimpleName()).stream()
+                    .filter(row -> !shown.contains(row.entityId()))
+                    .forEach(row -> unsigned.add(withoutIndex(row.channelId())));
+            tables.closings().ownFundings(CloseKind.FUNDING_CANCELED.name())
+                    .forEach(txid -> unsigned.add(withoutIndex(txid)));
+            return txid -> unsigned.contains(withoutIndex(txid));
+        });
+    }
+
+    /** BOLT 2, "Definition of channel_id": it is the transaction's id but for the last two bytes. */
+    private static Bytes withoutIndex(Bytes32 id) {
+        return id.toBytes().slice(0, Bytes32.SIZE - 2);
     }
 
     /** Fails with a refusal when it pays to such a channel. No process is asked about one that can pay to none. */
@@ -35,10 +60,10 @@ final class UnpublishedFunding {
         if (transaction.outputs().stream().noneMatch(OutsideFunding::mayPayChannel)) {
             return CompletableFuture.completedFuture(null);
         }
-        return services.channels().members().channels().thenAccept(all -> {
-            if (unsigned(all).contains(transaction.txid())) {
-                throw Refusals.precondition("it pays to a channel whose peer has not signed, and the money could be"
-                        + " lost: publish it when all its channels are pending");
+        return services.channels().members().channels().thenCompose(this::unsigned).thenAccept(unsigned -> {
+            if (unsigned.test(transaction.txid())) {
+                throw Refusals.precondition("it pays to a channel whose peer has not signed, or that was given up, and"
+                        + " the money could be lost: publish only what has all its channels pending");
             }
         });
     }

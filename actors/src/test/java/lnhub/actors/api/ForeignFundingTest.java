@@ -2,7 +2,10 @@ package lnhub.actors.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.PoisonPill;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +29,6 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,10 +107,21 @@ class ForeignFundingTest {
 
     /** The program has the transaction still, and waits for its channels to be listed. */
     @Test
-    @Tag("found")
     void norInPlaceOfOneThatItsPeerHasRefusedToSign() throws Exception {
         hub.startLog();
         ChannelState asked = hub.show(REAL, unsigned());
+        hub.show(REAL, asked.apply(new Event.FundingAbandoned("the peer refused: never mind")));
+        hub.awaitLogged(REAL, 2);
+        hub.show(STRANGERS, strangers());
+        assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void norWhileTheEndOfThatOneIsNotWrittenYet() throws Exception {
+        ActorRef<DirectoryLog.Message> log = hub.startLog();
+        ChannelState asked = hub.show(REAL, unsigned());
+        hub.awaitLogged(REAL, 1);
+        Adapter.toClassic(log).tell(PoisonPill.getInstance(), null);
         hub.show(REAL, asked.apply(new Event.FundingAbandoned("the peer refused: never mind")));
         hub.show(STRANGERS, strangers());
         assertThat(listed()).isEmpty();

@@ -130,14 +130,14 @@ class OutsideFundingTest {
     }
 
     /** A channel of ours that waits for a transaction, whose peer has signed or not. */
-    private void show(OutPoint funding, boolean signed) {
+    private ChannelState show(OutPoint funding, boolean signed) {
         Event.FundingCreatedSent sent = (Event.FundingCreatedSent) TestStates.normalEvents(2).getFirst();
         ChannelParams p = sent.params();
         ChannelState asked = ChannelState.NEW.apply(new Event.FundingCreatedSent(new ChannelParams(p.ref(),
                 ChannelParams.channelId(funding), p.localNodeId(), p.remoteNodeId(), true, p.announced(), p.format(),
                 funding, OTHER_CHANNEL.amountSat(), p.local(), p.remote(), p.minimumDepth(), p.anySegwit(),
                 p.closeScript()), sent.opened(), Bytes.EMPTY));
-        hub.show(2, signed ? asked.apply(TestStates.normalEvents(2).get(1)) : asked);
+        return hub.show(2, signed ? asked.apply(TestStates.normalEvents(2).get(1)) : asked);
     }
 
     @Test
@@ -200,6 +200,18 @@ class OutsideFundingTest {
         show(new OutPoint(psbt.transaction().txid(), 0), false);
         assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(signed(psbt), ""))).cause()
                 .isInstanceOf(Refused.class).hasMessageContaining("has not signed");
+        assertThat(hub.chain.published).isEmpty();
+    }
+
+    @Test
+    void norWhenThePeerHasRefusedToSign() throws Exception {
+        hub.startLog();
+        Psbt psbt = paying(OTHER_CHANNEL);
+        ChannelState asked = show(new OutPoint(psbt.transaction().txid(), 0), false);
+        hub.show(2, asked.apply(new Event.FundingAbandoned("the peer refused: never mind")));
+        hub.awaitLogged(2, 2);
+        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(signed(psbt), ""))).cause()
+                .isInstanceOf(Refused.class).hasMessageContaining("was given up");
         assertThat(hub.chain.published).isEmpty();
     }
 

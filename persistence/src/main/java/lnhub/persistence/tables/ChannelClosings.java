@@ -80,6 +80,12 @@ public final class ChannelClosings {
                 + "AND entity_id > ? ORDER BY entity_id FETCH FIRST ? ROWS ONLY", ChannelClosings::read, after, limit);
     }
 
+    /** The funding transactions of the channels that this node began, and that ended in this way. Reads the table. */
+    public List<Bytes32> ownFundings(String kind) throws SQLException {
+        return Sql.query(dataSource, "SELECT funding_txid FROM channel_closing WHERE initiator = TRUE AND kind = ?",
+                row -> Bytes32.wrap(row.getBytes(1)), kind);
+    }
+
     private static Closing read(ResultSet row) throws SQLException {
         long scid = row.getLong(6);
         Optional<ShortChannelId> shortChannelId = row.wasNull()

@@ -64,6 +64,12 @@ public final class ChannelDirectory {
                 peer.unsafeArray(), after, limit);
     }
 
+    /** The channels in a state that few are in at a time. Reads the table. */
+    public List<Listing> inState(String state) throws SQLException {
+        return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM channel_directory WHERE closed = FALSE AND state = ?",
+                ChannelDirectory::read, state);
+    }
+
     public Optional<Listing> get(String entityId) throws SQLException {
         return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM channel_directory WHERE entity_id = ?",
                 ChannelDirectory::read, entityId).stream().findFirst();
