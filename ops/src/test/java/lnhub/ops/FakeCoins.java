@@ -23,6 +23,10 @@ record FakeCoins(FakeNode node) implements WalletApi {
         return new FeeEstimate(2_500 / blocks, node.mempoolMinimum);
     }
 
+    public boolean lacksEstimates() {
+        return node.lacksEstimates;
+    }
+
     @Override
     public CompletionStage<Cost> costOf(Map<String, Long> amountsSat, int blocks, int leastConfirmations) {
         node.asked.add(amountsSat + " " + blocks + " " + leastConfirmations);

@@ -63,6 +63,7 @@ public final class FakeNode implements NodeApi {
     public volatile String peerAlias = "peer";
     /** In satoshi per 1000 weight units. */
     public volatile int mempoolMinimum = 253;
+    public volatile boolean lacksEstimates;
     public volatile PaymentStatus paymentEnds = PaymentStatus.SUCCEEDED;
 
     private <T> CompletionStage<T> answer(T value) {

@@ -69,6 +69,16 @@ class OperatorWishesTest extends ApiFixture {
                 .getChannel().getMemo()).isEqualTo("for tea");
     }
 
+    /** The node refuses to pay without estimates only where no rate is named, and one of last week is none. */
+    @Test
+    void aNumberOfBlocksNamesNoRateWhileThereAreNoEstimates() {
+        node.lacksEstimates = true;
+        lightning.sendCoins(PAY.toBuilder().setTargetConf(5).build());
+        assertThat(node.last(NodeApi.SendCoins.class).feeratePerKw()).isEmpty();
+        lightning.openChannelSync(OPEN.toBuilder().setTargetConf(5).build());
+        assertThat(node.last(NodeApi.OpenChannel.class).feeratePerKw()).isEmpty();
+    }
+
     @Test
     void coinsAreChosen() {
         lightning.sendCoins(PAY.toBuilder().setTargetConf(5).setMinConfs(1).build());
