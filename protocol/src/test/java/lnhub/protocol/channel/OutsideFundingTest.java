@@ -127,6 +127,19 @@ class OutsideFundingTest {
         assertThat(claimedSat).isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
     }
 
+    /** The process that is asked has all blocks; that of the channel has lost its bitcoind, or still reads them. */
+    @Test
+    void norIsItAbandonedWhileItIsToldOfThem() {
+        agree();
+        alice.tell(new Command.CaughtUp(alice.node.height));
+        pair.disconnect();
+        pair.bob.tell(new Command.ForceClose("Alice does not see the funding"));
+        alice.node.height += 20;
+        alice.tell(new Command.FundingWithdrawn(Closed.GIVEN_UP));
+        assertThat(claimedSat(pair.bob.last(Effect.PublishTx.class).orElseThrow().transaction()))
+                .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
+    }
+
     /** A channel that is being closed hears its peer before the search: that it is connected says nothing then. */
     @Test
     void norIsOneWhosePeerHasBegunToCloseIt() {
