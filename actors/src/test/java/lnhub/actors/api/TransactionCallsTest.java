@@ -107,6 +107,17 @@ class TransactionCallsTest {
                 .hasMessageContaining("the transaction: ");
     }
 
+    /** bitcoind knows a transaction of a block by its unspent outputs. Who is refused pays again, from other coins. */
+    @Test
+    void whatABlockHasIsNotRefusedWhenItsOutputsAreSpent() throws Exception {
+        hub.chain.verdict = new Published.Rejected(Published.Cause.INPUTS_MISSING_OR_SPENT,
+                "bad-txns-inputs-missingorspent");
+        assertRefused(transactions.publish(RAW, ""), Code.FAILED_PRECONDITION, "missingorspent");
+        hub.tables.transactions().put(new WalletTransactions.Row(TXID, 90, TestStates.bytes32(3), 1_000, -500, 100,
+                false, BitSet.valueOf(new long[] {1}), new BitSet(), RAW));
+        TestHub.get(transactions.publish(RAW, ""));
+    }
+
     /** Who is refused funds another PSBT, which the wallet pays from other coins. */
     @Test
     void whatBitcoindHasTakenWithoutAnAnswerIsNotCalledRefused() {
