@@ -19,6 +19,9 @@ public interface WalletApi {
     /** For a transaction that shall confirm within so many blocks. */
     FeeEstimate feeWithin(int blocks);
 
+    /** Whether the chain has none at the moment: what {@link #feeWithin} says is of another time then. */
+    boolean lacksEstimates();
+
     /**
      * Transactions that paid the wallet or were paid by it, the oldest first and what is in no block last. Refuses with
      * FAILED_PRECONDITION when the wallet is bitcoind's, which has a list of its own.

@@ -23,6 +23,7 @@ record FakeCoins(FakeNode node) implements WalletApi {
         return new FeeEstimate(2_500 / blocks, node.mempoolMinimum);
     }
 
+    @Override
     public boolean lacksEstimates() {
         return node.lacksEstimates;
     }

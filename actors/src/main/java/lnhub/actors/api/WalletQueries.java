@@ -47,6 +47,11 @@ final class WalletQueries implements WalletApi {
     }
 
     @Override
+    public boolean lacksEstimates() {
+        return services.chain().view().lacksFeeRates();
+    }
+
+    @Override
     public CompletionStage<Cost> costOf(Map<String, Long> amountsSat, int blocks, int leastConfirmations) {
         Refusals.within("the number of outputs", amountsSat.size(), 1, MAX_OUTPUTS);
         amountsSat.values().forEach(sat -> Refusals.within("the amount in satoshi", sat, 1, MAX_MONEY_SAT));

@@ -85,7 +85,7 @@ final class ChannelRequests {
     }
 
     static Subscription open(NodeApi node, OpenChannelRequest request, Updates<OpenUpdate> updates) {
-        OpenChannel open = open(request, Requests.feeWithin(node));
+        OpenChannel open = open(request, Requests.currentFeeWithin(node));
         Wishes wishes = wishes(request);
         return wishes.equals(Wishes.NONE) ? node.openChannel(open, updates)
                 : node.openings().open(open, wishes, updates);

@@ -36,7 +36,7 @@ abstract class FundingService extends PluginService {
     @Override
     public void batchOpenChannel(BatchOpenChannelRequest request, StreamObserver<BatchOpenChannelResponse> caller) {
         Answers.one(caller, () -> Answers.whileAwaited(
-                        node.fundings().openBatch(batch(request, Requests.feeWithin(node)))),
+                        node.fundings().openBatch(batch(request, Requests.currentFeeWithin(node)))),
                 channels -> BatchOpenChannelResponse.newBuilder()
                         .addAllPendingChannels(channels.stream().map(funding -> PendingUpdate.newBuilder()
                                 .setTxid(Messages.bytes(funding.txid())).setOutputIndex(funding.index()).build())

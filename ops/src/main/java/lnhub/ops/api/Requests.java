@@ -176,7 +176,19 @@ final class Requests {
         if (chosen.isPresent()) {
             throw invalid("target_conf and sat_per_vbyte are mutually exclusive");
         }
-        return OptionalInt.of(within.applyAsInt(targetConf));
+        int estimate = within.applyAsInt(targetConf);
+        return estimate == 0 ? OptionalInt.empty() : OptionalInt.of(estimate);
+    }
+
+    /**
+     * As {@link #feeWithin}, for what the wallet pays; but 0 while there are no estimates. That names no rate, so the
+     * node refuses, unless it has paid for the same request before.
+     */
+    static IntUnaryOperator currentFeeWithin(NodeApi node) {
+        return blocks -> {
+            int estimate = feeWithin(node).applyAsInt(blocks);
+            return node.wallet().lacksEstimates() ? 0 : estimate;
+        };
     }
 
     /** The chain's estimate for a number of blocks, as {@link #feeratePerKw} asks for it. */

@@ -104,13 +104,13 @@ abstract class TransactionService extends PsbtService {
 
     /** Pays, and writes the request's label beside the payment. @param requestId may be empty */
     static CompletionStage<Bytes32> send(NodeApi node, SendCoinsRequest request, String requestId) {
-        NodeApi.SendCoins payment = NodeMessages.sendCoins(request, requestId, Requests.feeWithin(node));
+        NodeApi.SendCoins payment = NodeMessages.sendCoins(request, requestId, Requests.currentFeeWithin(node));
         return labelled(node, request.getLabel(), () -> node.sendCoins(payment), txid -> txid);
     }
 
     /** The same for several at once. */
     static CompletionStage<Bytes32> sendMany(NodeApi node, SendManyRequest request, String requestId) {
-        TransactionApi.SendMany payment = NodeMessages.sendMany(request, requestId, Requests.feeWithin(node));
+        TransactionApi.SendMany payment = NodeMessages.sendMany(request, requestId, Requests.currentFeeWithin(node));
         return labelled(node, request.getLabel(), () -> node.transactions().sendMany(payment), txid -> txid);
     }
 
