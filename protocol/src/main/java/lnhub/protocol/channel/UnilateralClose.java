@@ -135,7 +135,8 @@ final class UnilateralClose {
      */
     static Decision withdrawn(Live state, Link link, Context context, String reason) {
         // One that is being closed hears its peer before that.
-        boolean unsearched = link.chainHeight().isEmpty() && !(state instanceof AwaitingReady && link.isUp());
+        boolean unsearched = link.chainHeight().isEmpty() ? !(state instanceof AwaitingReady && link.isUp())
+                : reason.equals(Closed.GIVEN_UP) && !link.knowsAllBlocks(context.blockHeight(), context);
         if (unsearched || !state.funded().awaitsPublication() || state.isLost()
                 || state instanceof OnChain onChain && onChain.spend().isPresent()) {
             return Decision.none(link);
