@@ -71,10 +71,23 @@ final class TransactionCalls implements TransactionApi {
         CompletionStage<Void> published = new UnpublishedFunding(services).requireSigned(tx).thenCompose(signed ->
                 WalletCalls.certain("", "publish the same transaction again, which does not pay twice, or look for "
                         + tx.txid().reversed(), services.chain().blocks().publish(transaction)))
-                .thenAccept(TransactionCalls::requireTaken);
+                .thenCompose(answer -> unlessMined(tx.txid(), answer)).thenAccept(TransactionCalls::requireTaken);
         // It is on its way, with or without its label.
         return label.isEmpty() ? published : published.thenCompose(taken ->
                 write(tx.txid(), label, true).handle((done, failure) -> null));
+    }
+
+    /** bitcoind takes a transaction of a block for a double spend once all its outputs are spent. */
+    private CompletionStage<Published> unlessMined(Bytes32 txid, Published answer) {
+        if (!(answer instanceof Published.Rejected rejected)
+                || rejected.cause() != Published.Cause.INPUTS_MISSING_OR_SPENT) {
+            return CompletableFuture.completedFuture(answer);
+        }
+        return services.tables().ask(() -> services.tables().transactions().find(txid)).thenApply(row ->
+                row.filter(known -> known.height() > 0).isPresent() ? new Published.AlreadyConfirmed()
+                        : new Published.Rejected(rejected.cause(), rejected.reason() + ". That is also said when a"
+                                + " block has it and its outputs are spent: look for " + txid.reversed()
+                                + " before you pay again"));
     }
 
     private static void requireTaken(Published answer) {
