@@ -7,7 +7,6 @@ import lnhub.actors.FundingApi.Outside;
 import lnhub.actors.FundingApi.Step;
 import lnhub.actors.NodeApi.OpenUpdate;
 import lnhub.actors.chain.UnacceptableTransaction;
-import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Live;
@@ -155,7 +154,7 @@ final class OutsideFunding {
             if (mayPayChannel(output) && !output.equals(output())) {
                 CompletionStage<Boolean> other = services.channels().members().find(transaction.outPoint(i))
                         .thenApply(found -> found.filter(channel -> channel.state() instanceof Live live
-                                && !(live instanceof AwaitingSignature) && live.funded().params().funder())
+                                && !UnpublishedFunding.isUnsigned(live) && live.funded().params().funder())
                                 .isPresent());
                 agreed = agreed.thenCombine(other, Boolean::logicalAnd);
             }

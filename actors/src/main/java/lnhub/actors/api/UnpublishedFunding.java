@@ -35,8 +35,8 @@ final class UnpublishedFunding {
         Set<String> shown = all.stream().map(seen -> seen.ref().toHex()).collect(Collectors.toSet());
         Set<Bytes> unsigned = new HashSet<>();
         all.forEach(seen -> {
-            if (seen.state() instanceof AwaitingSignature waiting) {
-                unsigned.add(withoutIndex(waiting.funded().params().channelId()));
+            if (seen.state() instanceof Live live && isUnsigned(live)) {
+                unsigned.add(withoutIndex(live.funded().params().channelId()));
             }
         });
         Tables tables = services.tables();
@@ -48,6 +48,12 @@ final class UnpublishedFunding {
                     .forEach(txid -> unsigned.add(withoutIndex(txid)));
             return txid -> unsigned.contains(withoutIndex(txid));
         });
+    }
+
+    /** One whose data is lost may have been waiting for the signature just then. */
+    static boolean isUnsigned(Live channel) {
+        return channel instanceof AwaitingSignature
+                || channel.isWithoutCommitments() && channel.funded().awaitsPublication();
     }
 
     /** BOLT 2, "Definition of channel_id": it is the transaction's id but for the last two bytes. */

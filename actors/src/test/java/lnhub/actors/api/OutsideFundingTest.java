@@ -215,6 +215,16 @@ class OutsideFundingTest {
         assertThat(hub.chain.published).isEmpty();
     }
 
+    /** The node has died while the peer was asked, and its database was restored: the peer has still not signed. */
+    @Test
+    void norWhenTheDataOfThatChannelWasLostSince() throws Exception {
+        Psbt psbt = paying(OTHER_CHANNEL);
+        hub.show(2, show(new OutPoint(psbt.transaction().txid(), 0), false).apply(new Event.DataLost("restored")));
+        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(signed(psbt), ""))).cause()
+                .isInstanceOf(Refused.class).hasMessageContaining("has not signed");
+        assertThat(hub.chain.published).isEmpty();
+    }
+
     @Test
     void aProgramPublishesItThroughTheNodeWhenThePeerHasSigned() throws Exception {
         Psbt psbt = paying(OTHER_CHANNEL);
