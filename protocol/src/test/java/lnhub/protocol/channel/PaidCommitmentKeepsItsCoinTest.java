@@ -96,12 +96,13 @@ class PaidCommitmentKeepsItsCoinTest {
                 .isLessThanOrEqualTo(closed * LEAP * EACH_SAT / 10);
     }
 
-    /** The last channel gets no coin, and has one HTLC of 1,000 sat whose preimage is known. */
+    /** The last channel gets no coin, and has one small HTLC whose preimage is known. */
     @ParameterizedTest
-    @CsvSource({"0, 19", "50000, 500", "50000, 19"})
-    void norForACrumbThatIsDue(long reserveSat, int expiresIn) {
+    @CsvSource({"0, 19, 1000", "50000, 500, 1000", "50000, 19, 1000", "0, 19, 3600", "50000, 500, 3600",
+        "50000, 19, 3600"})
+    void norForACrumbThatIsDue(long reserveSat, int expiresIn, long htlcSat) {
         end(reserveSat, 6, last -> {
-            last.pay(last.alice, 1, 1_000_000, TestNode.HEIGHT + expiresIn);
+            last.pay(last.alice, 1, htlcSat * 1000, TestNode.HEIGHT + expiresIn);
             last.exchange();
         });
         node.learnsPreimage(idle.getLast());
