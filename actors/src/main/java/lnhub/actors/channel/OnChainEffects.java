@@ -126,7 +126,8 @@ final class OnChainEffects {
         CoinTurns turns = services.node().localEntities().coinTurns();
         CoinTurns.Turn turn = turns.turnOf(reserve, services.chain().view().height());
         if (turn != CoinTurns.Turn.ASK) {
-            boolean mayHaveCoins = reserve.need() == CoinTurns.Need.OVERDUE || reserve.spare().isPresent();
+            boolean mayHaveCoins = reserve.need() == CoinTurns.Need.OVERDUE || reserve.spare().isPresent()
+                    || reserve.need() == CoinTurns.Need.PATIENT;
             if (turn == CoinTurns.Turn.GIVE_BACK && (accounted.add(reserve.purpose()) || mayHaveCoins)) {
                 // What it waits for may lack just these coins.
                 giveBack(reserve.purpose());

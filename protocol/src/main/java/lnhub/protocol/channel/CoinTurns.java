@@ -33,6 +33,9 @@ public final class CoinTurns {
     /** From one trial of a claim to its next: a peer can have something new lack coins whenever one ends. */
     private static final int TRIALS_APART = TRIAL + FeePolicy.PATIENCE;
 
+    /** Times what a patient commitment asks for: its fee is paid for nothing when its coins are brought back. */
+    private static final long WORTH_A_CHILD = 10;
+
     /** What a request for coins is for. */
     public enum Need {
         /** What the peer can take for good within a few blocks. */
@@ -46,6 +49,8 @@ public final class CoinTurns {
          * the miners see it: then no block takes it, whatever it pays, and each would hold a coin for good.
          */
         OVERDUE,
+        /** A commitment with nothing that is due for hours: it pays for a block that is too late for what is. */
+        PATIENT,
         OTHER;
 
         boolean isDue() {
@@ -97,6 +102,10 @@ public final class CoinTurns {
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
             List<FeeInput> most, Map<Bytes32, Trial> gaveWay) {
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
+            if (other.need() == Need.PATIENT) {
+                return asked.need() == Need.DUE && worthSat > WORTH_A_CHILD * other.amountSat() ? Turn.GIVE_BACK
+                        : Turn.ASK;
+            }
             boolean isPaidFor = gaveWay.containsKey(other.purpose()) && gaveWay.get(other.purpose()).isPaidFor(now);
             if (worthSat <= other.worthSat() && !isPaidFor || belowSat <= other.sumSat()) {
                 return Turn.ASK;
@@ -137,6 +146,10 @@ public final class CoinTurns {
     static Need need(ClaimBatch wanted, OnChain state, Hearsay chain, Context context) {
         if (wanted.deadlines().dueSat() > 0) {
             return chain.isTooDear(wanted, context) ? Need.DUE_TOO_DEAR : Need.DUE;
+        }
+        if (wanted.parent().isPresent() && chain.haste().isEmpty()
+                && wanted.blocksLeft() >= AnchorPlan.RELAXED_BLOCKS - 1) {
+            return Need.PATIENT;
         }
         List<Claim> claims = wanted.claims();
         if (published(wanted, state).findAny().isEmpty()) {
@@ -181,7 +194,8 @@ public final class CoinTurns {
         trials.values().removeIf(from -> height - from >= TRIALS_APART);
         Function<Bytes32, Integer> nextTrial = purpose ->
                 trials.merge(purpose, height, (last, now) -> last >= now ? last : last + TRIALS_APART);
-        boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED;
+        boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED
+                || request.need() == Need.PATIENT;
         return lacks.entrySet().stream().filter(lack -> yields && !lack.getKey().equals(request.purpose()))
                 .map(lack -> lack.getValue().turnOf(request, height, nextTrial)).max(Comparator.naturalOrder())
                 .orElse(Turn.ASK);
@@ -200,7 +214,7 @@ public final class CoinTurns {
             spare.gotNothing(request.purpose());
         }
         List<FeeInput> coins = request.need() == Need.DUE_TOO_DEAR ? carried(request, given) : List.copyOf(given);
-        if (request.need() == Need.OTHER
+        if (request.need() == Need.OTHER || request.need() == Need.PATIENT
                 || FeeCoins.isEnough(coins, List.of(), request.amountSat(), request.feeratePerKw())) {
             lacks.remove(request.purpose());
             return;
