@@ -198,7 +198,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         boolean steps = replacedFeeSat > 0 && blocksLeft < FeePolicy.SECURITY_DELAY;
         return new Effect.ReserveCoins(purpose(), feeSat + Math.max(leftSat, steps ? promisedSat : 0)
                 + ShutdownScript.dustThresholdSat(script) + 1, (int) feeratePerKw, need,
-                CoinTurns.worthSat(need, this, state, context), sumSat(), SpareCoins.of(this, state, chain, context));
+                CoinTurns.worthSat(need, this, state, context), sumSat(),
+                SpareCoins.of(this, feeSat, state, chain, context));
     }
 
     /**

@@ -3,6 +3,9 @@ package lnhub.protocol.channel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.claims.Deadlines;
 import lnhub.protocol.units.Bytes32;
 
@@ -13,7 +16,7 @@ import lnhub.protocol.units.Bytes32;
 public final class SpareCoins {
     /**
      * @param sat what the HTLCs leave
-     * @param paidFor whether the commitment that asks has a child that goes on in any case
+     * @param paidFor whether the commitment that asks goes on in any case
      */
     public record Left(long sat, boolean paidFor) {
     }
@@ -28,12 +31,15 @@ public final class SpareCoins {
     }
 
     /** Empty where it is not held to that: also where the operator has said what it may cost. */
-    static Optional<Left> of(ClaimBatch wanted, OnChain state, Hearsay chain, Context context) {
+    static Optional<Left> of(ClaimBatch wanted, long feeSat, OnChain state, Hearsay chain, Context context) {
         long reserveSat = context.policy().claimReserveSat();
         if (wanted.parent().isEmpty() || chain.haste().isPresent() || reserveSat == 0
-                || !state.funded().params().format().hasAnchors() || ClaimWeight.of(state) > 0
-                || carriesMoreThanDust(wanted, context)) {
+                || !state.funded().params().format().hasAnchors()) {
             return Optional.empty();
+        }
+        if (ClaimWeight.of(state) > 0 || carriesMoreThanDust(wanted, context)) {
+            // It goes on in any case; but HTLCs that are worth less than its fee are not worth another's too.
+            return htlcsSat(state.funded().commitments()) < feeSat ? Optional.of(new Left(0, true)) : Optional.empty();
         }
         long knownSat = context.feerates().claimSat(0);
         return Optional.of(new Left(knownSat == 0 ? reserveSat : knownSat, isPaidFor(wanted, state, context)));
@@ -46,6 +52,11 @@ public final class SpareCoins {
     private static boolean isPaidFor(ClaimBatch wanted, OnChain state, Context context) {
         return CoinTurns.published(wanted, state)
                 .anyMatch(child -> 2 * child.feeratePerKw() >= wanted.leastWorthACoin(context));
+    }
+
+    private static long htlcsSat(Commitments commitments) {
+        return Stream.<Htlc>concat(commitments.offered().htlcs().stream(), commitments.received().htlcs().stream())
+                .mapToLong(Htlc::amountMsat).sum() / 1000;
     }
 
     /** While fees are low small HTLCs are worth their claims, and any number of them is taken on. */
