@@ -1,0 +1,84 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import lnhub.protocol.wire.ChannelReestablish;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A connection stalls, the channel goes on over the next one, and is read anew just before the first is heard. */
+class StalledNumbersAfterAMoveTest {
+    private final Pair pair = Pair.open();
+
+    private void pay(long payment) {
+        pair.pay(pair.alice, payment, 1_000_000);
+        pair.exchange();
+    }
+
+    /** What Bob has said one payment ago. */
+    private ChannelReestablish stalled() {
+        pay(1);
+        pair.disconnect();
+        pair.connect();
+        ChannelReestablish stalled = pair.bob.sent(ChannelReestablish.class).getLast();
+        pair.reconnect();
+        pay(2);
+        return stalled;
+    }
+
+    private static void hear(End end, ChannelReestablish numbers) {
+        end.tell(new Command.Connected(TestNode.FEATURES));
+        end.receive(numbers);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHealthyChannelStaysOpen(boolean moved) {
+        ChannelReestablish stalled = stalled();
+        if (moved) {
+            pair.alice.crash();
+        }
+        hear(pair.alice, stalled);
+        assertThat(pair.alice.journal.has(Event.ForceCloseStarted.class)).as("closed by force").isFalse();
+        pair.reconnect();
+        Expect.healthy(pair);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatAStandbyHasOfItIsRevokedAndNotPublished(boolean stalledIsHeard) {
+        ChannelReestablish stalled = stalled();
+        Journal standby = pair.alice.journal.copy(pair.alice.node);
+        pay(3);
+        pair.disconnect();
+        End old = new End(pair.alice.node, standby, pair.bob.node);
+        assertThat(pair.bob.commitments().secrets().get(old.commitments().local().number())).isPresent();
+        if (stalledIsHeard) {
+            hear(old, stalled);
+        }
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        hear(old, pair.bob.sent(ChannelReestablish.class).getLast());
+        assertThat(old.effects(Effect.PublishTx.class)).as("published, and revoked").isEmpty();
+        assertThat(old.state()).isInstanceOf(DataLost.class);
+    }
+
+    @Test
+    void aPeerThatRepeatsThemHasLostItsDataAndGetsItsMoney() {
+        ChannelReestablish old = stalled();
+        pair.alice.crash();
+        hear(pair.alice, old);
+        hear(pair.alice, old);
+        assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
+    }
+
+    @Test
+    void soDoesOneThatAsksForACloseNext() {
+        ChannelReestablish old = stalled();
+        pair.alice.crash();
+        hear(pair.alice, old);
+        pair.alice.tell(new Command.Connected(TestNode.FEATURES));
+        pair.alice.tell(new Command.PeerError("please publish your local commitment"));
+        assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
+    }
+}
