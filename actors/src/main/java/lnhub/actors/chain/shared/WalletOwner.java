@@ -13,6 +13,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import lnhub.actors.BriefFailure;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.WalletTakenOver;
@@ -93,8 +94,9 @@ final class WalletOwner extends AbstractBehavior<OwnerMessage> {
     }
 
     private Behavior<OwnerMessage> refused(OwnerMessage.OpenFailed failed) {
+        // The last argument is not printed: it shows the log whether this only follows from a database that is away.
         LOG.error("the wallet cannot be opened, it is tried again in {} ms: {}", pause.toMillis(),
-                reason(failed.why()));
+                reason(failed.why()), new BriefFailure(failed.why()));
         LOG.debug("the wallet cannot be opened", failed.why());
         phase = Phase.REFUSED;
         why = new ChainException(failed.why() instanceof ChainException chain ? chain.kind()
