@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainWatcher;
@@ -41,6 +42,8 @@ final class OnChainEffects {
      */
     private final SequencedMap<Bytes32, Effect.ReserveCoins> waiting = new LinkedHashMap<>();
     private boolean reserving;
+    /** That it does not say where it is paid is said once. */
+    private final AtomicBoolean toldOfWallet = new AtomicBoolean();
     /** What the wallet is being asked for. Coins that are given back meanwhile are not kept, whatever it answers. */
     private volatile Optional<Bytes32> asked = Optional.empty();
     /** For what there were no coins, said once of each: with few coins many claims wait for their turn. */
@@ -165,7 +168,7 @@ final class OnChainEffects {
             findWallet().whenComplete((script, failure) -> {
                 if (failure == null) {
                     self.accept(new Command.PayDebts());
-                } else {
+                } else if (!toldOfWallet.getAndSet(true)) {
                     LOG.warn("channel {}: what is ours on chain and nobody else can take soon waits until the wallet "
                             + "says where to: {}", ref, StageFailure.cause(failure).getMessage());
                 }
