@@ -81,4 +81,19 @@ class StalledNumbersAfterAMoveTest {
         pair.alice.tell(new Command.PeerError("please publish your local commitment"));
         assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
     }
+
+    /** A hub says the second of numbers that are too old: of ours, so what we have is revoked. */
+    @ParameterizedTest
+    @ValueSource(strings = {"your numbers are old", "next_revocation_number 2 is too old, we are at 4"})
+    void theWordsOfAnErrorAreNoNumbersOfThePeer(String words) {
+        pay(1);
+        Journal standby = pair.alice.journal.copy(pair.alice.node);
+        pay(2);
+        End old = new End(pair.alice.node, standby, pair.bob.node);
+        assertThat(pair.bob.commitments().secrets().get(old.commitments().local().number())).isPresent();
+        old.tell(new Command.Connected(TestNode.FEATURES));
+        old.tell(new Command.PeerError(words));
+        old.tell(new Command.PeerError("the channel is closed on chain"));
+        assertThat(old.effects(Effect.PublishTx.class)).as("published, and revoked").isEmpty();
+    }
 }
