@@ -18,8 +18,9 @@ sealed interface ReestablishNumbers {
     record PeerIsBehind(String reason) implements ReestablishNumbers {
         private static final String TOO_OLD = " is too old, we ";
 
+        /** Not where it is quoted: another hub says the same of our numbers. */
         static boolean isReason(String refused) {
-            return refused.contains(TOO_OLD);
+            return refused.startsWith("next_") && refused.contains(TOO_OLD);
         }
     }
 

@@ -59,7 +59,8 @@ final class UnilateralClose {
             return Decision.none(link.shutdown(Link.ShutdownDue.LAST));
         }
         boolean open = state instanceof AwaitingReady || state instanceof Normal || state instanceof NegotiatingClose;
-        Link refusing = link.refusing(text, context.nowMs());
+        String reason = "the peer sent an error: " + text;
+        Link refusing = link.refusing(reason, context.nowMs());
         if (open && TemporaryErrors.contain(text, link.phase() == Link.Phase.RESUMED)) {
             return peerInTrouble(state, refusing, text);
         }
@@ -67,7 +68,6 @@ final class UnilateralClose {
         if (!Reestablish.wasBehind(link) && isTooEarly(state, refusing, context, text)) {
             return leaveAlone(state, refusing.with(refusing.patience().rebuffed(context.nowMs())));
         }
-        String reason = "the peer sent an error: " + text;
         return state instanceof AwaitingReady waiting && isNothingToLose(waiting.funded())
                 ? forget(waiting, link, context, reason) : close(state, link, context, reason);
     }
