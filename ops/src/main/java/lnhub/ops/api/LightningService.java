@@ -174,7 +174,7 @@ final class LightningService extends BackupService {
     @Override
     public void closeChannel(CloseChannelRequest request, StreamObserver<CloseStatusUpdate> caller) {
         Answers.<CloseUpdate, CloseStatusUpdate>many(caller, updates -> {
-            NodeApi.CloseChannel close = ChannelRequests.close(request, Requests.feeWithin(node));
+            NodeApi.CloseChannel close = ChannelRequests.close(request, Requests.knownFeeWithin(node));
             if (request.getNoWait()) {
                 caller.onNext(CloseStatusUpdate.newBuilder()
                         .setCloseInstant(InstantUpdate.getDefaultInstance()).build());

@@ -61,7 +61,7 @@ abstract class PsbtService extends WalletKitGrpc.WalletKitImplBase {
 
     @Override
     public void fundPsbt(FundPsbtRequest request, StreamObserver<FundPsbtResponse> caller) {
-        Answers.one(caller, () -> node.psbts().fund(PsbtMessages.fund(request, Requests.feeWithin(node))),
+        Answers.one(caller, () -> node.psbts().fund(PsbtMessages.fund(request, Requests.knownFeeWithin(node))),
                 PsbtMessages::funded);
     }
 

@@ -72,9 +72,9 @@ abstract class TransactionService extends PsbtService {
         Answers.one(caller, () -> {
             Requests.refuse(request, "deadline_delta");
             OptionalInt feerate = Requests.feeratePerKw(request.getStartingFeerate(), 0, request.getTargetConf(),
-                    Requests.feeWithin(node));
+                    Requests.knownFeeWithin(node));
             return node.transactions().hastenClose(Requests.outPoint(request.getChanPoint()),
-                    feerate.orElseGet(() -> node.wallet().feeWithin(1).perKw()),
+                    feerate.orElseGet(() -> Requests.knownFeeWithin(node).applyAsInt(1)),
                     Requests.checkSat("budget", request.getBudget()));
         }, done -> BumpForceCloseFeeResponse.newBuilder()
                 .setStatus("Successfully registered the fee for the transaction that closes the channel").build());
