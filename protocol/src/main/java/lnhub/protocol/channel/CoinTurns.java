@@ -49,7 +49,7 @@ public final class CoinTurns {
          * the miners see it: then no block takes it, whatever it pays, and each would hold a coin for good.
          */
         OVERDUE,
-        /** A commitment with nothing that is due for hours: it pays for a block that is too late for what is. */
+        /** A commitment with nothing that is due yet: it pays for a block that is too late for what is. */
         PATIENT,
         OTHER;
 
@@ -147,8 +147,7 @@ public final class CoinTurns {
         if (wanted.deadlines().dueSat() > 0) {
             return chain.isTooDear(wanted, context) ? Need.DUE_TOO_DEAR : Need.DUE;
         }
-        if (wanted.parent().isPresent() && chain.haste().isEmpty()
-                && wanted.blocksLeft() >= AnchorPlan.RELAXED_BLOCKS - 1) {
+        if (wanted.parent().isPresent() && chain.haste().isEmpty() && wanted.blocksLeft() > FeePolicy.SECURITY_DELAY) {
             return Need.PATIENT;
         }
         List<Claim> claims = wanted.claims();
