@@ -34,7 +34,7 @@ public final class CoinTurns {
     private static final int TRIALS_APART = TRIAL + FeePolicy.PATIENCE;
 
     /** Times what a patient commitment asks for: its fee is paid for nothing when its coins are brought back. */
-    private static final long WORTH_A_CHILD = 10;
+    private static final long WORTH_A_CHILD = 3;
 
     /** What a request for coins is for. */
     public enum Need {
