@@ -85,7 +85,7 @@ final class SeedCoins {
         tipHeight = read.upTo().height();
     }
 
-    /** Where the chain is to be read on; nothing when it never was, or was left as far back as we remember. */
+    /** Where the chain is to be read on; nothing when it never was. */
     synchronized Optional<Tip> lastRead() {
         return Optional.ofNullable(recent.peekLast());
     }
@@ -163,6 +163,7 @@ final class SeedCoins {
     synchronized void disconnect(Block block) {
         tipHeight = block.height() - 1;
         recent.remove(block.tip());
+        remember(block.parent());
         block.transactions().reversed().forEach(ledger::disconnected);
     }
 
@@ -238,9 +239,8 @@ final class SeedCoins {
     }
 
     private Unspent unspent(OwnOutput output) {
-        int confirmations = output.height() == 0 ? 0 : tipHeight - output.height() + 1;
         return new Unspent(output.outPoint(), output.amountSat(), output.output().scriptPubkey(), output.height(),
-                confirmations);
+                output.height() == 0 ? 0 : tipHeight - output.height() + 1);
     }
 
     /** What our transactions that have not been seen yet spend, and what is kept for fees or leased. */

@@ -86,10 +86,16 @@ public final class TransactionLog implements WalletLedger.Listener {
                 receivedSat - spentSat, allOurs ? spentSat - paidSat : 0, closing && !allOurs, ourInputs, ourOutputs,
                 tx.raw());
         write(() -> {
-            if (table.put(row)) {
+            if (!isKnownBetter(row) && table.put(row)) {
                 changed.accept(row.txid());
             }
         });
+    }
+
+    /** After a crash bitcoind may give blocks again that are so old that the coins which they spend are forgotten. */
+    private boolean isKnownBetter(WalletTransactions.Row row) throws SQLException {
+        return row.height() > 0 && table.find(row.txid()).filter(listed -> listed.blockHash().equals(row.blockHash())
+                && listed.ourInputs().cardinality() > row.ourInputs().cardinality()).isPresent();
     }
 
     @Override
