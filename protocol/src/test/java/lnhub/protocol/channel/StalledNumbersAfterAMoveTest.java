@@ -82,6 +82,17 @@ class StalledNumbersAfterAMoveTest {
         assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
     }
 
+    @Test
+    void soDoesOneThatTellsOfTroubleOfItsOwnEachTime() {
+        ChannelReestablish old = stalled();
+        pair.alice.crash();
+        for (int connection = 0; connection < 20; connection++) {
+            hear(pair.alice, old);
+            pair.alice.tell(new Command.PeerError("internal error"));
+        }
+        assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
+    }
+
     /** A hub says the second of numbers that are too old: of ours, so what we have is revoked. */
     @ParameterizedTest
     @ValueSource(strings = {"your numbers are old", "next_revocation_number 2 is too old, we are at 4"})
