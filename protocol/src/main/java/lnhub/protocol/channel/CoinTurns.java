@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.Deadlines;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
@@ -51,6 +52,8 @@ public final class CoinTurns {
         OVERDUE,
         /** A commitment with nothing that is due yet: it pays for a block that is too late for what is. */
         PATIENT,
+        /** A commitment whose HTLCs have expired. It gives way to nothing, and only what is patient does to it. */
+        LATE,
         OTHER;
 
         boolean isDue() {
@@ -103,8 +106,11 @@ public final class CoinTurns {
             List<FeeInput> most, Map<Bytes32, Trial> gaveWay) {
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
             if (other.need() == Need.PATIENT) {
-                return asked.need() == Need.DUE && worthSat > WORTH_A_CHILD * other.amountSat() ? Turn.GIVE_BACK
+                return asked.need() != Need.OVERDUE && worthSat > WORTH_A_CHILD * other.amountSat() ? Turn.GIVE_BACK
                         : Turn.ASK;
+            }
+            if (asked.need() == Need.LATE) {
+                return Turn.ASK;
             }
             boolean isPaidFor = gaveWay.containsKey(other.purpose()) && gaveWay.get(other.purpose()).isPaidFor(now);
             if (worthSat <= other.worthSat() && !isPaidFor || belowSat <= other.sumSat()) {
@@ -147,8 +153,8 @@ public final class CoinTurns {
         if (wanted.deadlines().dueSat() > 0) {
             return chain.isTooDear(wanted, context) ? Need.DUE_TOO_DEAR : Need.DUE;
         }
-        if (wanted.parent().isPresent() && chain.haste().isEmpty() && wanted.blocksLeft() > FeePolicy.SECURITY_DELAY) {
-            return Need.PATIENT;
+        if (wanted.parent().isPresent() && chain.haste().isEmpty()) {
+            return wanted.blocksLeft() > FeePolicy.SECURITY_DELAY ? Need.PATIENT : Need.LATE;
         }
         List<Claim> claims = wanted.claims();
         if (published(wanted, state).findAny().isEmpty()) {
@@ -164,6 +170,10 @@ public final class CoinTurns {
      * peer gets anyway would hold them. Nothing for ours whose preimages he has shown: upstream pays for those.
      */
     static long worthSat(Need need, ClaimBatch wanted, OnChain state, Context context) {
+        if (need == Need.LATE) {
+            return wanted.deadlines().all().stream().filter(due -> due.blocksLeft() <= FeePolicy.SECURITY_DELAY)
+                    .mapToLong(Deadlines.Due::amountSat).sum();
+        }
         long inVainPerKw = IN_VAIN * context.feerateWithin().applyAsInt(1);
         boolean isPinned = need == Need.OVERDUE
                 && published(wanted, state).anyMatch(made -> made.feeratePerKw() >= inVainPerKw);
