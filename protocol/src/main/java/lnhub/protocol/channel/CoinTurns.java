@@ -2,8 +2,10 @@ package lnhub.protocol.channel;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import lnhub.protocol.claims.Claim;
@@ -104,11 +106,11 @@ public final class CoinTurns {
      */
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
             List<FeeInput> most, Map<Bytes32, Trial> gaveWay) {
+        boolean outweighs(Effect.ReserveCoins patient) {
+            return asked.need() != Need.OVERDUE && worthSat > WORTH_A_CHILD * patient.amountSat();
+        }
+
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
-            if (other.need() == Need.PATIENT) {
-                return asked.need() != Need.OVERDUE && worthSat > WORTH_A_CHILD * other.amountSat() ? Turn.GIVE_BACK
-                        : Turn.ASK;
-            }
             if (asked.need() == Need.LATE) {
                 return Turn.ASK;
             }
@@ -142,10 +144,16 @@ public final class CoinTurns {
         }
     }
 
+    /** @param height at which it has last asked */
+    private record Awaited(int height, Set<Bytes32> by) {
+    }
+
     /** Only those of this block and the last in which anybody asked: who still lacks a coin has asked again. */
     private final Map<Bytes32, Lack> lacks = new HashMap<>();
     /** The height at which the latest trial of a claim that gives way begins, for whomever. */
     private final Map<Bytes32, Integer> trials = new HashMap<>();
+    /** What patient commitments have given way to, as long as it asks for coins. */
+    private final Map<Bytes32, Awaited> awaited = new HashMap<>();
     private final SpareCoins spare = new SpareCoins();
     private int askedAt;
 
@@ -196,24 +204,43 @@ public final class CoinTurns {
         if (height != askedAt) {
             forgetLacks(height);
         }
-        if (!spare.sufficeFor(request, height)) {
+        if (staysBehind(request, height) || !spare.sufficeFor(request, height)) {
             // A child that it has made before is not raised: no block may take that, and its coins would stay with it.
             return Turn.GIVE_BACK;
         }
         trials.values().removeIf(from -> height - from >= TRIALS_APART);
         Function<Bytes32, Integer> nextTrial = purpose ->
                 trials.merge(purpose, height, (last, now) -> last >= now ? last : last + TRIALS_APART);
-        boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED
-                || request.need() == Need.PATIENT;
+        boolean yields = request.need() == Need.OVERDUE || request.need() == Need.EXPIRED;
         return lacks.entrySet().stream().filter(lack -> yields && !lack.getKey().equals(request.purpose()))
                 .map(lack -> lack.getValue().turnOf(request, height, nextTrial)).max(Comparator.naturalOrder())
                 .orElse(Turn.ASK);
+    }
+
+    /**
+     * A patient commitment that has given way to a claim does so until that asks no more. One that no mempool takes
+     * leaves its coins after each try: they would pay for a new child, and be brought back at its fee, with each block.
+     */
+    private boolean staysBehind(Effect.ReserveCoins request, int height) {
+        awaited.computeIfPresent(request.purpose(), (purpose, before) -> new Awaited(height, before.by));
+        if (request.need() != Need.PATIENT) {
+            return false;
+        }
+        lacks.forEach((purpose, lack) -> {
+            if (!purpose.equals(request.purpose()) && lack.outweighs(request)) {
+                awaited.computeIfAbsent(purpose, same -> new Awaited(lack.height, new HashSet<>())).by
+                        .add(request.purpose());
+            }
+        });
+        return awaited.values().stream().anyMatch(claim -> claim.by.contains(request.purpose()));
     }
 
     /** Several blocks may come at once. After many more, nobody may have asked because nobody lacked anything. */
     private void forgetLacks(int height) {
         lacks.values().removeIf(lack ->
                 Math.abs(height - lack.height) > (lack.height == askedAt ? FeePolicy.PATIENCE : 1));
+        awaited.values().removeIf(claim ->
+                Math.abs(height - claim.height) > (claim.height == askedAt ? FeePolicy.PATIENCE : 1));
         askedAt = height;
     }
 
