@@ -19,11 +19,16 @@ final class Expect {
      * which were only proposed, are refused.
      */
     static void warns(End end, ChannelMessage message, String text) {
+        warnsOnly(end, message, text);
+        assertThat(end.wantsDisconnect).isTrue();
+    }
+
+    /** Whatever becomes of the connection. */
+    static void warnsOnly(End end, ChannelMessage message, String text) {
         ChannelState before = end.state();
         Decision decision = end.tell(new Command.FromPeer(message));
         assertThat(end.sent.getLast()).isInstanceOf(Warning.class);
         assertThat(text((Warning) end.sent.getLast())).contains(text);
-        assertThat(end.wantsDisconnect).isTrue();
         assertThat(end.entity.link.phase()).isEqualTo(Link.Phase.DOWN);
         if (decision instanceof Decision.Recorded recorded) {
             assertThat(recorded.events()).isNotEmpty().allMatch(Event.LocalRefused.class::isInstance);

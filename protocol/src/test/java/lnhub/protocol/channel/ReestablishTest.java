@@ -144,7 +144,7 @@ class ReestablishTest {
         pair.exchange();
         for (int late = 0; late < 2; late++) {
             pair.alice.tell(new Command.Connected(TestNode.FEATURES));
-            Expect.warns(pair.alice, stalled, "too old");
+            Expect.warnsOnly(pair.alice, stalled, "too old");
             pair.reconnect();
             assertThat(pair.alice.entity.link.isUp()).isTrue();
         }
@@ -153,7 +153,7 @@ class ReestablishTest {
 
     /** The first may have come over a connection that had stalled. */
     private static void failsWhenRepeated(End end, ChannelReestablish old) {
-        Expect.warns(end, old, "too old");
+        Expect.warnsOnly(end, old, "too old");
         end.tell(new Command.Connected(TestNode.FEATURES));
         Expect.fails(end, old, "too old");
     }

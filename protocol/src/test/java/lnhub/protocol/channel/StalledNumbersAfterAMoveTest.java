@@ -93,6 +93,15 @@ class StalledNumbersAfterAMoveTest {
         assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
     }
 
+    /** Core Lightning asks a second after its numbers, and never dials again. */
+    @Test
+    void theConnectionIsKeptForThatRequest() {
+        hear(pair.alice, stalled());
+        assertThat(pair.alice.wantsDisconnect).isFalse();
+        pair.alice.tell(new Command.PeerError("Awaiting unilateral close"));
+        assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
+    }
+
     /** A hub says the second of numbers that are too old: of ours, so what we have is revoked. */
     @ParameterizedTest
     @ValueSource(strings = {"your numbers are old", "next_revocation_number 2 is too old, we are at 4"})
