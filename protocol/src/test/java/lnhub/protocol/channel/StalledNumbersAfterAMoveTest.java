@@ -102,6 +102,16 @@ class StalledNumbersAfterAMoveTest {
         assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
     }
 
+    @Test
+    void butNotForEver() {
+        hear(pair.alice, stalled());
+        pair.alice.tell(new Command.PayDebts());
+        assertThat(pair.alice.wantsDisconnect).isFalse();
+        pair.alice.node.nowMs += 120_000;
+        pair.alice.tell(new Command.PayDebts());
+        assertThat(pair.alice.wantsDisconnect).isTrue();
+    }
+
     /** A hub says the second of numbers that are too old: of ours, so what we have is revoked. */
     @ParameterizedTest
     @ValueSource(strings = {"your numbers are old", "next_revocation_number 2 is too old, we are at 4"})
