@@ -90,6 +90,7 @@ abstract class LookupService extends FundingService {
         Answers.one(caller, () -> {
             Requests.refuse(request, "coin_selection_strategy", "inputs");
             int blocks = request.getTargetConf() == 0 ? DEFAULT_TARGET : request.getTargetConf();
+            Requests.requireEstimates(node);
             return node.wallet().costOf(request.getAddrToAmountMap(), blocks,
                     CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()));
         }, WalletMessages::cost);

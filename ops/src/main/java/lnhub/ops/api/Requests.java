@@ -194,13 +194,17 @@ final class Requests {
     /** As {@link #feeWithin}, where the node would go on without a rate: refused while there are no estimates. */
     static IntUnaryOperator knownFeeWithin(NodeApi node) {
         return blocks -> {
-            int estimate = currentFeeWithin(node).applyAsInt(blocks);
-            if (estimate == 0) {
-                throw new Refused(Refused.Code.UNAVAILABLE, "bitcoind has no fee estimates at the moment, and this"
-                        + " request did nothing: name a fee rate, or ask again after some blocks");
-            }
-            return estimate;
+            requireEstimates(node);
+            return feeWithin(node).applyAsInt(blocks);
         };
+    }
+
+    /** Also for who only asks: programs go on to pay the rate that they are told. */
+    static void requireEstimates(NodeApi node) {
+        if (node.wallet().lacksEstimates()) {
+            throw new Refused(Refused.Code.UNAVAILABLE, "bitcoind has no fee estimates at the moment, and this request"
+                    + " did nothing: name a fee rate, or ask again after some blocks");
+        }
     }
 
     /** The chain's estimate for a number of blocks, as {@link #feeratePerKw} asks for it. */

@@ -52,9 +52,11 @@ final class WalletKitService extends TransactionService {
 
     @Override
     public void estimateFee(EstimateFeeRequest request, StreamObserver<EstimateFeeResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage(node.wallet().feeWithin(request.getConfTarget())),
-                estimate -> EstimateFeeResponse.newBuilder().setSatPerKw(estimate.perKw())
-                        .setMinRelayFeeSatPerKw(estimate.leastPerKw()).build());
+        Answers.one(caller, () -> {
+            Requests.requireEstimates(node);
+            return CompletableFuture.completedStage(node.wallet().feeWithin(request.getConfTarget()));
+        }, estimate -> EstimateFeeResponse.newBuilder().setSatPerKw(estimate.perKw())
+                .setMinRelayFeeSatPerKw(estimate.leastPerKw()).build());
     }
 
     @Override

@@ -8,6 +8,7 @@ import lnhub.actors.PsbtApi;
 import lnhub.ops.FakeNode;
 import lnhub.ops.lnrpc.CloseChannelRequest;
 import lnhub.ops.walletrpc.BumpForceCloseFeeRequest;
+import lnhub.ops.walletrpc.EstimateFeeRequest;
 import lnhub.ops.walletrpc.FundPsbtRequest;
 import lnhub.ops.walletrpc.TxTemplate;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +46,13 @@ class MissingEstimatesTest extends ApiFixture {
     void noCloseIsHastened() {
         assertRefused(() -> wallet.bumpForceCloseFee(HASTEN.toBuilder().setTargetConf(5).build()));
         assertRefused(() -> wallet.bumpForceCloseFee(HASTEN));
+    }
+
+    @Test
+    void noProgramIsToldARate() {
+        assertRefused(() -> wallet.estimateFee(EstimateFeeRequest.newBuilder().setConfTarget(5).build()));
+        assertRefused(() -> lightning.estimateFee(lnhub.ops.lnrpc.EstimateFeeRequest.newBuilder()
+                .putAddrToAmount("bcrt1q", 700).build()));
     }
 
     @Test
