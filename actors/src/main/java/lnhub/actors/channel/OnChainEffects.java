@@ -44,6 +44,8 @@ final class OnChainEffects {
     private boolean reserving;
     /** That it does not say where it is paid is said once. */
     private final AtomicBoolean toldOfWallet = new AtomicBoolean();
+    /** So is that it takes no coins back, until it has. */
+    private final AtomicBoolean toldOfKeptCoins = new AtomicBoolean();
     /** What the wallet is being asked for. Coins that are given back meanwhile are not kept, whatever it answers. */
     private volatile Optional<Bytes32> asked = Optional.empty();
     /** For what there were no coins, said once of each: with few coins many claims wait for their turn. */
@@ -198,10 +200,15 @@ final class OnChainEffects {
     }
 
     private void giveBack(Bytes32 purpose) {
-        services.chain().wallet().releaseFees(purpose).exceptionally(failure -> {
-            accounted.remove(purpose);
-            LOG.warn("channel {}: coins that are not needed any more stay reserved: {}", ref, failure.getMessage());
-            return null;
+        services.chain().wallet().releaseFees(purpose).whenComplete((done, failure) -> {
+            boolean toldBefore = toldOfKeptCoins.getAndSet(failure != null);
+            if (failure != null) {
+                accounted.remove(purpose);
+                if (!toldBefore) {
+                    LOG.warn("channel {}: coins that are not needed any more stay reserved: {}", ref,
+                            failure.getMessage());
+                }
+            }
         });
     }
 

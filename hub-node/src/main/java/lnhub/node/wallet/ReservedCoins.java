@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import lnhub.actors.BriefFailure;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
@@ -53,9 +54,8 @@ final class ReservedCoins {
     static final int ABANDONED = 144;
     private static final int MAX_FUNDED = 10_000;
     private static final int MAX_PURPOSES = 10_000;
-    /** Payments of which it is known what they were asked for as; the oldest give way. */
+    /** Payments of which it is known what they were asked for as, and what was signed; the oldest give way. */
     private static final int MAX_PAID = 500;
-    /** The oldest give way. */
     private static final int MAX_SIGNED = 5_000;
 
     private final WalletState state;
@@ -298,7 +298,7 @@ final class ReservedCoins {
                 save();
             }
         } catch (UncheckedIOException away) {
-            LOG.warn("it is not stored yet what was signed: {}", away.getMessage());
+            LOG.warn("it is not stored yet what was signed: {}", new BriefFailure(away));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import lnhub.actors.BriefFailure;
 import lnhub.actors.chain.Block;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.persistence.tables.WalletTransactions;
@@ -125,7 +126,7 @@ public final class TransactionLog implements WalletLedger.Listener {
         try {
             return table.find(txid).filter(listed -> listed.height() > 0).isPresent();
         } catch (SQLException | RuntimeException failed) {
-            LOG.warn("the list of the wallet's transactions cannot be read: {}", failed.toString());
+            LOG.warn("the list of the wallet's transactions cannot be read: {}", new BriefFailure(failed));
             return false;
         }
     }
@@ -140,7 +141,7 @@ public final class TransactionLog implements WalletLedger.Listener {
             requireHeld.run();
             write.run();
         } catch (SQLException | RuntimeException failed) {
-            LOG.warn("the list of the wallet's transactions may be out of date: {}", failed.toString());
+            LOG.warn("the list of the wallet's transactions may be out of date: {}", new BriefFailure(failed));
         }
     }
 }
