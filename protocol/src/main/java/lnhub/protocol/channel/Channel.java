@@ -65,7 +65,8 @@ public final class Channel {
             case Live live when violation.failsChannel() || forEver ->
                     UnilateralClose.fail(live, link, context, violation.getMessage());
             // Core Lightning asks for its close a second later, and never dials again.
-            case Normal open when isReestablish(command) && Reestablish.wasBehind(link) ->
+            case Live open when (open instanceof Normal || open instanceof NegotiatingClose) && isReestablish(command)
+                    && Reestablish.wasBehind(link) ->
                     then(Reestablish.disconnect(open, link), warning(open, violation));
             case Live live -> then(Reestablish.disconnect(live, link), warning(live, violation),
                     new Effect.Disconnect(violation.getMessage()));

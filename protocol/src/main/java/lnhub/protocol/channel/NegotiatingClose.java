@@ -141,6 +141,9 @@ public record NegotiatingClose(Funded funded) implements Live {
         if (link.isSilent()) {
             return Reestablish.askAgain(this, link, context);
         }
+        if (link.phase() == Link.Phase.DOWN && Reestablish.wasBehind(link)) {
+            return CommitmentDance.waited(new Normal(funded), link, context);
+        }
         ClosingFees fees = link.closingFees().ticking();
         return fees.ticks() > 0 ? Decision.none(link.with(fees))
                 : offer(Math.max(2 * fees.sentSat(), fees.wantedSat()), highestSat(context), link.with(fees), context);

@@ -60,7 +60,7 @@ final class UnilateralClose {
         }
         boolean open = state instanceof AwaitingReady || state instanceof Normal || state instanceof NegotiatingClose;
         String reason = "the peer sent an error: " + text;
-        Link refusing = Reestablish.wasBehind(link) ? link : link.refusing(reason, context.nowMs());
+        Link refusing = link.refusing(Reestablish.oldNumbers(link).orElse(reason), context.nowMs());
         if (open && TemporaryErrors.contain(text, link.phase() == Link.Phase.RESUMED)) {
             return peerInTrouble(state, refusing, text);
         }
