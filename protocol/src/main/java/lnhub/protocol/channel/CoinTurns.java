@@ -107,7 +107,7 @@ public final class CoinTurns {
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
             List<FeeInput> most, Map<Bytes32, Trial> gaveWay) {
         boolean outweighs(Effect.ReserveCoins patient) {
-            return asked.need() != Need.OVERDUE && worthSat > WORTH_A_CHILD * patient.amountSat();
+            return worthSat > WORTH_A_CHILD * patient.amountSat();
         }
 
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
