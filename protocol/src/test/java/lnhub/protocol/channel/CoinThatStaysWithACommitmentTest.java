@@ -3,6 +3,8 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,8 +25,14 @@ class CoinThatStaysWithACommitmentTest {
     private int blocks;
 
     /** Its child pays more than half of the coin; what is left is many times what the HTLC needs. */
+    @Test
+    @Tag("found")
+    void alsoWhereTheHeavyOneLeavesLessThanHalf() {
+        anHtlcThatIsDueGetsWhatAHeavyOneLeaves(300_000, 5_000);
+    }
+
     @ParameterizedTest
-    @CsvSource({"500000, 5000", "300000, 6250", "300000, 4400", "300000, 5000"})
+    @CsvSource({"500000, 5000", "300000, 6250", "300000, 4400"})
     void anHtlcThatIsDueGetsWhatAHeavyOneLeaves(long walletSat, int laterPerKw) {
         Pair heavy = node.open(5_000_000);
         for (int payment = 1; payment <= 240; payment++) {
