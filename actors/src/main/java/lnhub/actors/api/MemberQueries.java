@@ -59,7 +59,12 @@ final class MemberQueries {
                 WITHIN.multipliedBy(2), services.system().scheduler()).handle((stats, silent) -> {
                     Map<Address, Map<String, Integer>> shards = new HashMap<>();
                     if (stats != null) {
-                        stats.getRegions().forEach((address, region) -> shards.put(address, counts(region.getStats())));
+                        stats.getRegions().forEach((address, region) -> {
+                            // A shard does not answer while it is handed over.
+                            if (region.getFailed().isEmpty()) {
+                                shards.put(address, counts(region.getStats()));
+                            }
+                        });
                     }
                     return shards;
                 });
@@ -88,6 +93,9 @@ final class MemberQueries {
     }
 
     private static Optional<NodeMember.Hosted> hosted(Address address, Shards all, Optional<Placement> placement) {
+        if (!all.peers().containsKey(address)) {
+            return Optional.empty();
+        }
         long moving = placement.map(to -> all.in(address)
                 .filter(shard -> !to.host(Integer.parseInt(shard)).equals(address.toString())).count()).orElse(0L);
         return Optional.ofNullable(all.channels().get(address)).map(shards -> new NodeMember.Hosted(shards.size(),
