@@ -64,6 +64,21 @@ class StalledNumbersAfterAMoveTest {
     }
 
     @Test
+    void norWhereTheProofFollowsOverTheSameConnection() {
+        ChannelReestablish stalled = stalled();
+        Journal standby = pair.alice.journal.copy(pair.alice.node);
+        pay(3);
+        pair.disconnect();
+        End old = new End(pair.alice.node, standby, pair.bob.node);
+        hear(old, stalled);
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        old.receive(pair.bob.sent(ChannelReestablish.class).getLast());
+        old.tell(new Command.PeerError("sync error"));
+        assertThat(old.effects(Effect.PublishTx.class)).as("published, and revoked").isEmpty();
+        assertThat(old.state()).isInstanceOf(DataLost.class);
+    }
+
+    @Test
     void aPeerThatRepeatsThemHasLostItsDataAndGetsItsMoney() {
         ChannelReestablish old = stalled();
         pair.alice.crash();
