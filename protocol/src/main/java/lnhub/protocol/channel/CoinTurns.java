@@ -161,8 +161,10 @@ public final class CoinTurns {
         if (wanted.deadlines().dueSat() > 0) {
             return chain.isTooDear(wanted, context) ? Need.DUE_TOO_DEAR : Need.DUE;
         }
-        if (wanted.parent().isPresent() && chain.haste().isEmpty()) {
-            return wanted.blocksLeft() > FeePolicy.SECURITY_DELAY ? Need.PATIENT : Need.LATE;
+        if (wanted.parent().isPresent()) {
+            // Haste for less than the next block costs holds its coins like patience.
+            boolean isNext = chain.haste().isPresent() && wanted.leastPerKw() >= context.feerateWithin().applyAsInt(1);
+            return wanted.blocksLeft() <= FeePolicy.SECURITY_DELAY ? Need.LATE : isNext ? Need.OTHER : Need.PATIENT;
         }
         List<Claim> claims = wanted.claims();
         if (published(wanted, state).findAny().isEmpty()) {
