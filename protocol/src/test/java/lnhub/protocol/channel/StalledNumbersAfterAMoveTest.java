@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.ErrorMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,55 @@ class StalledNumbersAfterAMoveTest {
         pair.disconnect();
         End old = new End(pair.alice.node, standby, pair.bob.node);
         hear(old, stalled);
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        old.receive(pair.bob.sent(ChannelReestablish.class).getLast());
+        old.tell(new Command.PeerError("sync error"));
+        assertThat(old.effects(Effect.PublishTx.class)).as("published, and revoked").isEmpty();
+        assertThat(old.state()).isInstanceOf(DataLost.class);
+    }
+
+    /** Only the peer can close it now, and the connection may last for months. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whoHasProvedOurLossIsAskedToClose(boolean stalledIsHeard) {
+        ChannelReestablish stalled = stalled();
+        Journal standby = pair.alice.journal.copy(pair.alice.node);
+        pay(3);
+        pair.disconnect();
+        End old = new End(pair.alice.node, standby, pair.bob.node);
+        old.tell(new Command.Connected(TestNode.FEATURES));
+        if (stalledIsHeard) {
+            old.receive(stalled);
+        }
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        old.receive(pair.bob.sent(ChannelReestablish.class).getLast());
+        assertThat(old.state()).isInstanceOf(DataLost.class);
+        for (int hour = 0; hour < 48; hour++) {
+            old.node.nowMs += 3_600_000;
+            old.tell(new Command.PayDebts());
+        }
+        assertThat(old.sent(ErrorMessage.class)).as("requests to close").isNotEmpty();
+        assertThat(old.wantsDisconnect).as("for lnd, which closes only over a new connection").isTrue();
+    }
+
+    /** What has stalled may be just what the standby has, and pass for a sign that it lacks nothing. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProofCountsAfterNumbersThatHaveFitted(boolean stalledIsHeard) {
+        pay(1);
+        pair.disconnect();
+        Journal standby = pair.alice.journal.copy(pair.alice.node);
+        pair.connect();
+        ChannelReestablish stalled = pair.bob.sent(ChannelReestablish.class).getLast();
+        pair.reconnect();
+        pay(2);
+        pair.disconnect();
+        End old = new End(pair.alice.node, standby, pair.bob.node);
+        assertThat(pair.bob.commitments().secrets().get(old.commitments().local().number())).isPresent();
+        old.tell(new Command.Connected(TestNode.FEATURES));
+        if (stalledIsHeard) {
+            old.receive(stalled);
+        }
         pair.bob.tell(new Command.Connected(TestNode.FEATURES));
         old.receive(pair.bob.sent(ChannelReestablish.class).getLast());
         old.tell(new Command.PeerError("sync error"));
