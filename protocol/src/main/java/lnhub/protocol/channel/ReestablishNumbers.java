@@ -32,8 +32,7 @@ sealed interface ReestablishNumbers {
         }
         if (Long.compareUnsigned(expected, sentRevocations) > 0) {
             if (provesLoss(ours, theirs, signer)) {
-                return new WeAreBehind("please fail this channel: we have lost our latest state, you are at "
-                        + expected + ", we at " + sentRevocations);
+                return new WeAreBehind(loss(ours, theirs));
             }
             throw Violation.fail("next_revocation_number " + Long.toUnsignedString(expected)
                     + " is more than " + sentRevocations + " and not proven by a secret");
@@ -44,6 +43,12 @@ sealed interface ReestablishNumbers {
                     + sentRevocations);
         }
         return byCommitment(ours, theirs, expected == sentRevocations - 1);
+    }
+
+    /** What a peer is told that has proved it. */
+    static String loss(Commitments ours, ChannelReestablish theirs) {
+        return "please fail this channel: we have lost our latest state, you are at " + theirs.nextRevocationNumber()
+                + ", we at " + ours.local().number();
     }
 
     /** Only we can have given away the secret of our current commitment, or of a later one. */
