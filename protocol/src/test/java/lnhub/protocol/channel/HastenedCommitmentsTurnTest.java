@@ -63,6 +63,29 @@ class HastenedCommitmentsTurnTest {
         assertThat(HubWithOneWallet.isClaimed(due)).as("claimed in time").isTrue();
     }
 
+    /** The budget pays for the rate of the commitment alone, and with its child for less than blocks ask for. */
+    @ParameterizedTest
+    @CsvSource({"0, 5000", "0, 8000", "0, 9000", "0, 14000", "10, 18000", "10, 19000", "10, 30000"})
+    void alsoWhereTheBudgetPaysForLessThanTheRate(int distantHtlcs, long budgetSat) {
+        Pair idle = node.open(5_000_000);
+        for (int payment = 1; payment <= distantHtlcs; payment++) {
+            idle.pay(idle.alice, payment, 5_000_000, TestNode.HEIGHT + 500);
+        }
+        idle.exchange();
+        Pair due = node.open(5_000_000);
+        due.pay(due.alice, 1_000, HTLC_SAT * 1000, TestNode.HEIGHT + 19);
+        due.exchange();
+        begin(3_000_000, 3_200);
+        node.close(idle);
+        node.tell(idle, new Command.Hasten(PER_KW, budgetSat));
+        node.close(due);
+        node.learnsPreimage(due);
+
+        mine(19);
+
+        assertThat(HubWithOneWallet.isClaimed(due)).as("claimed in time").isTrue();
+    }
+
     private void hasten(Pair pair, int perKw) {
         if (perKw > 0) {
             node.tell(pair, new Command.Hasten(perKw, 100_000));
