@@ -163,7 +163,8 @@ public final class CoinTurns {
         }
         if (wanted.parent().isPresent()) {
             // Haste for less than the next block costs holds its coins like patience.
-            boolean isNext = chain.haste().isPresent() && wanted.leastPerKw() >= context.feerateWithin().applyAsInt(1);
+            boolean isNext = chain.haste().isPresent() && wanted.leastPerKw() >= context.feerateWithin().applyAsInt(1)
+                    && mayPayForNextBlock(wanted, context);
             return wanted.blocksLeft() <= FeePolicy.SECURITY_DELAY ? Need.LATE : isNext ? Need.OTHER : Need.PATIENT;
         }
         List<Claim> claims = wanted.claims();
@@ -173,6 +174,10 @@ public final class CoinTurns {
         int nextHeight = context.blockHeight() + 1;
         return wanted.parent().isEmpty() && claims.stream().allMatch(claim ->
                 ClaimBatch.mayBePinned(claim, nextHeight - FeePolicy.PATIENCE)) ? Need.OVERDUE : Need.OTHER;
+    }
+
+    private static boolean mayPayForNextBlock(ClaimBatch wanted, Context context) {
+        return wanted.ratePaidWith(wanted.budgetSat(), 1) >= context.feerateWithin().applyAsInt(1);
     }
 
     /**
