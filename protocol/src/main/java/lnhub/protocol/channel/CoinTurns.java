@@ -45,6 +45,8 @@ public final class CoinTurns {
         DUE,
         /** The same, but its budget paid too little with the coins that it got: it has given them back. */
         DUE_TOO_DEAR,
+        /** The same, but its budget does not pay for the next block: it gives way to what is worth far more. */
+        DUE_SLOW,
         /** A first transaction for HTLCs of ours that have expired: there is time until those upstream do. */
         EXPIRED,
         /**
@@ -59,7 +61,7 @@ public final class CoinTurns {
         OTHER;
 
         boolean isDue() {
-            return this == DUE || this == DUE_TOO_DEAR;
+            return this == DUE || this == DUE_TOO_DEAR || this == DUE_SLOW;
         }
     }
 
@@ -107,7 +109,8 @@ public final class CoinTurns {
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
             List<FeeInput> most, Map<Bytes32, Trial> gaveWay) {
         boolean outweighs(Effect.ReserveCoins patient) {
-            return worthSat > WORTH_A_CHILD * patient.amountSat();
+            long lostSat = patient.need().isDue() ? patient.worthSat() : 0;
+            return worthSat > WORTH_A_CHILD * Math.max(patient.amountSat(), lostSat);
         }
 
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
@@ -124,7 +127,8 @@ public final class CoinTurns {
                 return hasLess || height != now ? Turn.GIVE_BACK : Turn.ASK;
             }
             // What has expired may be pinned itself, and what is too dear leaves its coins unspent.
-            return hasLess || asked.need() == Need.DUE || mayPayWithMore(other, now, nextTrial) ? Turn.GIVE_BACK
+            boolean spendsThem = asked.need() == Need.DUE || asked.need() == Need.DUE_SLOW;
+            return hasLess || spendsThem || mayPayWithMore(other, now, nextTrial) ? Turn.GIVE_BACK
                     : height != now ? Turn.WAIT : Turn.ASK;
         }
 
@@ -159,7 +163,8 @@ public final class CoinTurns {
 
     static Need need(ClaimBatch wanted, OnChain state, Hearsay chain, Context context) {
         if (wanted.deadlines().dueSat() > 0) {
-            return chain.isTooDear(wanted, context) ? Need.DUE_TOO_DEAR : Need.DUE;
+            return chain.isTooDear(wanted, context) ? Need.DUE_TOO_DEAR
+                    : mayPayForNextBlock(wanted, context) ? Need.DUE : Need.DUE_SLOW;
         }
         if (wanted.parent().isPresent()) {
             // Haste for less than the next block costs holds its coins like patience.
@@ -230,7 +235,7 @@ public final class CoinTurns {
      */
     private boolean staysBehind(Effect.ReserveCoins request, int height) {
         awaited.computeIfPresent(request.purpose(), (purpose, before) -> new Awaited(height, before.by));
-        if (request.need() != Need.PATIENT) {
+        if (request.need() != Need.PATIENT && request.need() != Need.DUE_SLOW) {
             return false;
         }
         lacks.forEach((purpose, lack) -> {
