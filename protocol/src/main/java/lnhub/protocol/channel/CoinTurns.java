@@ -54,7 +54,7 @@ public final class CoinTurns {
          * the miners see it: then no block takes it, whatever it pays, and each would hold a coin for good.
          */
         OVERDUE,
-        /** A commitment with nothing that is due yet: it pays for a block that is too late for what is. */
+        /** A commitment or a claim with nothing that is due yet: it pays for a block that is too late for what is. */
         PATIENT,
         /** A commitment whose HTLCs have expired. It gives way to nothing, and only what is patient does to it. */
         LATE,
@@ -173,6 +173,11 @@ public final class CoinTurns {
             return wanted.blocksLeft() <= FeePolicy.SECURITY_DELAY ? Need.LATE : isNext ? Need.OTHER : Need.PATIENT;
         }
         List<Claim> claims = wanted.claims();
+        if (wanted.blocksLeft() > FeePolicy.SECURITY_DELAY && claims.getFirst().kind() != Claim.Kind.HTLC_TIMEOUT
+                && claims.stream().noneMatch(claim -> ClaimBatch.mayBePinned(claim, context.blockHeight() + 1))
+                && wanted.estimatePerKw(context) < context.feerateWithin().applyAsInt(1)) {
+            return Need.PATIENT;
+        }
         if (published(wanted, state).findAny().isEmpty()) {
             return claims.getFirst().kind() == Claim.Kind.HTLC_TIMEOUT ? Need.EXPIRED : Need.OTHER;
         }
