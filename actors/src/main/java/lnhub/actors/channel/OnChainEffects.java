@@ -132,7 +132,7 @@ final class OnChainEffects {
         CoinTurns.Turn turn = turns.turnOf(reserve, services.chain().view().height());
         if (turn != CoinTurns.Turn.ASK) {
             boolean mayHaveCoins = reserve.need() == CoinTurns.Need.OVERDUE || reserve.spare().isPresent()
-                    || reserve.need() == CoinTurns.Need.PATIENT || reserve.need() == CoinTurns.Need.DUE_SLOW;
+                    || reserve.need().isSlow();
             if (turn == CoinTurns.Turn.GIVE_BACK && (accounted.add(reserve.purpose()) || mayHaveCoins)) {
                 // What it waits for may lack just these coins.
                 giveBack(reserve.purpose());

@@ -63,6 +63,11 @@ public final class CoinTurns {
         boolean isDue() {
             return this == DUE || this == DUE_TOO_DEAR || this == DUE_SLOW;
         }
+
+        /** Whether it would hold its coins for hours, and so gives them to what is worth more. */
+        public boolean isSlow() {
+            return this == PATIENT || this == DUE_SLOW;
+        }
     }
 
     /** What becomes of a request for now. The channel repeats it every few seconds. */
@@ -240,7 +245,7 @@ public final class CoinTurns {
      */
     private boolean staysBehind(Effect.ReserveCoins request, int height) {
         awaited.computeIfPresent(request.purpose(), (purpose, before) -> new Awaited(height, before.by));
-        if (request.need() != Need.PATIENT && request.need() != Need.DUE_SLOW) {
+        if (!request.need().isSlow()) {
             return false;
         }
         lacks.forEach((purpose, lack) -> {
