@@ -59,7 +59,7 @@ final class WalletCalls {
         return (named ? certain(request.requestId(), before) : before.exceptionallyCompose(WalletCalls::notAsked))
                 .thenCompose(first -> first.isPresent() ? CompletableFuture.completedFuture(first.get().txid())
                         : new AwakeChannels(services).counted().thenRun(errand::requireWanted)
-                                .thenCompose(wanted -> pay(request, name, script)));
+                                .thenCompose(wanted -> pay(request, name, script, errand)));
     }
 
     private static <T> CompletionStage<T> notAsked(Throwable failure) {
@@ -68,15 +68,17 @@ final class WalletCalls {
                 : Refusals.ofWallet(StageFailure.cause(failure)));
     }
 
-    private CompletionStage<Bytes32> pay(SendCoins request, Bytes32 name, Bytes script) {
+    private CompletionStage<Bytes32> pay(SendCoins request, Bytes32 name, Bytes script, Errand<?> errand) {
         ChosenFeerate.checkKnown(request.feeratePerKw(), services.chain().view());
         int feerate = request.feeratePerKw().orElseGet(services.chain().view()::feeratePerKw);
         Refusals.within("the fee rate in sat per 1000 weight units", feerate, FeeRates.FLOOR_PER_KW,
                 MAX_FEERATE_PER_KW);
         if (request.all()) {
-            return Refusals.ofWallet(services.chain().wallet().balance()).thenCompose(balance -> certain(
-                    request.requestId(),
-                    sendAll(name, script, Math.max(LEAST_SAT, balance.confirmedSat()), feerate, request.coins())));
+            return Refusals.ofWallet(services.chain().wallet().balance()).thenCompose(balance -> {
+                errand.requireWanted();
+                return certain(request.requestId(),
+                        sendAll(name, script, Math.max(LEAST_SAT, balance.confirmedSat()), feerate, request.coins()));
+            });
         }
         Refusals.within("the amount in satoshi", request.amountSat(), 1, MAX_MONEY_SAT);
         return certain(request.requestId(), services.chain().wallet().send(
