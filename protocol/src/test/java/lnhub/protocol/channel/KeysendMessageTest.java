@@ -15,36 +15,57 @@ import org.junit.jupiter.api.Test;
  * all types from 65536 on. A payer with lnd avoids the whole node for invalid_onion_payload from the last hop.
  */
 class KeysendMessageTest {
+    private static final long AMOUNT_MSAT = 1_000_000;
+
     private final Pair pair = Pair.open();
 
     @Test
     void aMessageByKeysendIsRefusedWithoutBlamingTheNode() {
-        long amountMsat = 1_000_000;
         long cltvExpiry = pair.alice.node.height + 200;
-        Bytes known = Onions.last(pair.bob.node, amountMsat, cltvExpiry, 1).payload().encode();
+        Bytes known = Onions.last(pair.bob.node, AMOUNT_MSAT, cltvExpiry, 1).payload().encode();
         Bytes payload = Bytes.fromHex(known.toHex() + "fe020c2116" + "02" + "6869");
         Bytes onion = OnionBuilder.build(PrivateKey.wrap(Hashes.sha256("session 1".getBytes()).toArray()),
                 List.of(pair.bob.node.id), List.of(payload), Onions.hash(1)).onion();
-        pair.failures.put(1L, new FailureMessage.IncorrectOrUnknownPaymentDetails(amountMsat, pair.bob.node.height));
-        pair.offer(pair.alice, 1, amountMsat, cltvExpiry, onion);
+        pair.failures.put(1L, new FailureMessage.IncorrectOrUnknownPaymentDetails(AMOUNT_MSAT, pair.bob.node.height));
+        pair.offer(pair.alice, 1, AMOUNT_MSAT, cltvExpiry, onion);
         pair.exchange();
-        assertThat(pair.failure(1, pair.alice, amountMsat))
+        assertThat(pair.failure(1, pair.alice, AMOUNT_MSAT))
                 .isInstanceOf(FailureMessage.IncorrectOrUnknownPaymentDetails.class);
     }
 
     /** The payee would have to record its refusal, and whoever sends it pays nothing. */
     @Test
     void oneWithTooFewBlocksDoesNotReachThePayee() {
-        long amountMsat = 1_000_000;
-        long cltvExpiry = pair.bob.node.height + ChannelPolicy.LEAST_FINAL_BLOCKS - 1;
-        Bytes known = Onions.last(pair.bob.node, amountMsat, cltvExpiry, 1).payload().encode();
+        keysend(ChannelPolicy.LEAST_FINAL_BLOCKS - 1);
+        assertThat(pair.failure(1, pair.alice, AMOUNT_MSAT))
+                .isInstanceOf(FailureMessage.IncorrectOrUnknownPaymentDetails.class);
+    }
+
+    /** The payee reckons with the blocks that a silent chain may have, and would record that refusal too. */
+    @Test
+    void norOneThatLacksOnlyBlocksThatMayHaveCome() {
+        pair.bob.node.silentBlocks = 2;
+        keysend(ChannelPolicy.LEAST_FINAL_BLOCKS + 1);
+        assertThat(pair.bob.commitments().received().htlcs()).as("left to the payee").isEmpty();
+        assertThat(pair.failure(1, pair.alice, AMOUNT_MSAT))
+                .isEqualTo(new FailureMessage.IncorrectOrUnknownPaymentDetails(AMOUNT_MSAT, pair.bob.node.height));
+    }
+
+    @Test
+    void oneThatHasThoseTooReachesHim() {
+        pair.bob.node.silentBlocks = 2;
+        keysend(ChannelPolicy.LEAST_FINAL_BLOCKS + 2);
+        assertThat(pair.bob.commitments().received().htlcs()).as("left to the payee").hasSize(1);
+    }
+
+    private void keysend(int blocks) {
+        long cltvExpiry = pair.bob.node.height + blocks;
+        Bytes known = Onions.last(pair.bob.node, AMOUNT_MSAT, cltvExpiry, 1).payload().encode();
         Bytes payload = Bytes.fromHex(known.toHex() + "ff0000000146c6616c" + "20" + Onions.preimage(1).toHex());
         Bytes onion = OnionBuilder.build(PrivateKey.wrap(Hashes.sha256("session 1".getBytes()).toArray()),
                 List.of(pair.bob.node.id), List.of(payload), Onions.hash(1)).onion();
         pair.hold = true;
-        pair.offer(pair.alice, 1, amountMsat, cltvExpiry, onion);
+        pair.offer(pair.alice, 1, AMOUNT_MSAT, cltvExpiry, onion);
         pair.exchange();
-        assertThat(pair.failure(1, pair.alice, amountMsat))
-                .isInstanceOf(FailureMessage.IncorrectOrUnknownPaymentDetails.class);
     }
 }
