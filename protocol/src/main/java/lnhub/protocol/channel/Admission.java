@@ -90,10 +90,13 @@ sealed interface Admission {
         };
     }
 
-    /** The payee has to record whom it refuses for want of blocks: strangers could fill the disk with that for free. */
+    /**
+     * The payee has to record whom it refuses for want of blocks, also of those that a silent chain may have: strangers
+     * could fill the disk with that for free.
+     */
     private static boolean isLateKeysend(Htlc.Received htlc, HopPayload.Final payload, Context context) {
         return payload.keysendPreimage().isPresent()
-                && htlc.cltvExpiry() < (long) context.blockHeight() + ChannelPolicy.LEAST_FINAL_BLOCKS;
+                && htlc.cltvExpiry() < (long) context.heightForDeadlines() + ChannelPolicy.LEAST_FINAL_BLOCKS;
     }
 
     private static Admission forward(Htlc.Received htlc, PeeledOnion onion, HopPayload.Forward payload,
