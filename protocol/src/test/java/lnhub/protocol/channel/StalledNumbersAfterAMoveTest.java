@@ -2,6 +2,8 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import org.junit.jupiter.api.Test;
@@ -126,6 +128,38 @@ class StalledNumbersAfterAMoveTest {
         old.tell(new Command.PeerError("sync error"));
         assertThat(old.effects(Effect.PublishTx.class)).as("published, and revoked").isEmpty();
         assertThat(old.state()).isInstanceOf(DataLost.class);
+    }
+
+    /** Who hears of a refusal pays over another channel, and the peer claims both. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whoProvesOurLossMayHoldWhatWasOfferedAgain(boolean stalledIsHeard) {
+        pay(1);
+        pair.disconnect();
+        Journal standby = pair.alice.journal.copy(pair.alice.node);
+        pair.connect();
+        ChannelReestablish stalled = pair.bob.sent(ChannelReestablish.class).getLast();
+        pair.reconnect();
+        long expiry = pair.alice.node.height + 200;
+        Command offer = new Command.OfferHtlc(new Offer(new Origin.Forwarded(pair.bob.ref, 0), 0, 1_000_000,
+                Onions.hash(2), expiry,
+                Onions.build(2, List.of(Onions.last(pair.bob.node, 1_000_000, expiry, 2))).onion()));
+        pair.hold = true;
+        pair.alice.tell(offer);
+        pair.exchange();
+        pair.disconnect();
+        assertThat(pair.bob.commitments().received().htlcs()).as("held by the peer").hasSize(1);
+        End old = new End(pair.alice.node, standby, pair.bob.node);
+        old.tell(new Command.Connected(TestNode.FEATURES));
+        if (stalledIsHeard) {
+            old.receive(stalled);
+        }
+        old.tell(offer);
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        old.receive(pair.bob.sent(ChannelReestablish.class).getLast());
+        old.tell(offer);
+        assertThat(old.state()).isInstanceOf(DataLost.class);
+        assertThat(old.effects(Effect.TellRefused.class)).as("refusals of what the peer holds").isEmpty();
     }
 
     @Test
