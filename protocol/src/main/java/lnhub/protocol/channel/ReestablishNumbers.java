@@ -27,13 +27,13 @@ sealed interface ReestablishNumbers {
     static ReestablishNumbers of(Commitments ours, ChannelReestablish theirs, Signer signer) {
         long sentRevocations = ours.local().number();
         long expected = theirs.nextRevocationNumber();
+        if (provesLoss(ours, theirs, signer)) {
+            return new WeAreBehind(loss(ours, theirs));
+        }
         if (theirs.nextCommitmentNumber() == 0) {
             throw Violation.fail("next_commitment_number is zero");
         }
         if (Long.compareUnsigned(expected, sentRevocations) > 0) {
-            if (provesLoss(ours, theirs, signer)) {
-                return new WeAreBehind(loss(ours, theirs));
-            }
             throw Violation.fail("next_revocation_number " + Long.toUnsignedString(expected)
                     + " is more than " + sentRevocations + " and not proven by a secret");
         }

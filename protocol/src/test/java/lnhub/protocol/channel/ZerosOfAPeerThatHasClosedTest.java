@@ -39,6 +39,19 @@ class ZerosOfAPeerThatHasClosedTest {
     }
 
     @Test
+    void norForAZeroBesideAProofOfThat() {
+        pay(1);
+        Journal standby = pair.alice.journal.copy(pair.alice.node);
+        pay(2);
+        End old = new End(pair.alice.node, standby, pair.bob.node);
+        pair.disconnect();
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        old.tell(new Command.Connected(TestNode.FEATURES));
+        old.receive(Records.with(pair.bob.sent(ChannelReestablish.class).getLast(), "nextCommitmentNumber", 0L));
+        assertThat(old.state()).isInstanceOf(DataLost.class);
+    }
+
+    @Test
     void afterADayThePeerIsBelieved() {
         pay(1);
         pair.alice.crash();
