@@ -154,7 +154,7 @@ public final class CoinTurns {
     }
 
     /** @param height at which it has last asked */
-    private record Awaited(int height, Set<Bytes32> by) {
+    private record Awaited(int height, Lack lack, Set<Bytes32> by) {
     }
 
     /** Only those of this block and the last in which anybody asked: who still lacks a coin has asked again. */
@@ -244,13 +244,18 @@ public final class CoinTurns {
      * leaves its coins after each try: they would pay for a new child, and be brought back at its fee, with each block.
      */
     private boolean staysBehind(Effect.ReserveCoins request, int height) {
-        awaited.computeIfPresent(request.purpose(), (purpose, before) -> new Awaited(height, before.by));
+        awaited.computeIfPresent(request.purpose(), (purpose, before) ->
+                new Awaited(height, lacks.getOrDefault(purpose, before.lack), before.by));
         if (!request.need().isSlow()) {
             return false;
         }
+        if (request.need().isDue()) {
+            awaited.values().stream().filter(claim -> !claim.lack.outweighs(request))
+                    .forEach(claim -> claim.by.remove(request.purpose()));
+        }
         lacks.forEach((purpose, lack) -> {
             if (!purpose.equals(request.purpose()) && lack.outweighs(request)) {
-                awaited.computeIfAbsent(purpose, same -> new Awaited(lack.height, new HashSet<>())).by
+                awaited.computeIfAbsent(purpose, same -> new Awaited(lack.height, lack, new HashSet<>())).by
                         .add(request.purpose());
             }
         });
