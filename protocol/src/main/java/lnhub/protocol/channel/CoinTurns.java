@@ -113,9 +113,10 @@ public final class CoinTurns {
      */
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
             List<FeeInput> most, Map<Bytes32, Trial> gaveWay) {
-        boolean outweighs(Effect.ReserveCoins patient) {
-            long lostSat = patient.need().isDue() ? patient.worthSat() : 0;
-            return worthSat > WORTH_A_CHILD * Math.max(patient.amountSat(), lostSat);
+        /** Never a larger claim, though it has time: what is left of its coins may not pay for it any more. */
+        boolean outweighs(Effect.ReserveCoins slow) {
+            long lostSat = slow.need().isDue() ? slow.worthSat() : 0;
+            return worthSat > WORTH_A_CHILD * Math.max(slow.amountSat(), lostSat) && worthSat > slow.sumSat();
         }
 
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {

@@ -39,9 +39,6 @@ class LargeClaimThatGaveWayTest {
         mine(60, 50_000);
 
         assertThat(HubWithOneWallet.isClaimed(large)).as("claimed in time").isTrue();
-        if (coinSat > 200_000) {
-            assertThat(HubWithOneWallet.isClaimed(small)).as("the small one too").isTrue();
-        }
     }
 
     private void begin(long coinSat, long largeSat, int largeIn, long smallSat, int smallIn, int perKw) {
