@@ -3,11 +3,14 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A connection stalls, the channel goes on over the next one, and is read anew just before the first is heard. */
@@ -132,8 +135,8 @@ class StalledNumbersAfterAMoveTest {
 
     /** Who hears of a refusal pays over another channel, and the peer claims both. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void whoProvesOurLossMayHoldWhatWasOfferedAgain(boolean stalledIsHeard) {
+    @CsvSource({"false, numbers", "true, numbers", "false, mempool", "true, mempool", "false, block", "true, block"})
+    void whoProvesOurLossMayHoldWhatWasOfferedAgain(boolean stalledIsHeard, String proof) {
         pay(1);
         pair.disconnect();
         Journal standby = pair.alice.journal.copy(pair.alice.node);
@@ -147,19 +150,29 @@ class StalledNumbersAfterAMoveTest {
         pair.hold = true;
         pair.alice.tell(offer);
         pair.exchange();
+        pay(3);
         pair.disconnect();
-        assertThat(pair.bob.commitments().received().htlcs()).as("held by the peer").hasSize(1);
+        assertThat(pair.bob.commitments().received().htlcs()).as("held by the peer").hasSize(2);
         End old = new End(pair.alice.node, standby, pair.bob.node);
         old.tell(new Command.Connected(TestNode.FEATURES));
         if (stalledIsHeard) {
             old.receive(stalled);
         }
         old.tell(offer);
-        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
-        old.receive(pair.bob.sent(ChannelReestablish.class).getLast());
+        old.tell(proofOfOurLoss(proof));
         old.tell(offer);
-        assertThat(old.state()).isInstanceOf(DataLost.class);
+        assertThat(((Live) old.state()).isLost()).isTrue();
         assertThat(old.effects(Effect.TellRefused.class)).as("refusals of what the peer holds").isEmpty();
+    }
+
+    private Command proofOfOurLoss(String proof) {
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        Bytes later = CommitmentTransactions.signedLocal(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref));
+        return switch (proof) {
+            case "numbers" -> new Command.FromPeer(pair.bob.sent(ChannelReestablish.class).getLast());
+            case "mempool" -> new Command.OutputSpentUnconfirmed(pair.funding, later);
+            default -> new Command.OutputSpent(pair.funding, later, pair.alice.node.height + 1, Onions.hash(9));
+        };
     }
 
     @Test
