@@ -360,7 +360,7 @@ final class UnilateralClose {
         DecisionDraft draft = new DecisionDraft(link.disconnected());
         draft.event(new Event.FundingSpent(transaction.txid(), spent.transaction(), spent.height(),
                 spent.blockHash(), kind));
-        Reestablish.drop(state, link, draft);
+        Reestablish.drop(state, link, OnChain.provesLoss(kind, state.funded()), draft);
         if (link.phase() != Link.Phase.DOWN && !(kind instanceof FundingSpend.MutualClose)) {
             draft.effect(new Effect.Send(Channel.error(state.funded().params().channelId(),
                     "the funding output is spent")));
