@@ -277,10 +277,10 @@ public final class CoinTurns {
         return awaited.values().stream().anyMatch(claim -> claim.by.contains(request.purpose()));
     }
 
-    /** A commitment with larger HTLCs gives way only where its coins pay for both. */
+    /** A commitment with larger HTLCs gives way only where its coins are known to pay for both. */
     private boolean mayAfford(Effect.ReserveCoins slow, Lack lack) {
         Held coins = held.get(slow.purpose());
-        return lack.worthSat > slow.worthSat() || coins == null || lack.leavesEnoughOf(coins.sat, slow);
+        return lack.worthSat > slow.worthSat() || coins != null && lack.leavesEnoughOf(coins.sat, slow);
     }
 
     /** Several blocks may come at once. After many more, nobody may have asked because nobody lacked anything. */
