@@ -225,6 +225,40 @@ class OutsideFundingTest {
         assertThat(hub.chain.published).isEmpty();
     }
 
+    /** Its change goes to a multisig wallet: the node takes that for another channel, and never asks the peer. */
+    @Test
+    void norWhenTheNodeHoldsItBackFromTheChannel() throws Exception {
+        begin(true);
+        Psbt psbt = paying(CHANNEL, new Output(5_000_000, Bytes.fromHex("0020" + "03".repeat(32))));
+        verify(psbt, false);
+        finalise(signed(psbt));
+        assertNotPublished(psbt);
+    }
+
+    @Test
+    void norWhenThePeerHasLeftBeforeItWasAsked() throws Exception {
+        ActorRef<Outcome> outcomes = begin(false);
+        verify(paying(CHANNEL), false);
+        outcomes.tell(new Outcome.Refused("the peer disconnected"));
+        updates.expectRefused(Code.FAILED_PRECONDITION, "the peer disconnected");
+        assertNotPublished(paying(CHANNEL));
+    }
+
+    private void assertNotPublished(Psbt psbt) {
+        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(signed(psbt), ""))).cause()
+                .isInstanceOf(Refused.class).hasMessageContaining("has not signed");
+        assertThat(hub.chain.published).isEmpty();
+    }
+
+    @Test
+    void whatWasVerifiedIsPublishedWhenThePeerHasSigned() throws Exception {
+        begin(false);
+        verify(paying(CHANNEL), true);
+        show(new OutPoint(paying(CHANNEL).transaction().txid(), 0), true);
+        TestHub.get(hub.api.transactions().publish(signed(paying(CHANNEL)), ""));
+        assertThat(hub.chain.published).hasSize(1);
+    }
+
     @Test
     void aProgramPublishesItThroughTheNodeWhenThePeerHasSigned() throws Exception {
         Psbt psbt = paying(OTHER_CHANNEL);
