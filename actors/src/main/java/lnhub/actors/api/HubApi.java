@@ -79,11 +79,12 @@ public final class HubApi implements NodeApi {
         this.news = new NewsCalls(services, graph, coins);
         this.backups = new BackupCalls(services);
         this.psbts = new PsbtCalls(services);
-        this.transactions = new TransactionCalls(services, coins, psbts);
+        VerifiedFundings verified = new VerifiedFundings();
+        this.transactions = new TransactionCalls(services, coins, psbts, verified);
         this.plugins = new PluginCalls(services);
         this.openings = new OpeningCalls(services);
         this.chainEvents = new ChainLookout(services);
-        this.fundings = new FundingCalls(services, psbts);
+        this.fundings = new FundingCalls(services, psbts, verified);
         this.figures = new ProcessFigures(services);
     }
 

@@ -27,6 +27,7 @@ final class OutsideFunding {
 
     private final ApiServices services;
     private final Outside request;
+    private final VerifiedFundings shown;
     private final Runnable ended;
     private Optional<Outcome.FundingWanted> wanted = Optional.empty();
     private Optional<UnsignedTransaction> verified = Optional.empty();
@@ -35,7 +36,8 @@ final class OutsideFunding {
     private boolean over;
 
     /** @param ended run when nobody can go on with it any more */
-    OutsideFunding(ApiServices services, Outside request, Runnable ended) {
+    OutsideFunding(ApiServices services, Outside request, VerifiedFundings shown, Runnable ended) {
+        this.shown = shown;
         this.services = services;
         this.request = request;
         this.ended = ended;
@@ -99,6 +101,7 @@ final class OutsideFunding {
                 .count() == 1, "the PSBT pays the channel's address more than once: all but one would be lost");
         Refusals.check(!transaction.inputs().isEmpty(), "the PSBT has no inputs");
         verified = Optional.of(transaction);
+        shown.add(new OutPoint(transaction.txid(), transaction.outputs().indexOf(output())));
         if (!verify.last()) {
             return Optional.empty();
         }

@@ -62,16 +62,16 @@ final class UnpublishedFunding {
     }
 
     /** Fails with a refusal when it pays to such a channel. No process is asked about one that can pay to none. */
-    CompletionStage<Void> requireSigned(ChainTransaction transaction) {
+    CompletionStage<Void> requireSigned(ChainTransaction transaction, VerifiedFundings verified) {
         if (transaction.outputs().stream().noneMatch(OutsideFunding::mayPayChannel)) {
             return CompletableFuture.completedFuture(null);
         }
-        return services.channels().members().channels().thenCompose(this::unsigned).thenAccept(unsigned -> {
-            if (unsigned.test(transaction.txid())) {
+        return services.channels().members().channels().thenCompose(all -> unsigned(all).thenAccept(unsigned -> {
+            if (unsigned.test(transaction.txid()) || verified.lacksChannel(transaction.txid(), all)) {
                 throw Refusals.precondition("it pays to a channel whose peer has not signed, or that was given up, and"
                         + " the money could be lost: publish only what has all its channels pending");
             }
-        });
+        }));
     }
 
     /** Fails with a refusal when the transaction is published, or another channel of this node may publish it. */
