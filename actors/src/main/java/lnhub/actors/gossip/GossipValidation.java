@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import lnhub.routing.gossip.NetworkView;
@@ -90,11 +91,14 @@ final class GossipValidation {
     }
 
     private void run(List<Task> tasks, NetworkView from) {
-        context.pipeToSelf(CompletableFuture.supplyAsync(() -> turn(tasks, from), executor), (over, failure) -> {
-            if (failure != null) {
-                throw new IllegalStateException("a turn of gossip failed", failure);
-            }
-            return over;
+        context.pipeToSelf(untilOver(tasks, from, executor), (over, none) -> over);
+    }
+
+    /** Everything else waits for it. Steps change nothing, so a turn that has run out of memory can be taken again. */
+    private CompletableFuture<GossipInternal.TurnOver> untilOver(List<Task> tasks, NetworkView from, Executor on) {
+        return CompletableFuture.supplyAsync(() -> turn(tasks, from), on).exceptionallyCompose(failure -> {
+            LOG.error("gossip waits a second, and is judged again: {}", failure.getMessage());
+            return untilOver(tasks, from, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, executor));
         });
     }
 
@@ -118,7 +122,7 @@ final class GossipValidation {
     private static Outcome judged(Task task, NetworkView view) {
         try {
             return task.step().on(view);
-        } catch (RuntimeException mistake) {
+        } catch (RuntimeException | AssertionError | StackOverflowError mistake) {
             LOG.error("gossip that could not be judged", mistake);
             return new Outcome.Rejected("gossip that could not be judged", false);
         }
