@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
@@ -148,6 +149,23 @@ abstract class ChainContract extends MempoolContract {
         });
         get(second);
         assertThat(heights).containsExactly(from, from, from, from + 1);
+    }
+
+    /** A block is the largest thing that a hub reads, and without the next ones nobody sees a cheater. */
+    @Test
+    void goesOnAfterAMomentWithoutMemory() throws Exception {
+        AtomicBoolean first = new AtomicBoolean(true);
+        Recording told = new Recording() {
+            @Override
+            public CompletionStage<?> connected(Block block) {
+                if (first.getAndSet(false)) {
+                    throw new OutOfMemoryError("deliberate");
+                }
+                return super.connected(block);
+            }
+        };
+        chain.resume(tip(), told);
+        told.connectedUpTo(mine(2));
     }
 
     @Test
