@@ -83,7 +83,8 @@ final class BlockFollower implements Subscription {
                 try {
                     advance();
                     pause = FIRST_PAUSE;
-                } catch (RuntimeException | ExecutionException failed) {
+                } catch (RuntimeException | ExecutionException | Error failed) {
+                    // Whatever it was, a moment without memory too: nobody starts this thread again.
                     report(failed);
                     Thread.sleep(pause);
                     Duration doubled = pause.multipliedBy(2);
@@ -95,13 +96,17 @@ final class BlockFollower implements Subscription {
         }
     }
 
-    private void report(Exception failed) {
-        switch (failed) {
-            case ExecutionException byListener ->
-                    LOG.error("a listener could not take a block; it will get it again", byListener.getCause());
-            case ChainException chain -> unlessClosed(() -> listener.interrupted(chain));
-            default -> unlessClosed(() -> listener.interrupted(new ChainException(
-                    ChainException.Kind.REFUSED, "bitcoind's answer could not be used: " + failed, failed)));
+    private void report(Throwable failed) {
+        try {
+            switch (failed) {
+                case ExecutionException byListener ->
+                        LOG.error("a listener could not take a block; it will get it again", byListener.getCause());
+                case ChainException chain -> unlessClosed(() -> listener.interrupted(chain));
+                default -> unlessClosed(() -> listener.interrupted(new ChainException(
+                        ChainException.Kind.REFUSED, "bitcoind's answer could not be used: " + failed, failed)));
+            }
+        } catch (OutOfMemoryError still) {
+            // It is said when it happens again.
         }
     }
 
