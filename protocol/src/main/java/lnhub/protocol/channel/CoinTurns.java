@@ -113,16 +113,11 @@ public final class CoinTurns {
      */
     private record Lack(Effect.ReserveCoins asked, long worthSat, long belowSat, List<FeeInput> given, int height,
             List<FeeInput> most, Map<Bytes32, Trial> gaveWay) {
-        /** Never a larger claim, though it has time: what is left of its coins may not pay for it any more. */
+        /** Never what is worth more, though it has time: what is left of its coins may not pay for it any more. */
         boolean outweighs(Effect.ReserveCoins slow) {
             long lostSat = slow.need().isDue() ? slow.worthSat() : 0;
-            return worthSat > WORTH_A_CHILD * Math.max(slow.amountSat(), lostSat) && worthSat > slow.sumSat();
-        }
-
-        /** A child in vain, and then a commitment and a claim for each of the two, at the rate of this one. */
-        boolean leavesEnoughOf(long coinsSat, Effect.ReserveCoins slow) {
-            long laterSat = slow.amountSat() * asked.feeratePerKw() / Math.max(1, slow.feeratePerKw());
-            return coinsSat >= slow.amountSat() + 3 * (asked.amountSat() + laterSat) / 2;
+            return worthSat > WORTH_A_CHILD * Math.max(slow.amountSat(), lostSat)
+                    && worthSat > Math.max(slow.worthSat(), slow.sumSat());
         }
 
         Turn turnOf(Effect.ReserveCoins other, int now, Function<Bytes32, Integer> nextTrial) {
@@ -164,11 +159,6 @@ public final class CoinTurns {
     private record Awaited(int height, Lack lack, Set<Bytes32> by) {
     }
 
-    private record Held(int height, long sat) {
-    }
-
-    /** What the wallet last had for those that are patient. */
-    private final Map<Bytes32, Held> held = new HashMap<>();
     /** Only those of this block and the last in which anybody asked: who still lacks a coin has asked again. */
     private final Map<Bytes32, Lack> lacks = new HashMap<>();
     /** The height at which the latest trial of a claim that gives way begins, for whomever. */
@@ -269,18 +259,12 @@ public final class CoinTurns {
                     .forEach(claim -> claim.by.remove(request.purpose()));
         }
         lacks.forEach((purpose, lack) -> {
-            if (!purpose.equals(request.purpose()) && lack.outweighs(request) && mayAfford(request, lack)) {
+            if (!purpose.equals(request.purpose()) && lack.outweighs(request)) {
                 awaited.computeIfAbsent(purpose, same -> new Awaited(lack.height, lack, new HashSet<>())).by
                         .add(request.purpose());
             }
         });
         return awaited.values().stream().anyMatch(claim -> claim.by.contains(request.purpose()));
-    }
-
-    /** A commitment with larger HTLCs gives way only where its coins are known to pay for both. */
-    private boolean mayAfford(Effect.ReserveCoins slow, Lack lack) {
-        Held coins = held.get(slow.purpose());
-        return lack.worthSat > slow.worthSat() || coins != null && lack.leavesEnoughOf(coins.sat, slow);
     }
 
     /** Several blocks may come at once. After many more, nobody may have asked because nobody lacked anything. */
@@ -289,7 +273,6 @@ public final class CoinTurns {
                 Math.abs(height - lack.height) > (lack.height == askedAt ? FeePolicy.PATIENCE : 1));
         awaited.values().removeIf(claim ->
                 Math.abs(height - claim.height) > (claim.height == askedAt ? FeePolicy.PATIENCE : 1));
-        held.values().removeIf(coins -> Math.abs(height - coins.height) > FeePolicy.RELAXED_TARGET);
         askedAt = height;
     }
 
@@ -297,8 +280,6 @@ public final class CoinTurns {
     public synchronized void answered(Effect.ReserveCoins request, List<FeeInput> given, int height) {
         if (given.isEmpty()) {
             spare.gotNothing(request.purpose());
-        } else if (request.need() == Need.PATIENT) {
-            held.put(request.purpose(), new Held(height, sumSat(given)));
         }
         List<FeeInput> coins = request.need() == Need.DUE_TOO_DEAR ? carried(request, given) : List.copyOf(given);
         if (request.need() == Need.OTHER || request.need() == Need.PATIENT

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,28 +26,20 @@ class GivingWayToManyTest {
 
     @ParameterizedTest
     @CsvSource({"120000, 1", "300000, 3", "120000, 3", "120000, 4"})
-    void theCoinMustPayForAllChannelsThatLackOne(long coinSat, int channels) {
+    void itKeepsItsCoinHoweverManyChannelsLackOne(long coinSat, int channels) {
         Pair large = withHtlcs(5_000_000, 1, LARGE_SAT, LARGE_IN);
         end(coinSat, large, Stream.generate(() -> withHtlcs(0, 1, 60_000, SMALL_IN)).limit(channels).toList());
 
         assertThat(claimed(large)).as("large ones that are claimed in time").isOne();
     }
 
-    /** The coin is too small to give way, or pays for all. */
     @ParameterizedTest
-    @CsvSource({"80000, 1, 20", "400000, 1, 20", "250000, 8, 1"})
-    void andForTheClaimsOfAllTheirHtlcs(long coinSat, int largeOnes, int smallOnes) {
+    @CsvSource({"80000, 1, 20", "400000, 1, 20", "250000, 8, 1", "250000, 1, 20", "150000, 8, 1"})
+    void andHoweverManyHtlcsTheyHave(long coinSat, int largeOnes, int smallOnes) {
         Pair large = withHtlcs(5_000_000, largeOnes, LARGE_SAT / largeOnes, LARGE_IN);
         end(coinSat, large, List.of(withHtlcs(0, smallOnes, smallOnes == 1 ? 100_000 : 30_000, SMALL_IN)));
 
         assertThat(claimed(large)).as("large ones that are claimed in time").isEqualTo(largeOnes);
-    }
-
-    @ParameterizedTest
-    @Tag("found")
-    @CsvSource({"250000, 1, 20", "150000, 8, 1"})
-    void alsoWhereItPaysForBothCommitments(long coinSat, int largeOnes, int smallOnes) {
-        andForTheClaimsOfAllTheirHtlcs(coinSat, largeOnes, smallOnes);
     }
 
     private Pair withHtlcs(long hubSat, int htlcs, long sat, int expiresIn) {

@@ -20,8 +20,8 @@ class LargeCommitmentThatGaveWayTest {
     private final HubWithOneWallet node = new HubWithOneWallet();
 
     @ParameterizedTest
-    @CsvSource({"120000, 4, true", "40000, 4, false", "50000, 12, false", "60000, 12, false"})
-    void isLeftItsFee(long coinSat, int smallIn, boolean paysForBoth) {
+    @CsvSource({"120000, 4", "40000, 4", "50000, 12", "60000, 12"})
+    void isLeftItsFee(long coinSat, int smallIn) {
         Pair large = withHtlc(5_000_000, 4_000_000, LARGE_IN);
         Pair small = withHtlc(0, 60_000, smallIn);
         node.earn(1, coinSat);
@@ -34,10 +34,6 @@ class LargeCommitmentThatGaveWayTest {
         node.close(small);
         node.learnsPreimage(small);
 
-        mineUntil(smallIn);
-        if (paysForBoth) {
-            assertThat(HubWithOneWallet.isClaimed(small)).as("the small one is claimed in time").isTrue();
-        }
         mineUntil(LARGE_IN);
 
         assertThat(HubWithOneWallet.isClaimed(large)).as("the large one is claimed in time").isTrue();
