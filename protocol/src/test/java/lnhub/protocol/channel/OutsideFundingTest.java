@@ -13,6 +13,8 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ErrorMessage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A channel of Alice's whose funding transaction she is given. */
 class OutsideFundingTest {
@@ -255,6 +257,28 @@ class OutsideFundingTest {
         alice.tell(new Command.FundingFound(false));
 
         alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
+
+        assertThat(claimedSat(pair.bob.last(Effect.PublishTx.class).orElseThrow().transaction()))
+                .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
+    }
+
+    /** The process that is asked has all blocks; that of the channel still reads them, or has lost its bitcoind. */
+    @ParameterizedTest
+    @CsvSource({"false, 20, 0", "false, 0, 20", "true, 20, 0", "true, 0, 20"})
+    void norWhileItLacksBlocksThatHaveComeSince(boolean signatureIsLost, int untoldBlocks, int silentBlocks) {
+        agree();
+        pair.disconnect();
+        if (signatureIsLost) {
+            alice.journal.forgetLast();
+        }
+        alice.crash();
+        alice.tell(new Command.CaughtUp(alice.node.height));
+        alice.tell(new Command.FundingFound(false));
+        pair.bob.tell(new Command.ForceClose("Alice does not see the funding"));
+        alice.node.height += untoldBlocks;
+        alice.node.silentBlocks = silentBlocks;
+
+        alice.tell(new Command.FundingWithdrawn(Closed.GIVEN_UP));
 
         assertThat(claimedSat(pair.bob.last(Effect.PublishTx.class).orElseThrow().transaction()))
                 .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
