@@ -61,6 +61,8 @@ public record AwaitingSignature(Funded funded) implements Live {
             case Command.FundingFound notYet when funded.fundingTx().isEmpty() -> Decision.none(link);
             case Command.FundingFound nowhere -> abandon(link, "restarted before funding_signed");
             case Command.FundingWithdrawn early when link.chainHeight().isEmpty() -> Decision.none(link);
+            case Command.FundingWithdrawn early when early.reason().equals(Closed.GIVEN_UP)
+                    && !link.knowsAllBlocks(context.blockHeight(), context) -> Decision.none(link);
             case Command.FundingWithdrawn gone when funded.fundingTx().isEmpty() -> abandon(link, gone.reason());
             case Command.PayDebts debts -> findFunding(link);
             case Command.Connected connected -> findFunding(link);
