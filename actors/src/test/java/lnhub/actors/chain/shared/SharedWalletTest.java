@@ -212,6 +212,18 @@ class SharedWalletTest {
         assertThat(one.own.keys.get()).isEqualTo(1);
     }
 
+    /** Nobody else opens it while this process lives, and no commitment or HTLC is paid for without it. */
+    @Test
+    void aWalletIsOpenedAfterAMomentWithoutMemory() throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        WalletMember one = started(new WalletMember("one", TIMES, process -> {
+            if (attempts.incrementAndGet() == 1) {
+                throw new OutOfMemoryError("deliberate");
+            }
+        }));
+        assertThat(one.opened).succeedsWithin(Duration.ofSeconds(20));
+    }
+
     @Test
     void whatWaitsForAnOwnerIsBoundedAndIsToldThatNothingHappened() throws Exception {
         WalletMember alone = new WalletMember("alone", answerWithin(Duration.ofSeconds(1)));
