@@ -93,7 +93,7 @@ public final class BitcoindChain implements Chain {
         } catch (RpcError error) {
             answer.completeExceptionally(new ChainException(ChainException.Kind.REFUSED,
                     "bitcoind refused: " + error.getMessage() + " (" + error.code() + ")", error));
-        } catch (RuntimeException failed) {
+        } catch (RuntimeException | Error failed) {
             answer.completeExceptionally(failed instanceof ChainException ? failed : new ChainException(
                     ChainException.Kind.REFUSED, "bitcoind's answer could not be used: " + failed, failed));
         }

@@ -29,13 +29,26 @@ public final class BitcoindRpc implements AutoCloseable {
     private static final ObjectMapper MAPPER = mapper();
 
     private final BitcoindConfig config;
-    private final HttpClient http;
+    private HttpClient http;
+    private boolean closed;
     private volatile String authorization;
 
     public BitcoindRpc(BitcoindConfig config) {
         this.config = config;
-        this.http = HttpClient.newBuilder()
+        this.http = newClient();
+    }
+
+    private HttpClient newClient() {
+        return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1).connectTimeout(config.requestTimeout()).build();
+    }
+
+    /** A client ends for good with whatever is thrown in its one thread: in a moment without memory, say. */
+    private synchronized HttpClient client() {
+        if (!closed && http.isTerminated()) {
+            http = newClient();
+        }
+        return http;
     }
 
     private static ObjectMapper mapper() {
@@ -77,11 +90,11 @@ public final class BitcoindRpc implements AutoCloseable {
         try {
             HttpRequest request = request(body, longer);
             try {
-                return http.send(request, limited());
+                return client().send(request, limited());
             } catch (HttpTimeoutException | ConnectException noSecondChance) {
                 throw noSecondChance;
             } catch (IOException closedWhileIdle) {
-                return http.send(request, limited());
+                return client().send(request, limited());
             }
         } catch (IOException unreachable) {
             throw new ChainException(Kind.UNREACHABLE, "bitcoind at " + config.uri() + " did not answer " + method
@@ -89,9 +102,10 @@ public final class BitcoindRpc implements AutoCloseable {
         }
     }
 
-    private static HttpResponse.BodyHandler<byte[]> limited() {
-        return head -> isTooLong(head.headers()) ? HttpResponse.BodySubscribers.replacing(new byte[0])
-                : HttpResponse.BodySubscribers.limiting(HttpResponse.BodySubscribers.ofByteArray(), MAX_ANSWER);
+    private HttpResponse.BodyHandler<byte[]> limited() {
+        return head -> new FlowingBody(isTooLong(head.headers()) ? HttpResponse.BodySubscribers.replacing(new byte[0])
+                : HttpResponse.BodySubscribers.limiting(HttpResponse.BodySubscribers.ofByteArray(), MAX_ANSWER),
+                config.requestTimeout());
     }
 
     private static boolean isTooLong(HttpHeaders headers) {
@@ -159,7 +173,8 @@ public final class BitcoindRpc implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         http.shutdownNow();
     }
 }

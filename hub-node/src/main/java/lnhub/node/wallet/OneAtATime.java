@@ -34,7 +34,7 @@ final class OneAtATime implements AutoCloseable {
                     answer.completeExceptionally(ended());
                 } catch (RpcError error) {
                     answer.completeExceptionally(refused(error));
-                } catch (RuntimeException failed) {
+                } catch (RuntimeException | Error failed) {
                     answer.completeExceptionally(failed);
                 }
             });

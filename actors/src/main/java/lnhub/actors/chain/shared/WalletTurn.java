@@ -61,7 +61,7 @@ final class WalletTurn {
             turn.execute(() -> {
                 try {
                     begun.complete(task.run());
-                } catch (Exception failed) {
+                } catch (Exception | Error failed) {
                     begun.completeExceptionally(failed);
                 }
             });
