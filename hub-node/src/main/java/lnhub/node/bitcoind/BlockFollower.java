@@ -97,16 +97,12 @@ final class BlockFollower implements Subscription {
     }
 
     private void report(Throwable failed) {
-        try {
-            switch (failed) {
-                case ExecutionException byListener ->
-                        LOG.error("a listener could not take a block; it will get it again", byListener.getCause());
-                case ChainException chain -> unlessClosed(() -> listener.interrupted(chain));
-                default -> unlessClosed(() -> listener.interrupted(new ChainException(
-                        ChainException.Kind.REFUSED, "bitcoind's answer could not be used: " + failed, failed)));
-            }
-        } catch (OutOfMemoryError still) {
-            // It is said when it happens again.
+        switch (failed) {
+            case ExecutionException byListener ->
+                    LOG.error("a listener could not take a block; it will get it again", byListener.getCause());
+            case ChainException chain -> unlessClosed(() -> listener.interrupted(chain));
+            default -> unlessClosed(() -> listener.interrupted(new ChainException(
+                    ChainException.Kind.REFUSED, "bitcoind's answer could not be used: " + failed, failed)));
         }
     }
 
