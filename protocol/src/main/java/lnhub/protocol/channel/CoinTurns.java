@@ -56,7 +56,10 @@ public final class CoinTurns {
         OVERDUE,
         /** A commitment or a claim with nothing that is due yet: it pays for a block that is too late for what is. */
         PATIENT,
-        /** A commitment whose HTLCs have expired. It gives way to nothing, and only what is patient does to it. */
+        /**
+         * A commitment whose HTLCs have expired, and are worth the next block. It gives way to nothing, and only what
+         * is patient does to it.
+         */
         LATE,
         OTHER;
 
@@ -175,9 +178,9 @@ public final class CoinTurns {
         }
         if (wanted.parent().isPresent()) {
             // Haste for less than the next block costs holds its coins like patience.
-            boolean isNext = chain.haste().isPresent() && wanted.leastPerKw() >= context.feerateWithin().applyAsInt(1)
-                    && mayPayForNextBlock(wanted, context);
-            return wanted.blocksLeft() <= FeePolicy.SECURITY_DELAY ? Need.LATE : isNext ? Need.OTHER : Need.PATIENT;
+            boolean isNext = chain.haste().isPresent() && wanted.leastPerKw() >= context.feerateWithin().applyAsInt(1);
+            return !mayPayForNextBlock(wanted, context) ? Need.PATIENT
+                    : wanted.blocksLeft() <= FeePolicy.SECURITY_DELAY ? Need.LATE : isNext ? Need.OTHER : Need.PATIENT;
         }
         List<Claim> claims = wanted.claims();
         if (wanted.blocksLeft() > FeePolicy.SECURITY_DELAY && claims.getFirst().kind() != Claim.Kind.HTLC_TIMEOUT
@@ -203,8 +206,11 @@ public final class CoinTurns {
      */
     static long worthSat(Need need, ClaimBatch wanted, OnChain state, Context context) {
         if (need == Need.LATE) {
-            return wanted.deadlines().all().stream().filter(due -> due.blocksLeft() <= FeePolicy.SECURITY_DELAY)
-                    .mapToLong(Deadlines.Due::amountSat).sum();
+            return urgentSat(wanted);
+        }
+        if (need.isDue() && wanted.parent().isPresent()) {
+            // What has expired counts as it does alone: the peer can add a small one that is due.
+            return Math.max(wanted.deadlines().dueSat(), urgentSat(wanted) / EXPIRED_SHARE);
         }
         if (need == Need.PATIENT && wanted.parent().isPresent()) {
             return wanted.deadlines().all().stream().mapToLong(Deadlines.Due::amountSat).sum();
@@ -214,6 +220,11 @@ public final class CoinTurns {
                 && published(wanted, state).anyMatch(made -> made.feeratePerKw() >= inVainPerKw);
         return isPinned ? published(wanted, state).mapToLong(PublishedClaim::feeSat).sum()
                 : need.isDue() ? wanted.deadlines().dueSat() : atStakeSat(wanted);
+    }
+
+    private static long urgentSat(ClaimBatch wanted) {
+        return wanted.deadlines().all().stream().filter(due -> due.blocksLeft() <= FeePolicy.SECURITY_DELAY)
+                .mapToLong(Deadlines.Due::amountSat).sum();
     }
 
     private static long atStakeSat(ClaimBatch wanted) {
