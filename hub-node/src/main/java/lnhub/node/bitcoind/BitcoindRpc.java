@@ -93,8 +93,13 @@ public final class BitcoindRpc implements AutoCloseable {
                 return client().send(request, limited());
             } catch (HttpTimeoutException | ConnectException noSecondChance) {
                 throw noSecondChance;
-            } catch (IOException closedWhileIdle) {
-                return client().send(request, limited());
+            } catch (IOException brokenOff) {
+                HttpResponse<byte[]> second = client().send(request, limited());
+                if (second.statusCode() != 200 && method.equals("sendrawtransaction")) {
+                    // It may have been taken and relayed the first time: who is told of a refusal pays again.
+                    throw brokenOff;
+                }
+                return second;
             }
         } catch (IOException unreachable) {
             throw new ChainException(Kind.UNREACHABLE, "bitcoind at " + config.uri() + " did not answer " + method
