@@ -24,9 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The database's machine dies while an event is written: it closes nothing and answers nothing. At once another one has
@@ -35,6 +36,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(Tallies.COUNTS)
 class DeadDatabaseTest {
     private static final int APPENDS = 8;
+    /** What Linux begins with on Ethernet, once it has doubled this. On loopback it would take megabytes. */
+    private static final String AS_ON_A_NETWORK = "?sendBufferSize=43520";
+    /** A machine that is dead takes nothing; this one's kernel is alive. */
+    private static final int TAKEN_UNREAD = 16_384;
 
     @TempDir
     private Path folder;
@@ -53,6 +58,7 @@ class DeadDatabaseTest {
 
         Address(int database) throws IOException {
             this.database = database;
+            listener.setReceiveBufferSize(TAKEN_UNREAD);
             thread(() -> {
                 while (true) {
                     Socket client = listener.accept();
@@ -115,8 +121,10 @@ class DeadDatabaseTest {
         }
     }
 
-    @Test
-    void eventsAreWrittenAgainWhenAnotherMachineHasTakenTheDeadOnesPlace() throws Exception {
+    /** @param events of the last append: a full batch does not fit into the socket, so no answer is waited for yet */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 400})
+    void eventsAreWrittenAgainWhenAnotherMachineHasTakenTheDeadOnesPlace(int events) throws Exception {
         TestDatabase database = TestDatabase.fresh(Dialect.POSTGRESQL, folder);
         URI direct;
         try (HikariDataSource tables = database.dataSource(); Connection connection = tables.getConnection()) {
@@ -124,8 +132,8 @@ class DeadDatabaseTest {
             direct = URI.create(connection.getMetaData().getURL().substring("jdbc:".length()));
         }
         try (Address address = new Address(direct.getPort())) {
-            Config config = JournalConfig.postgres("jdbc:postgresql://127.0.0.1:" + address.port() + direct.getPath(),
-                    "postgres", "postgres");
+            Config config = JournalConfig.postgres("jdbc:postgresql://127.0.0.1:" + address.port() + direct.getPath()
+                    + AS_ON_A_NETWORK, "postgres", "postgres");
             ActorSystem<SpawnProtocol.Command> process = Tally.system(config);
             try {
                 address.dies();
@@ -133,7 +141,7 @@ class DeadDatabaseTest {
                 for (int i = 0; i < APPENDS; i++) {
                     ActorRef<Tally.Add> tally = Tallies.spawn(process, "channel" + i);
                     CompletableFuture<Void> ended = Tallies.ended(process, tally);
-                    CompletableFuture<Tally.Total> add = Tallies.add(process, tally, 1);
+                    CompletableFuture<Tally.Total> add = Tallies.add(process, tally, i == 0 ? events : 1);
                     CompletableFuture.anyOf(ended, add).join();
                     written.add(add.isDone());
                 }
