@@ -1,0 +1,86 @@
+package lnhub.persistence.journal;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.SocketFactory;
+
+/**
+ * Sockets that wait for room to write no longer than for something to read; PostgreSQL's driver is told to use them.
+ * One batch that a dead machine does not take would keep all later ones from being written until the kernel gives up.
+ */
+public final class ImpatientSockets extends SocketFactory {
+    /** So much must be taken within the time: a slow network is no dead one. */
+    private static final int PART = 65_536;
+
+    private static final class Impatient extends Socket {
+        @Override
+        public OutputStream getOutputStream() throws IOException {
+            return new FilterOutputStream(super.getOutputStream()) {
+                @Override
+                public void write(byte[] bytes, int from, int length) throws IOException {
+                    for (int done = 0; done < length; done += PART) {
+                        CompletableFuture<Void> written = deadline();
+                        try {
+                            out.write(bytes, from + done, Math.min(PART, length - done));
+                        } finally {
+                            written.complete(null);
+                        }
+                    }
+                }
+            };
+        }
+
+        private CompletableFuture<Void> deadline() throws SocketException {
+            int millis = getSoTimeout();
+            CompletableFuture<Void> written = new CompletableFuture<>();
+            if (millis > 0) {
+                written.orTimeout(millis, TimeUnit.MILLISECONDS).exceptionally(_ -> giveUp());
+            }
+            return written;
+        }
+
+        private Void giveUp() {
+            try {
+                close();
+            } catch (IOException gone) {
+                // Whoever writes is told so.
+            }
+            return null;
+        }
+    }
+
+    @Override
+    public Socket createSocket() {
+        return new Impatient();
+    }
+
+    @Override
+    public Socket createSocket(String host, int port) throws IOException {
+        throw unconnectedOnly();
+    }
+
+    @Override
+    public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
+        throw unconnectedOnly();
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port) throws IOException {
+        throw unconnectedOnly();
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
+        throw unconnectedOnly();
+    }
+
+    private static IOException unconnectedOnly() {
+        return new SocketException("the driver connects its sockets itself");
+    }
+}
