@@ -29,6 +29,8 @@ import lnhub.ops.walletrpc.WalletKitGrpc;
 public final class NodeClient implements AutoCloseable {
     /** A graph of 50,000 channels takes about 30 MB. */
     private static final int MAX_ANSWER_BYTES = 256 << 20;
+    /** A machine that dies closes nothing: a silent node is asked whether it is there, and has 20 seconds to say so. */
+    private static final int SILENT_SECONDS = 10;
 
     /** A minute's worth: for the others of a cluster to take over, or for its only process to start again. */
     private static final int ATTEMPTS = 16;
@@ -66,7 +68,7 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private NodeClient(NettyChannelBuilder builder) {
-        channel = builder.build();
+        channel = builder.keepAliveTime(SILENT_SECONDS, TimeUnit.SECONDS).build();
     }
 
     /** Asks again when the process that it has asked is gone. @param address in front of all processes of a node */
