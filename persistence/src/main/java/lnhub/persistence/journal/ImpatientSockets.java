@@ -9,12 +9,15 @@ import java.net.SocketException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sockets that wait for room to write no longer than for something to read; PostgreSQL's driver is told to use them.
  * One batch that a dead machine does not take would keep all later ones from being written until the kernel gives up.
  */
 public final class ImpatientSockets extends SocketFactory {
+    private static final Logger LOG = LoggerFactory.getLogger(ImpatientSockets.class);
     /** So much must be taken within the time: a slow network is no dead one. */
     private static final int PART = 65_536;
 
@@ -49,7 +52,7 @@ public final class ImpatientSockets extends SocketFactory {
             try {
                 close();
             } catch (IOException gone) {
-                // Whoever writes is told so.
+                LOG.warn("a connection to the database that takes nothing could not be closed", gone);
             }
             return null;
         }
