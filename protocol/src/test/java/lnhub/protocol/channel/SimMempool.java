@@ -143,9 +143,10 @@ final class SimMempool {
         return found;
     }
 
-    /** With all that spends them. */
+    /** With all that spends them; but what spends one that is in a block stays. */
     void forget(Set<Bytes32> txids) {
         Set<Bytes32> gone = new HashSet<>(txids);
+        gone.removeIf(txid -> !has(txid));
         entries.removeIf(entry -> gone.contains(entry.txid()) || entry.follows(gone) && gone.add(entry.txid()));
     }
 }
