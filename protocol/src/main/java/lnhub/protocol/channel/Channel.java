@@ -125,7 +125,7 @@ public final class Channel {
             return decision;
         }
         Debts debts = live.funded().debts();
-        Link.Acks acks = decision.link().acks();
+        Acks acks = decision.link().acks();
         boolean revoked = acks.revokedStored() > debts.revoked().stored();
         boolean old = (revoked || !acks.paid().isEmpty())
                 && context.nowMs() - acks.heardMs() > ACKNOWLEDGED_JUST_NOW_MS;
@@ -156,7 +156,7 @@ public final class Channel {
      * A peer that takes seconds for each message lets no event follow before acknowledgements are old: without one of
      * their own we would have to remember, and ask for, the outcome of every HTLC that it has ever had.
      */
-    private static boolean arePilingUp(Link.Acks acks, Debts debts, boolean revoked) {
+    private static boolean arePilingUp(Acks acks, Debts debts, boolean revoked) {
         return revoked && debts.revoked().isLong() || acks.paid().size() > MOST_ACKNOWLEDGED
                 && acks.paid().stream().filter(debts.upstream()::containsKey).count() > MOST_ACKNOWLEDGED;
     }

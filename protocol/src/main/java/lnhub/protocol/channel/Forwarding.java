@@ -137,7 +137,7 @@ final class Forwarding {
 
     private static void refuse(Origin.Forwarded from, FailureMessage failure, DecisionDraft draft) {
         // Below it there may be what the peer has and a database has lost: that must not count as refused.
-        Link.Acks acks = draft.link().acks();
+        Acks acks = draft.link().acks();
         long floor = acks.latest() ? acks.floors().getOrDefault(from.incoming(), 0L) : 0;
         draft.event(new Event.OfferRefused(from.incoming(), from.htlcId(), floor));
         draft.effect(new Effect.TellRefused(from, failure.encode()));
@@ -338,7 +338,7 @@ final class Forwarding {
     /** Everything that is still owed to others of this node, again. */
     static void repeatDebts(Live state, DecisionDraft draft, Context context) {
         Funded funded = state.funded();
-        Link.Acks acks = draft.link().acks();
+        Acks acks = draft.link().acks();
         funded.debts().upstream().forEach((origin, outcome) -> {
             if (!acks.paid().contains(origin)) {
                 draft.effect(new Effect.SettleUpstream(origin, outcome));

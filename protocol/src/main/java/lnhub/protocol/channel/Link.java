@@ -55,31 +55,6 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
      */
     public enum ShutdownDue { NOT, SOON, LAST }
 
-    /**
-     * Acknowledgements, which outlive a connection but not the process.
-     *
-     * @param taken incoming HTLCs whose outgoing channel has said that it carries them
-     * @param paid outcomes that their origin has durably since the last event
-     * @param stored forwards in the history since the last event
-     * @param floors the highest floor seen of each incoming channel, see {@link AnsweredOffers}
-     * @param revokedStored how many HTLCs of revoked commitments have been stored
-     * @param heardMs when the oldest of {@code paid} and {@code revokedStored} came that no event has; 0 if none did
-     * @param latest whether the peer's numbers have shown that the state we recovered is the latest: a database may
-     *     have lost its last records
-     */
-    public record Acks(Set<Long> taken, Set<Origin> paid, Set<Long> stored, Map<ChannelRef, Long> floors,
-            long revokedStored, long heardMs, boolean latest) {
-        static final Acks NONE = new Acks(Set.of(), Set.of(), Set.of(), Map.of(), 0, 0, false);
-
-        private long sinceMs(long nowMs) {
-            return heardMs == 0 ? nowMs : heardMs;
-        }
-
-        private Acks confirmed() {
-            return latest ? this : new Acks(taken, paid, stored, floors, revokedStored, heardMs, true);
-        }
-    }
-
     public static final Link DOWN = new Link(Phase.DOWN, Optional.empty(), List.of(), List.of(), Signing.NONE,
             ShutdownDue.NOT, Acks.NONE, Optional.empty(), ClosingFees.NONE, Hearsay.UNKNOWN, Optional.empty(),
             Patience.NEW);
@@ -331,53 +306,53 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     }
 
     Link taking(long htlcId) {
-        return with(new Acks(plus(acks.taken, Set.of(htlcId)), acks.paid, acks.stored, acks.floors,
-                acks.revokedStored, acks.heardMs, acks.latest));
+        return with(new Acks(plus(acks.taken(), Set.of(htlcId)), acks.paid(), acks.stored(), acks.floors(),
+                acks.revokedStored(), acks.heardMs(), acks.latest()));
     }
 
     Link keepingTaken(Set<Long> live) {
-        Set<Long> kept = new HashSet<>(acks.taken);
+        Set<Long> kept = new HashSet<>(acks.taken());
         kept.retainAll(live);
-        return with(new Acks(kept, acks.paid, acks.stored, acks.floors, acks.revokedStored,
-                acks.heardMs, acks.latest));
+        return with(new Acks(kept, acks.paid(), acks.stored(), acks.floors(), acks.revokedStored(),
+                acks.heardMs(), acks.latest()));
     }
 
     Link paying(Origin origin, long nowMs) {
-        return with(new Acks(acks.taken, plus(acks.paid, Set.of(origin)), acks.stored, acks.floors,
-                acks.revokedStored, acks.sinceMs(nowMs), acks.latest));
+        return with(new Acks(acks.taken(), plus(acks.paid(), Set.of(origin)), acks.stored(), acks.floors(),
+                acks.revokedStored(), acks.sinceMs(nowMs), acks.latest()));
     }
 
     Link storing(List<Long> htlcIds) {
-        return with(new Acks(acks.taken, acks.paid, plus(acks.stored, htlcIds), acks.floors, acks.revokedStored,
-                acks.heardMs, acks.latest));
+        return with(new Acks(acks.taken(), acks.paid(), plus(acks.stored(), htlcIds), acks.floors(),
+                acks.revokedStored(), acks.heardMs(), acks.latest()));
     }
 
     Link storingRevoked(long upTo, long nowMs) {
-        return with(new Acks(acks.taken, acks.paid, acks.stored, acks.floors, Math.max(upTo, acks.revokedStored),
-                acks.sinceMs(nowMs), acks.latest));
+        return with(new Acks(acks.taken(), acks.paid(), acks.stored(), acks.floors(), Math.max(upTo,
+                acks.revokedStored()), acks.sinceMs(nowMs), acks.latest()));
     }
 
     /** After the acknowledgements went into the journal with some event. */
     Link acksRecorded(List<Origin> recorded) {
-        Set<Origin> left = new HashSet<>(acks.paid);
+        Set<Origin> left = new HashSet<>(acks.paid());
         recorded.forEach(left::remove);
-        return with(new Acks(acks.taken, left, Set.of(), acks.floors, acks.revokedStored,
-                left.isEmpty() ? 0 : acks.heardMs, acks.latest));
+        return with(new Acks(acks.taken(), left, Set.of(), acks.floors(), acks.revokedStored(),
+                left.isEmpty() ? 0 : acks.heardMs(), acks.latest()));
     }
 
     /** Who has acknowledged these is asked again. */
     Link unheard() {
-        return with(new Acks(acks.taken, Set.of(), acks.stored, acks.floors, 0, 0, acks.latest));
+        return with(new Acks(acks.taken(), Set.of(), acks.stored(), acks.floors(), 0, 0, acks.latest()));
     }
 
     Link raisingFloor(ChannelRef incoming, long floor) {
-        if (acks.floors.getOrDefault(incoming, -1L) >= floor) {
+        if (acks.floors().getOrDefault(incoming, -1L) >= floor) {
             return this;
         }
-        Map<ChannelRef, Long> raised = new HashMap<>(acks.floors);
+        Map<ChannelRef, Long> raised = new HashMap<>(acks.floors());
         raised.put(incoming, floor);
-        return with(new Acks(acks.taken, acks.paid, acks.stored, raised, acks.revokedStored,
-                acks.heardMs, acks.latest));
+        return with(new Acks(acks.taken(), acks.paid(), acks.stored(), raised, acks.revokedStored(),
+                acks.heardMs(), acks.latest()));
     }
 
     private static <T> Set<T> plus(Set<T> set, Collection<T> more) {

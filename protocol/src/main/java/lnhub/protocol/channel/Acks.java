@@ -1,0 +1,31 @@
+package lnhub.protocol.channel;
+
+import java.util.Map;
+import java.util.Set;
+import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.units.ChannelRef;
+
+/**
+ * Acknowledgements, which outlive a connection but not the process.
+ *
+ * @param taken incoming HTLCs whose outgoing channel has said that it carries them
+ * @param paid outcomes that their origin has durably since the last event
+ * @param stored forwards in the history since the last event
+ * @param floors the highest floor seen of each incoming channel, see {@link AnsweredOffers}
+ * @param revokedStored how many HTLCs of revoked commitments have been stored
+ * @param heardMs when the oldest of {@code paid} and {@code revokedStored} came that no event has; 0 if none did
+ * @param latest whether the peer's numbers have shown that the state we recovered is the latest: a database may
+ *     have lost its last records
+ */
+public record Acks(Set<Long> taken, Set<Origin> paid, Set<Long> stored, Map<ChannelRef, Long> floors,
+        long revokedStored, long heardMs, boolean latest) {
+    static final Acks NONE = new Acks(Set.of(), Set.of(), Set.of(), Map.of(), 0, 0, false);
+
+    long sinceMs(long nowMs) {
+        return heardMs == 0 ? nowMs : heardMs;
+    }
+
+    Acks confirmed() {
+        return latest ? this : new Acks(taken, paid, stored, floors, revokedStored, heardMs, true);
+    }
+}
