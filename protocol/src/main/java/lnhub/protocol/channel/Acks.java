@@ -14,18 +14,21 @@ import lnhub.protocol.units.ChannelRef;
  * @param floors the highest floor seen of each incoming channel, see {@link AnsweredOffers}
  * @param revokedStored how many HTLCs of revoked commitments have been stored
  * @param heardMs when the oldest of {@code paid} and {@code revokedStored} came that no event has; 0 if none did
- * @param latest whether the peer's numbers have shown that the state we recovered is the latest: a database may
- *     have lost its last records
  */
 public record Acks(Set<Long> taken, Set<Origin> paid, Set<Long> stored, Map<ChannelRef, Long> floors,
-        long revokedStored, long heardMs, boolean latest) {
-    static final Acks NONE = new Acks(Set.of(), Set.of(), Set.of(), Map.of(), 0, 0, false);
+        long revokedStored, long heardMs, Assurance assurance) {
+    static final Acks NONE = new Acks(Set.of(), Set.of(), Set.of(), Map.of(), 0, 0, Assurance.NONE);
 
     long sinceMs(long nowMs) {
         return heardMs == 0 ? nowMs : heardMs;
     }
 
-    Acks confirmed() {
-        return latest ? this : new Acks(taken, paid, stored, floors, revokedStored, heardMs, true);
+    /** Whether the peer's numbers have fitted the state that we recovered. */
+    boolean latest() {
+        return assurance != Assurance.NONE;
+    }
+
+    Acks assured(Assurance by) {
+        return new Acks(taken, paid, stored, floors, revokedStored, heardMs, assurance.atLeast(by));
     }
 }

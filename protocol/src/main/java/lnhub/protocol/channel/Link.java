@@ -63,6 +63,11 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return phase == Phase.RESUMED || phase == Phase.UP;
     }
 
+    /** Whether the peer may hold the secret of the commitment that we take for our latest. */
+    boolean mayBeRevoked() {
+        return !isUp() && acks.assurance() != Assurance.SIGNATURE;
+    }
+
     /**
      * Whether new HTLCs may go this way. lnd closes alone without a word, and keeps the connection: they would hang
      * until the close is buried, or, where no mempool has it, until we part from the peer.
@@ -117,13 +122,13 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     Link connected(Phase phase, Command.PeerFeatures features) {
         return new Link(phase, Optional.of(features), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT,
-                phase == Phase.UP ? acks.confirmed() : acks, Optional.empty(), closingFees.connected(), chain,
-                Optional.empty(), patience);
+                phase == Phase.UP ? acks.assured(Assurance.SIGNATURE) : acks, Optional.empty(), closingFees.connected(),
+                chain, Optional.empty(), patience);
     }
 
     Link resumed() {
-        return new Link(Phase.RESUMED, features, proposed, received, signing, shutdown, acks.confirmed(), negotiation,
-                closingFees, chain, half, patience);
+        return new Link(Phase.RESUMED, features, proposed, received, signing, shutdown, acks.assured(Assurance.NUMBERS),
+                negotiation, closingFees, chain, half, patience);
     }
 
     /** The peer sends channel_ready first, and channel_reestablish only once it has ours. */
@@ -147,8 +152,8 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     /** The peer has signed what we take. */
     Link accepting() {
-        return new Link(Phase.UP, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience.accepting());
+        return new Link(Phase.UP, features, proposed, received, signing, shutdown, acks.assured(Assurance.SIGNATURE),
+                negotiation, closingFees, chain, half, patience.accepting());
     }
 
     Link awaiting(Optional<Patience.Awaited> answer) {
@@ -307,29 +312,29 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     Link taking(long htlcId) {
         return with(new Acks(plus(acks.taken(), Set.of(htlcId)), acks.paid(), acks.stored(), acks.floors(),
-                acks.revokedStored(), acks.heardMs(), acks.latest()));
+                acks.revokedStored(), acks.heardMs(), acks.assurance()));
     }
 
     Link keepingTaken(Set<Long> live) {
         Set<Long> kept = new HashSet<>(acks.taken());
         kept.retainAll(live);
         return with(new Acks(kept, acks.paid(), acks.stored(), acks.floors(), acks.revokedStored(),
-                acks.heardMs(), acks.latest()));
+                acks.heardMs(), acks.assurance()));
     }
 
     Link paying(Origin origin, long nowMs) {
         return with(new Acks(acks.taken(), plus(acks.paid(), Set.of(origin)), acks.stored(), acks.floors(),
-                acks.revokedStored(), acks.sinceMs(nowMs), acks.latest()));
+                acks.revokedStored(), acks.sinceMs(nowMs), acks.assurance()));
     }
 
     Link storing(List<Long> htlcIds) {
         return with(new Acks(acks.taken(), acks.paid(), plus(acks.stored(), htlcIds), acks.floors(),
-                acks.revokedStored(), acks.heardMs(), acks.latest()));
+                acks.revokedStored(), acks.heardMs(), acks.assurance()));
     }
 
     Link storingRevoked(long upTo, long nowMs) {
         return with(new Acks(acks.taken(), acks.paid(), acks.stored(), acks.floors(), Math.max(upTo,
-                acks.revokedStored()), acks.sinceMs(nowMs), acks.latest()));
+                acks.revokedStored()), acks.sinceMs(nowMs), acks.assurance()));
     }
 
     /** After the acknowledgements went into the journal with some event. */
@@ -337,12 +342,12 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         Set<Origin> left = new HashSet<>(acks.paid());
         recorded.forEach(left::remove);
         return with(new Acks(acks.taken(), left, Set.of(), acks.floors(), acks.revokedStored(),
-                left.isEmpty() ? 0 : acks.heardMs(), acks.latest()));
+                left.isEmpty() ? 0 : acks.heardMs(), acks.assurance()));
     }
 
     /** Who has acknowledged these is asked again. */
     Link unheard() {
-        return with(new Acks(acks.taken(), Set.of(), acks.stored(), acks.floors(), 0, 0, acks.latest()));
+        return with(new Acks(acks.taken(), Set.of(), acks.stored(), acks.floors(), 0, 0, acks.assurance()));
     }
 
     Link raisingFloor(ChannelRef incoming, long floor) {
@@ -352,7 +357,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         Map<ChannelRef, Long> raised = new HashMap<>(acks.floors());
         raised.put(incoming, floor);
         return with(new Acks(acks.taken(), acks.paid(), acks.stored(), raised, acks.revokedStored(),
-                acks.heardMs(), acks.latest()));
+                acks.heardMs(), acks.assurance()));
     }
 
     private static <T> Set<T> plus(Set<T> set, Collection<T> more) {

@@ -91,7 +91,7 @@ final class UnilateralClose {
     private static boolean isTooEarly(Live state, Link refusing, Context context, String text) {
         // Once its funding is deep the channel may have been used, whatever we remember of either channel_ready.
         boolean mayBeDeep = state.funded().shortChannelId().isPresent() || refusing.chainHeight().isEmpty();
-        boolean mayBeRevoked = state.maySignLater() && mayBeDeep && !refusing.acks().latest();
+        boolean mayBeRevoked = state.maySignLater() && mayBeDeep && refusing.mayBeRevoked();
         return (mayBeRevoked || TemporaryErrors.tellOfSpend(text)) && refusing.patience().refusal()
                 .filter(refusal -> context.nowMs() - refusal.sinceMs() >= BELIEVED_AFTER_MS).isEmpty();
     }
@@ -304,7 +304,7 @@ final class UnilateralClose {
         boolean isOfOutage = height <= context.followedSince();
         long unheard = Math.min(Math.max(due, context.followedSince()) + UNHEARD_BLOCKS,
                 cltvExpiry + FeePolicy.SECURITY_DELAY);
-        return !isOfOutage && height >= due && (link.acks().latest() || height >= unheard);
+        return !isOfOutage && height >= due && (!link.mayBeRevoked() || height >= unheard);
     }
 
     /** BOLT 2 asks to close for what is in a commitment transaction. Dust is in none: there is nothing to claim. */

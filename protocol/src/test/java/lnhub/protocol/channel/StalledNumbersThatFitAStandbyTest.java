@@ -6,12 +6,10 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Numbers that have stalled fit what a standby has, and the next connection brings no proof: the peer has closed. */
-@Tag("found")
 class StalledNumbersThatFitAStandbyTest {
     private final Pair pair = Pair.open();
 

@@ -1,0 +1,18 @@
+package lnhub.protocol.channel;
+
+/** How sure a channel is that the state it has recovered is the latest: a database may have lost its last records. */
+public enum Assurance {
+    /** The peer has said nothing yet. */
+    NONE,
+    /**
+     * Its channel_reestablish has fitted. It says that unasked, so the words may have stalled on a connection that it
+     * has long given up: they show no more than that connection does by lasting.
+     */
+    NUMBERS,
+    /** It has signed our next commitment, which it does only after it has heard our numbers. */
+    SIGNATURE;
+
+    Assurance atLeast(Assurance other) {
+        return compareTo(other) >= 0 ? this : other;
+    }
+}
