@@ -74,11 +74,9 @@ final class WalletCalls {
         Refusals.within("the fee rate in sat per 1000 weight units", feerate, FeeRates.FLOOR_PER_KW,
                 MAX_FEERATE_PER_KW);
         if (request.all()) {
-            return Refusals.ofWallet(services.chain().wallet().balance()).thenCompose(balance -> {
-                errand.requireWanted();
-                return certain(request.requestId(),
-                        sendAll(name, script, Math.max(LEAST_SAT, balance.confirmedSat()), feerate, request.coins()));
-            });
+            return Refusals.ofWallet(services.chain().wallet().balance()).thenCompose(balance ->
+                    certain(request.requestId(), sendAll(name, script, Math.max(LEAST_SAT, balance.confirmedSat()),
+                            feerate, request.coins(), errand)));
         }
         Refusals.within("the amount in satoshi", request.amountSat(), 1, MAX_MONEY_SAT);
         return certain(request.requestId(), services.chain().wallet().send(
@@ -105,7 +103,8 @@ final class WalletCalls {
 
     /** The wallet says by how much the coins fall short of an amount and its fee: so much less is all of it. */
     private CompletionStage<Bytes32> sendAll(
-            Bytes32 name, Bytes script, long amountSat, int feerate, CoinChoice coins) {
+            Bytes32 name, Bytes script, long amountSat, int feerate, CoinChoice coins, Errand<?> errand) {
+        errand.requireWanted();
         return services.chain().wallet().send(name, script, amountSat, feerate, coins)
                 .thenApply(Wallet.FundedTransaction::txid).exceptionallyCompose(failure -> {
                     if (!(StageFailure.cause(failure) instanceof InsufficientFunds funds)
@@ -113,7 +112,7 @@ final class WalletCalls {
                         return CompletableFuture.failedFuture(StageFailure.cause(failure));
                     }
                     long lessSat = amountSat - (funds.neededSat() - funds.availableSat());
-                    return lessSat >= LEAST_SAT ? sendAll(name, script, lessSat, feerate, coins)
+                    return lessSat >= LEAST_SAT ? sendAll(name, script, lessSat, feerate, coins, errand)
                             : CompletableFuture.failedFuture(Refusals.precondition("the wallet has "
                                     + funds.availableSat() + " sat to spend, which is not more than the fee"));
                 });

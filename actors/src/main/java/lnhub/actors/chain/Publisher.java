@@ -46,10 +46,15 @@ public final class Publisher {
                 .thenCompose(answer -> answer));
     }
 
-    /** Whether a block or the mempool has the transaction of this output; not where a block has spent that. */
+    /**
+     * Whether a block or the mempool has the transaction of this output; not where a block has spent that. Between two
+     * questions a spend may leave the mempool, or come into it: so that is asked before and after.
+     */
     public CompletionStage<Boolean> isPublished(OutPoint output) {
-        return chain.unconfirmedSpends(Set.of(output)).thenCompose(spends -> chain.spendableOutput(output)
-                .thenApply(unspent -> unspent.isPresent() || !spends.isEmpty()));
+        return chain.unconfirmedSpends(Set.of(output)).thenCompose(before -> chain.spendableOutput(output)
+                .thenCompose(unspent -> unspent.isPresent() || !before.isEmpty()
+                        ? CompletableFuture.completedStage(true)
+                        : chain.unconfirmedSpends(Set.of(output)).thenApply(after -> !after.isEmpty())));
     }
 
     /** @return completes once the chain has answered, whatever it said */

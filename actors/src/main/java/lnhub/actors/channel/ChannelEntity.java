@@ -170,6 +170,11 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         if (command instanceof Command.Sign && peer.isSilent(link.lowersFee())) {
             return heard(effects::askPeer);
         }
+        if (command instanceof Command.PeerError && !early.isEmpty()) {
+            // It is believed only behind the peer's numbers. No credit bounds errors, so one of them waits.
+            early.removeIf(ChannelCommand.Tell.class::isInstance);
+            return heard(() -> early.add(new ChannelCommand.Tell(command)));
+        }
         caughtUpBy(command);
         if (command instanceof Command.NewBlock) {
             CommitmentFeerate.due(state, world()).ifPresent(change ->

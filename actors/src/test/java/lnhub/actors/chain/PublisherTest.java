@@ -3,6 +3,7 @@ package lnhub.actors.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +54,25 @@ class PublisherTest {
         assertThat(publisher.publish(claim).toCompletableFuture().join()).isTrue();
         chain.untold(ScriptedChain.transaction("the claim before", deposit.outPoint(0)));
         assertThat(publisher.publish(claim).toCompletableFuture().join()).isFalse();
+    }
+
+    /** A channel whose funding_signed the database has lost is forgotten when its funding is not found. */
+    @Test
+    void aFundingIsFoundThatThePeerSpendsBetweenTwoQuestions() {
+        ChainTransaction funding = ScriptedChain.transaction("funding");
+        chain.add(funding);
+        Chain overtaken = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> {
+                    Object answer = method.invoke(chain, arguments);
+                    chain.untold(ScriptedChain.transaction("the peer's commitment", funding.outPoint(0)));
+                    return answer;
+                });
+        assertThat(new Publisher(overtaken, wallet).isPublished(funding.outPoint(0))).isCompletedWithValue(true);
+    }
+
+    @Test
+    void aFundingThatNobodyHasIsNotFound() {
+        assertThat(publisher.isPublished(ScriptedChain.transaction("funding").outPoint(0))).isCompletedWithValue(false);
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.net.SocketException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
+import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +21,33 @@ public final class ImpatientSockets extends SocketFactory {
     private static final Logger LOG = LoggerFactory.getLogger(ImpatientSockets.class);
     /** So much must be taken within the time: a slow network is no dead one. */
     private static final int PART = 65_536;
+    /** Seconds of silence, and questions a second apart after them: nine in all, where the kernel's are two hours. */
+    private static final int SILENT_SECONDS = 3;
+    private static final int QUESTIONS = 6;
 
     private static final class Impatient extends Socket {
+        /** Who waits without a limit, as for a migration, learns only so that the connection is gone. */
+        @Override
+        public void setKeepAlive(boolean on) throws SocketException {
+            super.setKeepAlive(on);
+            if (on && supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+                try {
+                    setOption(ExtendedSocketOptions.TCP_KEEPIDLE, SILENT_SECONDS);
+                    setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 1);
+                    setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, QUESTIONS);
+                } catch (IOException refused) {
+                    throw new SocketException(refused);
+                }
+            }
+        }
+
+        /** TLS has said goodbye, and would wait for the answer as long again as for the one that has not come. */
+        @Override
+        public void shutdownOutput() throws IOException {
+            setSoTimeout(1);
+            super.shutdownOutput();
+        }
+
         @Override
         public OutputStream getOutputStream() throws IOException {
             return new FilterOutputStream(super.getOutputStream()) {

@@ -46,20 +46,12 @@ public final class Schema {
 
     /** To a certain version, so that tests can start from an older one. */
     static void migrate(DataSource dataSource, int version) throws SQLException {
-        try (Connection connection = dataSource.getConnection()) {
+        Sql.transaction(dataSource, connection -> {
             // A large table may take its time, and another process its turn.
             connection.setNetworkTimeout(Runnable::run, 0);
-            connection.setAutoCommit(false);
-            try {
-                migrate(connection, version);
-                connection.commit();
-            } catch (SQLException | RuntimeException e) {
-                connection.rollback();
-                throw e;
-            } finally {
-                connection.setAutoCommit(true);
-            }
-        }
+            migrate(connection, version);
+            return null;
+        });
     }
 
     private static void migrate(Connection connection, int version) throws SQLException {

@@ -18,6 +18,8 @@ import lnhub.protocol.transactions.OutPoint;
 public final class Batching {
     /** Room for an input that pays the fee, an output and the frame of the transaction. */
     private static final int BATCH_WEIGHT = ClaimTransaction.MAX_STANDARD_WEIGHT - 4_000;
+    /** What a transaction weighs beside its inputs, with one output of the longest kind. */
+    private static final int FRAME_WEIGHT = 214;
     /** Claims whose deadlines are a day apart deserve different fee rates. */
     private static final long DEADLINE_SPAN = 144;
 
@@ -26,9 +28,11 @@ public final class Batching {
      * @param securityDelay how many blocks before its deadline a claim gets a transaction of its own; BOLT 5 recommends
      *        18
      * @param feeratePerKw what a claim brings must be more than it costs at this rate
+     * @param nextBlockPerKw what is due goes alone only where it can pay this so
      * @param alone outputs that shall not be batched, because a batch with them did not confirm
      */
-    public record Policy(long nextHeight, int securityDelay, long feeratePerKw, Set<OutPoint> alone) {
+    public record Policy(long nextHeight, int securityDelay, long feeratePerKw, long nextBlockPerKw,
+            Set<OutPoint> alone) {
         public Policy {
             alone = Set.copyOf(alone);
         }
@@ -53,7 +57,7 @@ public final class Batching {
      * @param lockTime of second stages; 0 for others, whose lock times only need to be past
      * @param worth the same for amounts that differ little; 0 where it does not matter
      */
-    private record Group(Kind kind, long lockTime, boolean contested, int worth) {
+    private record Group(Kind kind, long lockTime, boolean contested, boolean due, int worth) {
     }
 
     private final Policy policy;
@@ -107,18 +111,27 @@ public final class Batching {
     }
 
     private boolean goesAlone(Claim claim) {
-        // What needs coins would need one for each then, and until its deadline nobody else can touch it.
-        boolean due = claim.secondStage().isEmpty() && claim.deadline() != Claim.NO_DEADLINE
+        return isDue(claim) && paysAlone(claim) || claim.kind() == Kind.ANCHOR
+                || policy.alone().contains(claim.outPoint())
+                || claim.secondStage().filter(Claim.SecondStage::alone).isPresent();
+    }
+
+    /** What needs coins would need one for each then, and until its deadline nobody else can touch it. */
+    private boolean isDue(Claim claim) {
+        return claim.secondStage().isEmpty() && claim.deadline() != Claim.NO_DEADLINE
                 && !claim.isContested(policy.nextHeight())
                 && claim.deadline() - policy.nextHeight() <= policy.securityDelay();
-        return due || claim.kind() == Kind.ANCHOR || policy.alone().contains(claim.outPoint())
-                || claim.secondStage().filter(Claim.SecondStage::alone).isPresent();
+    }
+
+    /** Where it does not, no block would take it alone: it shares the frame with its like. */
+    private boolean paysAlone(Claim claim) {
+        return FeePolicy.budgetSat(List.of(claim)) * 1000 >= (claim.weight() + FRAME_WEIGHT) * policy.nextBlockPerKw();
     }
 
     private Group group(Claim claim) {
         Kind kind = claim.kind() == Kind.TO_REMOTE ? Kind.DELAYED : claim.kind();
         return new Group(kind, claim.secondStage().isPresent() ? claim.lockTime() : 0,
-                claim.isContested(policy.nextHeight()), worth(claim));
+                claim.isContested(policy.nextHeight()), isDue(claim), worth(claim));
     }
 
     /**

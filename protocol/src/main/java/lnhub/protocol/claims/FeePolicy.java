@@ -42,6 +42,14 @@ public final class FeePolicy {
         return isRace(claim) ? claim.fromHeight() + SECURITY_DELAY : claim.deadline();
     }
 
+    /**
+     * An HTLC of ours whose commitment has come into a block so long after its expiry that the one upstream may be
+     * about to expire too: there is no time to wait for a cheap block.
+     */
+    public static boolean beginsLate(Claim claim) {
+        return claim.lockTime() > 0 && isRace(claim) && claim.fromHeight() - claim.lockTime() > SECURITY_DELAY;
+    }
+
     static boolean isRace(Claim claim) {
         return claim.deadline() <= claim.fromHeight() + (isPenalty(claim) ? 1 : 0);
     }

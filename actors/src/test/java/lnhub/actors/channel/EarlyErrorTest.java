@@ -1,0 +1,69 @@
+package lnhub.actors.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Publisher;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A peer shows that our state is the latest, and then fails the channel, once. */
+@Timeout(60)
+class EarlyErrorTest extends ChannelEntityFixture {
+    private ActorRef<ChannelCommand> channel;
+
+    @BeforeEach
+    void recover() {
+        Chain silent = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> new CompletableFuture<>());
+        publisher = new Publisher(silent, null);
+        channel = recovered(TestStates.normalEvents(1));
+    }
+
+    @Test
+    void theChannelIsClosed() {
+        caughtUp();
+        failedByThePeer();
+        assertThat(state()).isInstanceOf(OnChain.class);
+    }
+
+    /** The error waits behind the numbers: it would not be believed without them, nor heard again after them. */
+    @Test
+    void alsoOneThatWasCatchingUpWithTheChain() {
+        failedByThePeer();
+        caughtUp();
+        assertThat(state()).isInstanceOf(OnChain.class);
+    }
+
+    private void caughtUp() {
+        channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(600)));
+    }
+
+    private void failedByThePeer() {
+        ActorRef<ConnectionCommand> connection = kit.<ConnectionCommand>createTestProbe().ref();
+        channel.tell(new ChannelCommand.PeerConnected(connection, new Command.PeerFeatures(true, true, true, true)));
+        channel.tell(new ChannelCommand.FromPeer(connection, 1, new ChannelReestablish(
+                TestStates.params(1).channelId(), 1, 0, Bytes32.ZEROES, TestStates.key(3), TlvStream.EMPTY)));
+        channel.tell(new ChannelCommand.Tell(new Command.PeerError("please close")));
+    }
+
+    private ChannelState state() {
+        TestProbe<ChannelCommand.Snapshot> asked = kit.createTestProbe();
+        channel.tell(new ChannelCommand.Query(asked.ref()));
+        return asked.receiveMessage(SOON).state();
+    }
+}

@@ -1,0 +1,92 @@
+package lnhub.node.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import fr.acinq.bitcoin.Transaction;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Wallet;
+import lnhub.actors.chain.Wallet.FundedTransaction;
+import lnhub.node.bitcoind.BitcoindConfig;
+import lnhub.node.bitcoind.RealBitcoind;
+import lnhub.node.bitcoind.TestMoney;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A payment spends what a claim has brought in a block that is undone, and the mempool loses both. bitcoind abandons
+ * the payment with the claim. To keep its other coins for it would keep them from claims for a day.
+ */
+class PaymentBehindALostClaimTest extends WalletFixture {
+    private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
+
+    private RealBitcoind bitcoind;
+
+    @Override
+    BitcoindConfig node() throws IOException {
+        if (bitcoind == null) {
+            bitcoind = RealBitcoind.start();
+        }
+        return bitcoind.config();
+    }
+
+    @Override
+    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
+        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        if (bitcoind != null) {
+            bitcoind.close();
+        }
+    }
+
+    private void undoAndLose(Bytes32 block) throws Exception {
+        rpc.call("invalidateblock", block.reversed().toHex());
+        for (int i = 0; i < 2; i++) {
+            rpc.call("generateblock", TestMoney.ELSEWHERE, JsonNodeFactory.instance.arrayNode());
+        }
+        rpc.call("setmocktime", Instant.now().plus(Duration.ofDays(15)).getEpochSecond());
+        pay(TestMoney.SCRIPT, 5_000_000);
+        rpc.call("setmocktime", 0);
+        restart();
+    }
+
+    @Test
+    @Tag("found")
+    void theNextPaymentDoesNotTakeItsOtherCoin() throws Exception {
+        deposit(500_000, 600_000);
+        FeeInput coin = get(wallet.reserveForFees(PURPOSE, 550_000, 253)).getFirst();
+        Bytes claim = get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
+                List.of(TestMoney.input(coin.outPoint())),
+                List.of(TestMoney.pay(coin.amountSat() - 500, get(wallet.closingScript()))), 0)), Optional.empty()));
+        get(chain.publish(claim));
+        Bytes32 undone = mine(1, TestMoney.ADDRESS);
+        get(wallet.releaseFees(PURPOSE));
+        balance(1_099_500, 0, 0);
+        FundedTransaction first = get(wallet.send(REQUEST, FUNDING, 1_000_000, 253));
+        undoAndLose(undone);
+        // The claim is due again, and gets its coin back.
+        assertThat(get(wallet.reserveForFees(PURPOSE, 550_000, 253))).containsExactly(coin);
+
+        get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 400_000, 2_500).exceptionally(refused -> first));
+        get(chain.publish(claim));
+        get(chain.publish(first.signedTx()));
+        mine(1, TestMoney.ADDRESS);
+
+        assertThat(get(wallet.sent(REQUEST, FUNDING))).map(FundedTransaction::txid).contains(first.txid());
+        assertThat(get(chain.unspentOutput(new OutPoint(first.txid(), first.outputIndex()))))
+                .as("what its request id finds").isPresent();
+    }
+}
