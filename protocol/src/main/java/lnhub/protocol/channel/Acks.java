@@ -28,7 +28,20 @@ public record Acks(Set<Long> taken, Set<Origin> paid, Set<Long> stored, Map<Chan
         return assurance != Assurance.NONE;
     }
 
+    /** Whether they have fitted over the latest connection. Its last words may be heard after its end. */
+    boolean vouchForPeersWord() {
+        return assurance.compareTo(Assurance.NUMBERS) >= 0;
+    }
+
     Acks assured(Assurance by) {
-        return new Acks(taken, paid, stored, floors, revokedStored, heardMs, assurance.atLeast(by));
+        return with(assurance.atLeast(by));
+    }
+
+    Acks overANewConnection() {
+        return with(assurance.overANewConnection());
+    }
+
+    private Acks with(Assurance other) {
+        return new Acks(taken, paid, stored, floors, revokedStored, heardMs, other);
     }
 }

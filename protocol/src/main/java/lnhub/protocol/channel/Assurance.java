@@ -4,9 +4,11 @@ package lnhub.protocol.channel;
 public enum Assurance {
     /** The peer has said nothing yet. */
     NONE,
+    /** As {@link #NUMBERS}, but another connection has begun since, over which they were not repeated. */
+    EARLIER_NUMBERS,
     /**
      * Its channel_reestablish has fitted. It says that unasked, so the words may have stalled on a connection that it
-     * has long given up: they show no more than that connection does by lasting.
+     * has long given up: they vouch only for what comes over that connection, and while it lasts.
      */
     NUMBERS,
     /** It has signed our next commitment, which it does only after it has heard our numbers. */
@@ -14,5 +16,9 @@ public enum Assurance {
 
     Assurance atLeast(Assurance other) {
         return compareTo(other) >= 0 ? this : other;
+    }
+
+    Assurance overANewConnection() {
+        return this == NUMBERS ? EARLIER_NUMBERS : this;
     }
 }

@@ -93,8 +93,8 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      */
     int payWithin() {
         boolean isAnchor = claims.getFirst().kind() == Claim.Kind.ANCHOR;
-        return claims.stream().anyMatch(FeePolicy::beginsLate) ? Math.min(blocksLeft, 1)
-                : needsCoins() && !isAnchor ? Math.min(blocksLeft, FeePolicy.SECURITY_DELAY) : blocksLeft;
+        return claims.stream().mapToInt(FeePolicy::upstreamWithin).reduce(
+                needsCoins() && !isAnchor ? Math.min(blocksLeft, FeePolicy.SECURITY_DELAY) : blocksLeft, Math::min);
     }
 
     /**

@@ -74,7 +74,7 @@ final class ClaimPlan {
 
     private void begin(List<Claim> claims, int nextHeight) {
         Batching.Plan plan = Batching.plan(claims, new Batching.Policy(nextHeight, FeePolicy.SECURITY_DELAY,
-                FeePolicy.lowestPerKw(context.feerateWithin()), context.feerateWithin().applyAsInt(1), Set.of()));
+                FeePolicy.lowestPerKw(context.feerateWithin()), context.feerateWithin(), Set.of()));
         // Coins are kept in the name of the first, which therefore is claimed whatever they pay for.
         plan.batches().stream().map(batch -> batch.stream().sorted(ClaimBatch.BY_WORTH).toList())
                 .forEach(batch -> begin(ClaimBatch.of(batch, nextHeight)));

@@ -49,7 +49,7 @@ final class OnChainEnd {
     /** Outputs that nobody has taken, and that even together with all they may go with never pay for being taken. */
     static Set<OutPoint> worthless(OnChain state, ChainClaims claims) {
         Batching.Plan plan = Batching.plan(claims.open(),
-                new Batching.Policy(Integer.MAX_VALUE, 0, LOWEST_FEERATE_PER_KW, 0, Set.of()));
+                new Batching.Policy(Integer.MAX_VALUE, 0, LOWEST_FEERATE_PER_KW, blocks -> 0, Set.of()));
         Set<OutPoint> worthless = new HashSet<>();
         plan.uneconomic().forEach(claim -> worthless.add(claim.outPoint()));
         for (List<Claim> batch : plan.batches()) {

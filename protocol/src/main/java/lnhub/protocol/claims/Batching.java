@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import lnhub.protocol.claims.Claim.Kind;
 import lnhub.protocol.transactions.OutPoint;
 
@@ -28,10 +29,10 @@ public final class Batching {
      * @param securityDelay how many blocks before its deadline a claim gets a transaction of its own; BOLT 5 recommends
      *        18
      * @param feeratePerKw what a claim brings must be more than it costs at this rate
-     * @param nextBlockPerKw what is due goes alone only where it can pay this so
+     * @param estimate by blocks: what is due goes alone only where it can pay so for those that it has left
      * @param alone outputs that shall not be batched, because a batch with them did not confirm
      */
-    public record Policy(long nextHeight, int securityDelay, long feeratePerKw, long nextBlockPerKw,
+    public record Policy(long nextHeight, int securityDelay, long feeratePerKw, IntUnaryOperator estimate,
             Set<OutPoint> alone) {
         public Policy {
             alone = Set.copyOf(alone);
@@ -123,9 +124,11 @@ public final class Batching {
                 && claim.deadline() - policy.nextHeight() <= policy.securityDelay();
     }
 
-    /** Where it does not, no block would take it alone: it shares the frame with its like. */
+    /** Where it does not, no block would take it alone in time: it shares the frame with its like. */
     private boolean paysAlone(Claim claim) {
-        return FeePolicy.budgetSat(List.of(claim)) * 1000 >= (claim.weight() + FRAME_WEIGHT) * policy.nextBlockPerKw();
+        long inTimePerKw = FeePolicy.feeratePerKw(FeePolicy.blocksLeft(List.of(claim), policy.nextHeight()),
+                policy.estimate(), FeePolicy.HIGHEST_PER_KW);
+        return FeePolicy.budgetSat(List.of(claim)) * 1000 >= (claim.weight() + FRAME_WEIGHT) * inTimePerKw;
     }
 
     private Group group(Claim claim) {

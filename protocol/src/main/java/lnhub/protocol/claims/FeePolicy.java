@@ -21,6 +21,8 @@ public final class FeePolicy {
     private static final long PATIENT_SHARE = 10;
     /** A claim that has waited for so many blocks pays more, without a deadline up to {@link #highestPerKw}. */
     public static final int PATIENCE = 6;
+    /** Blocks after its expiry by which an HTLC of ours is to be back: some fewer than a safe cltv_expiry_delta. */
+    private static final int BACK_WITHIN = 54;
 
     private FeePolicy() {
     }
@@ -43,11 +45,13 @@ public final class FeePolicy {
     }
 
     /**
-     * An HTLC of ours whose commitment has come into a block so long after its expiry that the one upstream may be
-     * about to expire too: there is no time to wait for a cheap block.
+     * Within how many blocks a claim is to confirm for the sake of the HTLC upstream. Where the commitment has come
+     * into a block long after the expiry of ours, that one may be about to expire too: there is no time to wait for a
+     * cheap block. Before that haste would spend on a few HTLCs the coins that pay for all.
      */
-    public static boolean beginsLate(Claim claim) {
-        return claim.lockTime() > 0 && isRace(claim) && claim.fromHeight() - claim.lockTime() > SECURITY_DELAY;
+    public static int upstreamWithin(Claim claim) {
+        return claim.lockTime() > 0 && isRace(claim)
+                ? (int) Math.max(1, BACK_WITHIN - (claim.fromHeight() - claim.lockTime())) : RELAXED_TARGET;
     }
 
     static boolean isRace(Claim claim) {

@@ -42,11 +42,32 @@ class ExpiredBeforeThePeerHasSpokenTest {
     }
 
     @Test
-    void itWaitsNoLongerOnceThePeerHasSpoken() {
+    void itWaitsNoLongerWhileThePeerThatHasSpokenIsThere() {
         offer(pair.alice);
         pair.disconnect();
         pair.alice.crash();
-        pair.connect();
+        pair.reconnect();
+        assertThat(closesAfter()).isEqualTo(2);
+    }
+
+    /** Its numbers may have stalled. */
+    @Test
+    void itWaitsAgainWhenThatPeerHasGone() {
+        offer(pair.alice);
+        pair.disconnect();
+        pair.alice.crash();
+        pair.reconnect();
+        pair.disconnect();
+        assertThat(closesAfter()).isEqualTo(2 + 6);
+    }
+
+    @Test
+    void butNotForOneThatHasSigned() {
+        offer(pair.alice);
+        pair.disconnect();
+        pair.alice.crash();
+        pair.reconnect();
+        pair.pay(pair.alice, 2, 10_000_000, EXPIRY + 50);
         pair.exchange();
         pair.disconnect();
         assertThat(closesAfter()).isEqualTo(2);

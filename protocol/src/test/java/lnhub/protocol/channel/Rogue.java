@@ -110,7 +110,7 @@ final class Rogue {
         book.chain().forEach(mined -> mined.transaction().inputs().forEach(input -> spent.add(input.outPoint())));
         claims.removeIf(claim -> spent.contains(claim.outPoint()));
         List<Bytes> transactions = new ArrayList<>();
-        Batching.Policy policy = new Batching.Policy(height + 1, 18, 253, 0, Set.of());
+        Batching.Policy policy = new Batching.Policy(height + 1, 18, 253, blocks -> 0, Set.of());
         for (List<Claim> batch : Batching.plan(claims, policy).batches()) {
             signed(batch, book).ifPresent(transactions::add);
             batch.forEach(claim -> taken.add(claim.outPoint()));

@@ -6,6 +6,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,6 +45,18 @@ class StalledNumbersThatFitAStandbyTest {
         End old = connectedAgain(stalledIsHeard);
         old.tell(new Command.PeerError("Internal error"));
         assertThat(old.effects(Effect.PublishTx.class).size()).as("published, and revoked").isZero();
+    }
+
+    /** It goes by way of the peer's entity, and the end of its connection does not. */
+    @Test
+    void anErrorThatIsHeardAfterTheEndOfItsOwnConnectionIsBelieved() {
+        pay(1);
+        pair.disconnect();
+        pair.alice.crash();
+        pair.reconnect();
+        pair.disconnect();
+        pair.alice.tell(new Command.PeerError("please close"));
+        assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ class BatchingTest {
     }
 
     private static Batching.Plan plan(List<Claim> claims, long nextHeight, OutPoint... alone) {
-        return Batching.plan(claims, new Batching.Policy(nextHeight, 18, 1_000, 0, Set.of(alone)));
+        return Batching.plan(claims, new Batching.Policy(nextHeight, 18, 1_000, blocks -> 0, Set.of(alone)));
     }
 
     /** Nothing the cheater can take now stops the penalty of his balance, nor that of what he can only take later. */
@@ -94,7 +94,7 @@ class BatchingTest {
     void whatCostsMoreThanItBringsIsLeft(CommitmentFormat format) {
         List<CommitmentHtlc> htlcs = List.of(Scene.htlc(false, 1, 1_200, H + 100), Scene.htlc(false, 2, 9_000, H + 90));
         List<Claim> claims = Scene.only(penalty(format, htlcs), Kind.PENALTY_HTLC);
-        Batching.Plan plan = Batching.plan(claims, new Batching.Policy(H + 1, 18, 4_000, 0, Set.of()));
+        Batching.Plan plan = Batching.plan(claims, new Batching.Policy(H + 1, 18, 4_000, blocks -> 0, Set.of()));
         assertThat(plan.uneconomic()).extracting(Claim::amountSat).containsExactly(1_200L);
         assertThat(plan.batches()).hasSize(1);
         assertThat(plan(claims, H + 1).uneconomic()).isEmpty();
@@ -124,7 +124,7 @@ class BatchingTest {
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, List.of()));
         List<Claim> claims = new ArrayList<>(scene.ourClaims(commitment, NUMBER));
         claims.add(AnchorClaim.of(scene.channel(), commitment, true).orElseThrow());
-        assertThat(Batching.plan(claims, new Batching.Policy(H + 500, 18, 50_000, 0, Set.of())).batches())
+        assertThat(Batching.plan(claims, new Batching.Policy(H + 500, 18, 50_000, blocks -> 0, Set.of())).batches())
                 .hasSize(2).allMatch(batch -> batch.size() == 1);
     }
 }

@@ -52,7 +52,7 @@ class ClaimPropertiesTest {
     /** Publishes each batch in the first block that may contain it. @return what the claims were worth */
     private static long claimAll(Scene scene, TestChain chain, List<Claim> claims) {
         long received = 0;
-        Batching.Plan plan = Batching.plan(claims, new Batching.Policy(H + 1_000, 18, 253, 0, Set.of()));
+        Batching.Plan plan = Batching.plan(claims, new Batching.Policy(H + 1_000, 18, 253, blocks -> 0, Set.of()));
         assertThat(plan.immature()).isEmpty();
         for (List<Claim> batch : plan.batches()) {
             boolean needsFee = scene.format().hasAnchors() && batch.getFirst().secondStage().isPresent();

@@ -217,7 +217,7 @@ class PenaltyTest {
         Breach breach = Breach.of(format, htlcs);
         Found found = breach.found();
         assertThat(found.claims()).hasSize(968);
-        Batching.Plan plan = Batching.plan(found.claims(), new Batching.Policy(H + 1, 18, 1000, 0, Set.of()));
+        Batching.Plan plan = Batching.plan(found.claims(), new Batching.Policy(H + 1, 18, 1000, blocks -> 0, Set.of()));
         assertThat(plan.batches()).extracting(List::size).containsExactlyInAnyOrder(1, 1, 483, 483);
         assertThat(plan.immature()).isEmpty();
         assertThat(plan.uneconomic()).isEmpty();
@@ -239,7 +239,7 @@ class PenaltyTest {
         TestChain chain = scene.chain();
         chain.confirm(scene.signed(commitment, true), H);
         List<Claim> claims = scene.ourClaims(commitment, NUMBER);
-        Batching.Plan plan = Batching.plan(claims, new Batching.Policy(H + 41, 18, 1000, 0, Set.of()));
+        Batching.Plan plan = Batching.plan(claims, new Batching.Policy(H + 41, 18, 1000, blocks -> 0, Set.of()));
         assertThat(plan.immature()).extracting(Claim::kind).containsExactly(Kind.DELAYED);
         assertThat(plan.batches()).hasSizeBetween(format.hasAnchors() ? 2 : 966, format.hasAnchors() ? 4 : 966);
         for (List<Claim> batch : plan.batches()) {

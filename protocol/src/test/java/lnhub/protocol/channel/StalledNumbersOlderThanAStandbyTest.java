@@ -1,0 +1,57 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Numbers that have stalled are older still than what a standby has, and the next connection brings only an error. */
+@Tag("found")
+class StalledNumbersOlderThanAStandbyTest {
+    private final Pair pair = Pair.open();
+
+    private void pay(long payment) {
+        pair.pay(pair.alice, payment, 1_000_000);
+        pair.exchange();
+    }
+
+    private End connectedAgain() {
+        pay(1);
+        pair.reconnect();
+        ChannelReestablish stalled = pair.bob.sent(ChannelReestablish.class).getLast();
+        pair.reconnect();
+        pay(2);
+        Journal standby = pair.alice.journal.copy(pair.alice.node);
+        pay(3);
+        pair.disconnect();
+        End old = new End(pair.alice.node, standby, pair.bob.node);
+        assertThat(pair.bob.commitments().secrets().get(old.commitments().local().number())).isPresent();
+        old.tell(new Command.Connected(TestNode.FEATURES));
+        old.receive(stalled);
+        old.tell(new Command.Disconnected());
+        old.tell(new Command.Connected(TestNode.FEATURES));
+        assertThat(old.effects(Effect.PublishTx.class)).isEmpty();
+        return old;
+    }
+
+    @Test
+    void anErrorHasNothingRevokedPublished() {
+        End old = connectedAgain();
+        old.tell(new Command.PeerError("Internal error"));
+        assertThat(old.effects(Effect.PublishTx.class).size()).as("published, and revoked").isZero();
+    }
+
+    @Test
+    void norHaveTheZerosAndTheErrorOfLdk() {
+        End old = connectedAgain();
+        old.receive(new ChannelReestablish(old.commitments().params().channelId(), 0, 0,
+                Bytes32.fromHex("01".repeat(Bytes32.SIZE)), PublicKey.fromHex("02".repeat(PublicKey.SIZE)),
+                TlvStream.EMPTY));
+        old.tell(new Command.PeerError("No such channel"));
+        assertThat(old.effects(Effect.PublishTx.class).size()).as("published, and revoked").isZero();
+    }
+}
