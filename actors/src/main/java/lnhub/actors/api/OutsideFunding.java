@@ -101,7 +101,7 @@ final class OutsideFunding {
                 .count() == 1, "the PSBT pays the channel's address more than once: all but one would be lost");
         Refusals.check(!transaction.inputs().isEmpty(), "the PSBT has no inputs");
         verified = Optional.of(transaction);
-        shown.add(new OutPoint(transaction.txid(), transaction.outputs().indexOf(output())));
+        shown.add(output().scriptPubkey());
         if (!verify.last()) {
             return Optional.empty();
         }

@@ -67,9 +67,10 @@ final class UnpublishedFunding {
             return CompletableFuture.completedFuture(null);
         }
         return services.channels().members().channels().thenCompose(all -> unsigned(all).thenAccept(unsigned -> {
-            if (unsigned.test(transaction.txid()) || verified.lacksChannel(transaction.txid(), all)) {
-                throw Refusals.precondition("it pays to a channel whose peer has not signed, or that was given up, and"
-                        + " the money could be lost: publish only what has all its channels pending");
+            if (unsigned.test(transaction.txid()) || verified.lacksChannel(transaction, all)) {
+                throw Refusals.precondition("it pays to a channel whose peer has not signed for this very"
+                        + " transaction, or that was given up, and the money could be lost: publish only what has all"
+                        + " its channels pending");
             }
         }));
     }

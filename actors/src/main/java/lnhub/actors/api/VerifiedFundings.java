@@ -1,34 +1,51 @@
 package lnhub.actors.api;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.IntStream;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.Bytes;
 
 /**
- * Outputs that programs have shown to this process as the fundings of channels. Until a channel is given its
- * transaction nothing else knows of that, nor ever where it ends before. For all threads.
+ * Scripts of the channels for which programs have shown a funding to this process. Until a channel is given its
+ * transaction nothing else knows of that, nor ever where it ends before. Not that transaction's id: signing nested
+ * segwit changes it, and so does a higher fee. For all threads.
  */
 final class VerifiedFundings {
     /** The oldest give way. */
     private static final int MOST = 10_000;
 
-    private final SequencedSet<OutPoint> outputs = new LinkedHashSet<>();
+    private final SequencedSet<Bytes> scripts = new LinkedHashSet<>();
 
-    synchronized void add(OutPoint funding) {
-        outputs.addLast(funding);
-        if (outputs.size() > MOST) {
-            outputs.removeFirst();
+    synchronized void add(Bytes script) {
+        scripts.addLast(script);
+        if (scripts.size() > MOST) {
+            scripts.removeFirst();
         }
     }
 
-    /** Whether the transaction has such an output that none of our channels knows of. */
-    synchronized boolean lacksChannel(Bytes32 txid, List<ShownChannel> all) {
-        return outputs.stream().filter(output -> output.txid().equals(txid)).anyMatch(output ->
-                all.stream().noneMatch(seen -> seen.state() instanceof Live live && live.funded().params().funder()
-                        && live.funded().params().funding().equals(output)));
+    /** Whether it pays to such a script, or to that of a channel we opened, with an output that no channel spends. */
+    synchronized boolean lacksChannel(ChainTransaction transaction, List<ShownChannel> all) {
+        Set<Bytes> ofChannels = new HashSet<>(scripts);
+        Set<OutPoint> fundings = new HashSet<>();
+        for (ShownChannel seen : all) {
+            if (seen.state() instanceof Live live && live.funded().params().funder()) {
+                ChannelParams params = live.funded().params();
+                fundings.add(params.funding());
+                ofChannels.add(FundingScript.scriptPubkey(
+                        params.local().basepoints().funding(), params.remote().basepoints().funding()));
+            }
+        }
+        return IntStream.range(0, transaction.outputs().size()).anyMatch(index ->
+                ofChannels.contains(transaction.outputs().get(index).scriptPubkey())
+                        && !fundings.contains(transaction.outPoint(index)));
     }
 }

@@ -25,11 +25,13 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.psbt.Psbt;
 import lnhub.protocol.psbt.UnsignedTransaction;
+import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -244,8 +246,43 @@ class OutsideFundingTest {
         assertNotPublished(paying(CHANNEL));
     }
 
+    /** Segwit inside P2SH: the input's script comes with the signature, and gives the transaction another id. */
+    @Test
+    void norWhenItsCoinIsNestedSegwit() throws Exception {
+        begin(true);
+        Psbt psbt = paying(CHANNEL, new Output(5_000_000, Bytes.fromHex("0020" + "03".repeat(32))));
+        int scriptAt = 2 * (4 + 2 + 1 + 36);
+        Bytes nested = Bytes.fromHex(new StringBuilder(signed(psbt).toHex())
+                .replace(scriptAt, scriptAt + 2, "17160014" + "04".repeat(20)).toString());
+        verify(psbt, false);
+        finalise(nested);
+        assertNotPublished(nested);
+    }
+
+    /** The channel is pending, but its commitment spends the transaction that paid a lower fee. */
+    @Test
+    void norAnotherTransactionThanThePeerHasSignedFor() throws Exception {
+        begin(false);
+        Psbt first = paying(CHANNEL, new Output(7_999_000, TestStates.CLOSE_SCRIPT));
+        verify(first, true);
+        show(new OutPoint(first.transaction().txid(), 0), true);
+        assertNotPublished(paying(CHANNEL, new Output(7_990_000, TestStates.CLOSE_SCRIPT)));
+    }
+
+    /** As after a restart: nothing was shown to this process. */
+    @Test
+    void norAnotherOneForAChannelFromBefore() {
+        ChannelParams params = ((Live) show(TestStates.funding(7), true)).funded().params();
+        assertNotPublished(paying(new Output(params.capacitySat(), FundingScript.scriptPubkey(
+                params.local().basepoints().funding(), params.remote().basepoints().funding()))));
+    }
+
     private void assertNotPublished(Psbt psbt) {
-        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(signed(psbt), ""))).cause()
+        assertNotPublished(signed(psbt));
+    }
+
+    private void assertNotPublished(Bytes transaction) {
+        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(transaction, ""))).cause()
                 .isInstanceOf(Refused.class).hasMessageContaining("has not signed");
         assertThat(hub.chain.published).isEmpty();
     }

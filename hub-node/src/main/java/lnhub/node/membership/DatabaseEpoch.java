@@ -67,6 +67,7 @@ public final class DatabaseEpoch implements AutoCloseable {
             throws IOException, SQLException {
         Path file = folder.resolve(FILE);
         long known = read(file);
+        long found = Epoch.current(tables);
         if (policy == OlderDatabase.RECOVER && Epoch.current(tables) > (known == 0 ? 0 : known + STOPPED_TOGETHER)
                 && isAlone(tables)) {
             String finding = "this data folder is new, or the node has gone on without it, and it cannot tell "
@@ -86,6 +87,10 @@ public final class DatabaseEpoch implements AutoCloseable {
             }
             judge(tables, policy, finding, known);
             next = Epoch.advance(tables, known);
+        }
+        if (policy == OlderDatabase.RECOVER && !Epoch.wasAccepted(found, next.get())) {
+            LOG.warn("hub.journal.older-database = recover has given up no channel at this start. If the database is "
+                    + "an older one that was not recovered yet, stop all processes, delete {} and start again", file);
         }
         write(file, next.get());
         DatabaseEpoch epoch = new DatabaseEpoch(file, tables, next.get(), Epoch.lost(tables), older);

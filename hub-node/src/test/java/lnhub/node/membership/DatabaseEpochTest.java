@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +77,38 @@ class DatabaseEpochTest {
             }
             DatabaseEpoch.open(folders.get(1), tables, OlderDatabase.TRUST, told::add).close();
             DatabaseEpoch.open(folders.get(2), tables, OlderDatabase.REFUSE, told::add).close();
+        }
+    }
+
+    /**
+     * Two sites are parted: a goes on with the primary for an hour, while b and the standby hear nothing. Then the
+     * standby takes over, and a comes back when b has run for as long.
+     */
+    @Test
+    @Tag("found")
+    void anHourThatOnlyAnAbsentProcessHasSeenIsMissedWhenThatComesBack() throws Exception {
+        Path a = Files.createDirectory(folder.resolve("a"));
+        Path b = Files.createDirectory(folder.resolve("b"));
+        try (HikariDataSource tables = JournalConfig.dataSource(
+                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 2)) {
+            Schema.migrate(tables);
+            DatabaseEpoch.open(b, tables, OlderDatabase.REFUSE, told::add).close();
+            long standby = Epoch.current(tables);
+            runForAnHour(a, tables);
+            try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
+                statement.execute("UPDATE hub_epoch SET epoch = " + standby);
+            }
+            runForAnHour(b, tables);
+            assertThatThrownBy(() -> DatabaseEpoch.open(a, tables, OlderDatabase.REFUSE, told::add).close(),
+                    "how a's start ends").isInstanceOf(IllegalStateException.class);
+        }
+    }
+
+    private void runForAnHour(Path data, HikariDataSource tables) throws Exception {
+        try (DatabaseEpoch running = DatabaseEpoch.open(data, tables, OlderDatabase.REFUSE, told::add)) {
+            for (int i = 0; i < 360; i++) {
+                running.advance();
+            }
         }
     }
 

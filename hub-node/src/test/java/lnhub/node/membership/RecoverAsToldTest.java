@@ -21,6 +21,7 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,20 @@ class RecoverAsToldTest {
         Path fresh = Files.createDirectory(folder.resolve("fresh"));
         try (HikariDataSource tables = database()) {
             runAndRestore(lost, tables);
+            try (DatabaseEpoch epoch = DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add)) {
+                assertThat(epoch.isLost(CHANNEL)).as("nothing is signed or published").isTrue();
+            }
+        }
+    }
+
+    /** The new machine's first start lacks the setting, and ends before it has read a channel: bitcoind is not up. */
+    @Test
+    @Tag("found")
+    void alsoWhereAStartWasTriedThereWithoutIt() throws Exception {
+        Path fresh = Files.createDirectory(folder.resolve("fresh"));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(Files.createDirectory(folder.resolve("lost")), tables);
+            DatabaseEpoch.open(fresh, tables, OlderDatabase.REFUSE, told::add).close();
             try (DatabaseEpoch epoch = DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add)) {
                 assertThat(epoch.isLost(CHANNEL)).as("nothing is signed or published").isTrue();
             }

@@ -93,7 +93,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      */
     int payWithin() {
         boolean isAnchor = claims.getFirst().kind() == Claim.Kind.ANCHOR;
-        return claims.stream().mapToInt(FeePolicy::upstreamWithin).reduce(
+        return claims.stream().mapToInt(claim -> FeePolicy.upstreamWithin(claim, blocksLeft)).reduce(
                 needsCoins() && !isAnchor ? Math.min(blocksLeft, FeePolicy.SECURITY_DELAY) : blocksLeft, Math::min);
     }
 

@@ -48,10 +48,12 @@ public final class FeePolicy {
      * Within how many blocks a claim is to confirm for the sake of the HTLC upstream. Where the commitment has come
      * into a block long after the expiry of ours, that one may be about to expire too: there is no time to wait for a
      * cheap block. Before that haste would spend on a few HTLCs the coins that pay for all.
+     *
+     * @param blocksLeft until the deadline that was chosen for its race: the time upstream runs out with them
      */
-    public static int upstreamWithin(Claim claim) {
+    public static int upstreamWithin(Claim claim, int blocksLeft) {
         return claim.lockTime() > 0 && isRace(claim)
-                ? (int) Math.max(1, BACK_WITHIN - (claim.fromHeight() - claim.lockTime())) : RELAXED_TARGET;
+                ? (int) Math.max(1, claim.lockTime() + BACK_WITHIN - (deadline(claim) - blocksLeft)) : RELAXED_TARGET;
     }
 
     static boolean isRace(Claim claim) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UpstreamExpiresFirstTest {
     private static final int EXPIRY = TestNode.HEIGHT + 30;
     private static final int LEAST_DELTA = 34;
+    private static final int SAFE_DELTA = 60;
     private static final int USUAL_DELTA = 80;
 
     private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
@@ -34,6 +35,15 @@ class UpstreamExpiresFirstTest {
     void aClaimAfterALongOutageWaitsForNoCheapBlock(int late, long htlcSat, int soonPerKw) {
         fees(soonPerKw, 2_500, soonPerKw * 9 / 10);
         assertThat(lostSat(USUAL_DELTA, late, htlcSat)).isZero();
+    }
+
+    /** Her claim begins while there is time for a cheap block, and that time runs out. */
+    @ParameterizedTest
+    @CsvSource({"40, 400000, 125000", "43, 400000, 125000", "45, 400000, 125000", "46, 400000, 125000",
+            "45, 1000000, 125000", "45, 400000, 50000", "45, 200000, 25000", "50, 400000, 125000"})
+    void norDoesOneThatBeganALittleEarlier(int late, long htlcSat, int soonPerKw) {
+        fees(soonPerKw, 2_500, soonPerKw * 9 / 10);
+        assertThat(lostSat(SAFE_DELTA, late, htlcSat)).isZero();
     }
 
     @ParameterizedTest
