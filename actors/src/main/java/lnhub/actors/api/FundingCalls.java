@@ -27,12 +27,12 @@ final class FundingCalls implements FundingApi {
     private final ApiServices services;
     private final SharedFunding funding;
     private final FundingSteps steps;
-    private final VerifiedFundings verified;
+    private final FundingAddresses addresses;
     private final AtomicLong batches = new AtomicLong();
     private final AtomicInteger underWay = new AtomicInteger();
 
-    FundingCalls(ApiServices services, PsbtApi psbts, VerifiedFundings verified) {
-        this.verified = verified;
+    FundingCalls(ApiServices services, PsbtApi psbts, FundingAddresses addresses) {
+        this.addresses = addresses;
         this.services = services;
         this.funding = new SharedFunding(services, psbts);
         this.steps = new FundingSteps(services.system());
@@ -70,7 +70,7 @@ final class FundingCalls implements FundingApi {
                 Behaviors.<OpenStream.Message>setup(context -> {
                     ActorRef<OpenStream.Message> self = context.getSelf();
                     steps.add(outside.id(), self);
-                    return OpenStream.create(services, channel, new OutsideFunding(services, outside, verified,
+                    return OpenStream.create(services, channel, new OutsideFunding(services, outside, addresses,
                             () -> steps.remove(outside.id(), self)), updates);
                 }), "unfunded-stream-" + batches.incrementAndGet(), Props.empty());
         return () -> stream.tell(new OpenStream.Cancel());

@@ -79,12 +79,12 @@ public final class HubApi implements NodeApi {
         this.news = new NewsCalls(services, graph, coins);
         this.backups = new BackupCalls(services);
         this.psbts = new PsbtCalls(services);
-        VerifiedFundings verified = new VerifiedFundings();
-        this.transactions = new TransactionCalls(services, coins, psbts, verified);
+        FundingAddresses addresses = new FundingAddresses();
+        this.transactions = new TransactionCalls(services, coins, psbts, addresses);
         this.plugins = new PluginCalls(services);
         this.openings = new OpeningCalls(services);
         this.chainEvents = new ChainLookout(services);
-        this.fundings = new FundingCalls(services, psbts, verified);
+        this.fundings = new FundingCalls(services, psbts, addresses);
         this.figures = new ProcessFigures(services);
     }
 

@@ -27,7 +27,7 @@ final class OutsideFunding {
 
     private final ApiServices services;
     private final Outside request;
-    private final VerifiedFundings shown;
+    private final FundingAddresses shown;
     private final Runnable ended;
     private Optional<Outcome.FundingWanted> wanted = Optional.empty();
     private Optional<UnsignedTransaction> verified = Optional.empty();
@@ -36,7 +36,7 @@ final class OutsideFunding {
     private boolean over;
 
     /** @param ended run when nobody can go on with it any more */
-    OutsideFunding(ApiServices services, Outside request, VerifiedFundings shown, Runnable ended) {
+    OutsideFunding(ApiServices services, Outside request, FundingAddresses shown, Runnable ended) {
         this.shown = shown;
         this.services = services;
         this.request = request;
@@ -59,6 +59,7 @@ final class OutsideFunding {
 
     OpenUpdate.FundingWanted wanted(Outcome.FundingWanted channel) {
         wanted = Optional.of(channel);
+        shown.add(channel.script());
         Psbt template = request.begun().map(PsbtTemplate::parse).orElseGet(() ->
                 Psbt.of(new UnsignedTransaction(VERSION, List.of(), List.of(), 0)));
         byte[] program = channel.script().slice(2, P2WSH_SIZE).toArray();
@@ -101,7 +102,6 @@ final class OutsideFunding {
                 .count() == 1, "the PSBT pays the channel's address more than once: all but one would be lost");
         Refusals.check(!transaction.inputs().isEmpty(), "the PSBT has no inputs");
         verified = Optional.of(transaction);
-        shown.add(output().scriptPubkey());
         if (!verify.last()) {
             return Optional.empty();
         }

@@ -48,13 +48,13 @@ final class TransactionCalls implements TransactionApi {
     private final ApiServices services;
     private final WalletQueries wallet;
     private final JointPayment joint;
-    private final VerifiedFundings verified;
+    private final FundingAddresses addresses;
     /** Ends when the fee that was asked for last is raised, or is not: only then the mempool shows what is paid. */
     private final AtomicReference<CompletionStage<Void>> raising =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
 
-    TransactionCalls(ApiServices services, WalletQueries wallet, PsbtApi psbts, VerifiedFundings verified) {
-        this.verified = verified;
+    TransactionCalls(ApiServices services, WalletQueries wallet, PsbtApi psbts, FundingAddresses addresses) {
+        this.addresses = addresses;
         this.services = services;
         this.wallet = wallet;
         this.joint = new JointPayment(services, psbts);
@@ -70,7 +70,8 @@ final class TransactionCalls implements TransactionApi {
     public CompletionStage<Void> publish(Bytes transaction, String label) {
         check(label);
         ChainTransaction tx = Refusals.read("the transaction", transaction, ChainTransaction::parse);
-        CompletionStage<Void> published = new UnpublishedFunding(services).requireSigned(tx, verified).thenCompose(so ->
+        CompletionStage<Void> published = new UnpublishedFunding(services).requireSigned(tx, addresses)
+                .thenCompose(so ->
                 WalletCalls.certain("", "publish the same transaction again, which does not pay twice, or look for "
                         + tx.txid().reversed(), services.chain().blocks().publish(transaction)))
                 .thenCompose(answer -> unlessMined(tx.txid(), answer)).thenAccept(TransactionCalls::requireTaken);

@@ -62,12 +62,12 @@ final class UnpublishedFunding {
     }
 
     /** Fails with a refusal when it pays to such a channel. No process is asked about one that can pay to none. */
-    CompletionStage<Void> requireSigned(ChainTransaction transaction, VerifiedFundings verified) {
+    CompletionStage<Void> requireSigned(ChainTransaction transaction, FundingAddresses addresses) {
         if (transaction.outputs().stream().noneMatch(OutsideFunding::mayPayChannel)) {
             return CompletableFuture.completedFuture(null);
         }
-        return services.channels().members().channels().thenCompose(all -> unsigned(all).thenAccept(unsigned -> {
-            if (unsigned.test(transaction.txid()) || verified.lacksChannel(transaction, all)) {
+        return AwakeChannels.inEveryProcess(services).thenCompose(all -> unsigned(all).thenAccept(unsigned -> {
+            if (unsigned.test(transaction.txid()) || addresses.lacksChannel(transaction, all)) {
                 throw Refusals.precondition("it pays to a channel whose peer has not signed for this very"
                         + " transaction, or that was given up, and the money could be lost: publish only what has all"
                         + " its channels pending");

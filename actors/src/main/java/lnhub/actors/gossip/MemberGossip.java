@@ -65,7 +65,7 @@ final class MemberGossip {
     void merge(SharedGossip gossip, Runnable done) {
         gossip.closed().forEach(this::closed);
         List<SharedGossip.Funded> channels = gossip.channels().stream()
-                .filter(channel -> !closed.contains(channel.shortChannelId())).toList();
+                .filter(channel -> !hasEnded(channel.shortChannelId())).toList();
         chain.takingOver(channels);
         long now = services.nowSeconds();
         validation.submit(view -> merged(view, gossip.closed(), channels, gossip.nodes(), now), outcome -> {
@@ -76,6 +76,12 @@ final class MemberGossip {
                     .forEach(this::heard);
             done.run();
         });
+    }
+
+    /** One that is spent may have left the graph by the time of the merge, and would enter it anew. */
+    private boolean hasEnded(ShortChannelId shortChannelId) {
+        return closed.contains(shortChannelId)
+                || validation.view().graph().channel(shortChannelId).filter(known -> known.isSpent()).isPresent();
     }
 
     private void taken(List<SharedGossip.Funded> told, Outcome outcome) {

@@ -164,12 +164,12 @@ final class MemberSyncs {
     }
 
     /**
-     * Whether it comes from one that has seen fewer blocks, and tells of a channel whose end we may know already: then
-     * nothing is taken in, and it is asked again later.
+     * Whether it comes from one that has seen fewer blocks, and tells of a channel that we lack, perhaps since it
+     * has ended: then nothing is taken in, and it is asked again later.
      */
     private boolean isTooEarly(SharedGossip gossip) {
         return gossip.height() < chain.blockHeight() && gossip.channels().stream().anyMatch(told -> digests.graph()
-                .channel(told.shortChannelId()).filter(ours -> !ours.isSpent()).isEmpty());
+                .channel(told.shortChannelId()).isEmpty());
     }
 
     /** The chain is known: without it nothing can be taken in. */

@@ -246,6 +246,15 @@ class OutsideFundingTest {
         assertNotPublished(paying(CHANNEL));
     }
 
+    /** The program has the address, and takes the refusal of its PSBT for no reason to stop. */
+    @Test
+    void norWhenItWasNeverVerified() throws Exception {
+        begin(false);
+        assertRefused(Code.INVALID_ARGUMENT, "more than once",
+                new Step.Verify(paying(CHANNEL, CHANNEL).encode(), false));
+        assertNotPublished(paying(CHANNEL, CHANNEL));
+    }
+
     /** Segwit inside P2SH: the input's script comes with the signature, and gives the transaction another id. */
     @Test
     void norWhenItsCoinIsNestedSegwit() throws Exception {

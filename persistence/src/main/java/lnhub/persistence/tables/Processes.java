@@ -17,6 +17,9 @@ public final class Processes {
     private static final long START_LOCK = 0x6c6e687563L;
     /** Five heartbeats were missed: it has died, or the database was away. */
     public static final Duration DEAD = Duration.ofSeconds(10);
+    /** Far enough from {@link #DEAD} that one who is not waited for is not struck off a moment later. */
+    private static final Duration HEARD_LATELY = DEAD.dividedBy(2);
+    private static final Duration ASK_AGAIN = Duration.ofMillis(500);
 
     /** Not yet, or already a member of the node's cluster; a deaf one has not heard of the chain for long. */
     public enum Stage { STARTING, MEMBER, DEAF }
@@ -70,6 +73,30 @@ public final class Processes {
             List<Row> left = all(connection);
             return left.stream().noneMatch(Row::isMember) && left.stream().limit(1).anyMatch(row -> row.id.equals(id));
         });
+    }
+
+    /**
+     * While all are silent, and for {@link #DEAD} at most: the database may have been away until now. Not in a
+     * transaction, in which the database's time stands still.
+     */
+    void awaitSilent() throws SQLException {
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < DEAD.toNanos() && areAllSilent()) {
+            try {
+                Thread.sleep(ASK_AGAIN);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+                throw new SQLException("stopped while waiting for the processes of an older build", stopped);
+            }
+        }
+    }
+
+    /** Only by columns that the table has always had. */
+    private boolean areAllSilent() throws SQLException {
+        List<Double> seconds = Sql.query(dataSource,
+                "SELECT ABS(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP - heard_at)) FROM hub_process",
+                row -> row.getDouble(1));
+        return !seconds.isEmpty() && seconds.stream().allMatch(silent -> silent >= HEARD_LATELY.toSeconds());
     }
 
     /**

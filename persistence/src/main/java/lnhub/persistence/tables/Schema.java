@@ -46,28 +46,39 @@ public final class Schema {
 
     /** To a certain version, so that tests can start from an older one. */
     static void migrate(DataSource dataSource, int version) throws SQLException {
+        if (concernsProcesses(Sql.transaction(dataSource, Schema::takeTurn), version)) {
+            new Processes(dataSource).awaitSilent();
+        }
         Sql.transaction(dataSource, connection -> {
-            // A large table may take its time, and another process its turn.
-            connection.setNetworkTimeout(Runnable::run, 0);
             migrate(connection, version);
             return null;
         });
     }
 
-    private static void migrate(Connection connection, int version) throws SQLException {
-        Dialect dialect = Dialect.of(connection);
-        dialect.takeTurn(connection, MIGRATION_LOCK);
+    private static boolean concernsProcesses(int current, int version) {
+        return current >= WITH_PROCESSES && current < version;
+    }
+
+    /** @return the version that the tables have, until the transaction ends */
+    private static int takeTurn(Connection connection) throws SQLException {
+        // A large table may take its time, and another process its turn.
+        connection.setNetworkTimeout(Runnable::run, 0);
+        Dialect.of(connection).takeTurn(connection, MIGRATION_LOCK);
         try (Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE IF NOT EXISTS hub_schema (version INTEGER PRIMARY KEY, "
                     + "name VARCHAR(100) NOT NULL, "
                     + "applied TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP NOT NULL)");
         }
-        int current = current(connection);
-        if (current >= WITH_PROCESSES && current < version) {
+        return current(connection);
+    }
+
+    private static void migrate(Connection connection, int version) throws SQLException {
+        int current = takeTurn(connection);
+        if (concernsProcesses(current, version)) {
             Processes.requireNone(connection);
         }
         for (int next = current + 1; next <= version; next++) {
-            apply(connection, dialect, next);
+            apply(connection, Dialect.of(connection), next);
         }
     }
 

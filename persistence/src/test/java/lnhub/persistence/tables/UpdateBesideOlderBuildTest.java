@@ -8,6 +8,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Processes.Stage;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +47,22 @@ class UpdateBesideOlderBuildTest {
             execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '60' SECOND");
             Schema.migrate(tables);
             assertThat(processes.heard("older", Stage.MEMBER)).as("whether it goes on").isFalse();
+        }
+    }
+
+    /** Nobody was heard of while the database was away, and the newer build is there before the next heartbeat. */
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void theTablesStayJustAfterAnOutageOfTheDatabase(Dialect dialect) throws Exception {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource();
+                ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+            Processes processes = olderBuild(tables);
+            execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '11' SECOND");
+            Future<Boolean> heartbeat = timer.schedule(() -> processes.heard("older", Stage.MEMBER), 2,
+                    TimeUnit.SECONDS);
+            assertThatThrownBy(() -> Schema.migrate(tables)).hasMessageContaining("an older build runs this node");
+            assertThat(heartbeat.get()).as("whether it goes on").isTrue();
+            assertThat(version(tables)).isEqualTo(Schema.VERSION - 1);
         }
     }
 

@@ -143,13 +143,15 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
     }
 
     /**
-     * What a cheater takes of an HTLC can be taken from him again, so that is not worth more than the next block costs.
-     * With one transaction that no block takes he would have each of many penalties raised to all that it is worth.
+     * What a cheater takes of an HTLC can be taken from him again, so that pays as if it had no deadline, or for a day.
+     * With a spike, or one transaction that no block takes, he would have each penalty cost all that it is worth.
      */
     long highest(int coins, Bytes script, Context context) {
-        long highest = FeePolicy.highestPerKw(blocksLeft, context.feerateWithin(), budgetPerKw(coins, script));
+        long budgetPerKw = budgetPerKw(coins, script);
         return claims.stream().allMatch(claim -> claim.kind() == Claim.Kind.PENALTY_HTLC)
-                ? Math.min(highest, context.feerateWithin().applyAsInt(1)) : highest;
+                ? Math.max(FeePolicy.highestPerKw(FeePolicy.RELAXED_TARGET, context.feerateWithin(), budgetPerKw),
+                        Math.min(budgetPerKw, FeePolicy.lowestPerKw(context.feerateWithin())))
+                : FeePolicy.highestPerKw(blocksLeft, context.feerateWithin(), budgetPerKw);
     }
 
     /** A commitment that was paid for before fees rose: it is not raised by a storm. */

@@ -15,11 +15,11 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 
 /**
- * Scripts of the channels for which programs have shown a funding to this process. Until a channel is given its
+ * Scripts of the channels whose addresses this process has told to programs. Until a channel is given its
  * transaction nothing else knows of that, nor ever where it ends before. Not that transaction's id: signing nested
  * segwit changes it, and so does a higher fee. For all threads.
  */
-final class VerifiedFundings {
+final class FundingAddresses {
     /** The oldest give way. */
     private static final int MOST = 10_000;
 

@@ -1,0 +1,51 @@
+package lnhub.actors.gossip;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import lnhub.protocol.units.ShortChannelId;
+import lnhub.routing.graph.Direction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Another process of the node has a bitcoind of its own, which answers but lacks the last block. */
+class LaggingMemberTest extends GossipFixture {
+    private static final ShortChannelId OTHER = ShortChannelId.of(20, 1, 0);
+
+    @Test
+    void aChannelThatWeKnowIsSpentDoesNotHoldUpWhatElseItTells() {
+        TestNode node = node(US);
+        tellsAfterABlock(node, RawMember.unsigned(OTHER, A, C, NOW + 1));
+        assertThat(node.graph().channel(OTHER).orElseThrow().isSpent()).isTrue();
+        assertThat(timestamp(node)).as("of the update of a channel that is open").isEqualTo(NOW + 1);
+    }
+
+    @Test
+    @Tag("found")
+    void aChannelThatIsNewToUsDoesNotHoldUpWhatElseItTells() {
+        TestNode node = node(US);
+        tellsAfterABlock(node, RawMember.unsigned(ShortChannelId.of(21, 1, 0), B, C, NOW));
+        assertThat(timestamp(node)).as("of the update of a channel that is open").isEqualTo(NOW + 1);
+    }
+
+    /** Both know two channels. The block that only we see spends one; it tells an update of the other, and this. */
+    private void tellsAfterABlock(TestNode node, SharedGossip.Funded beside) {
+        RawPeer peer = peer(node, C);
+        RawMember member = new RawMember(kit, US);
+        peer.settled();
+        ActorRef<MemberMessage> to = member.joins(Long.MAX_VALUE);
+        to.tell(new MemberMessage.Accepted(member.ref(), 1, 3, RawMember.tells(TestChain.HEIGHT,
+                RawMember.unsigned(ID, A, B, NOW), RawMember.unsigned(OTHER, A, C, NOW))));
+        member.awaitsAsk(3);
+        chain.block(A.funds(OTHER, C).outPoint());
+        peer.settled();
+        to.tell(new MemberMessage.Accepted(member.ref(), 3, 5,
+                RawMember.tells(TestChain.HEIGHT, beside, RawMember.unsigned(ID, A, B, NOW + 1))));
+        peer.settled();
+    }
+
+    private static long timestamp(TestNode node) {
+        return node.graph().channel(ID).orElseThrow().direction(Direction.of(A.updates(ID, B, NOW))).orElseThrow()
+                .update().timestamp();
+    }
+}
