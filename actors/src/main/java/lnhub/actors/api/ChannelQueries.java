@@ -138,6 +138,7 @@ final class ChannelQueries {
         return switch (state) {
             // Programs publish their transaction once its channels are in any of the lists, as lnd has none before.
             case AwaitingSignature s when s.funded().awaitsPublication() -> Optional.empty();
+            case DataLost s when s.isWithoutCommitments() && s.funded().awaitsPublication() -> Optional.empty();
             case AwaitingSignature s -> Optional.of(pending(s, PendingState.OPENING));
             case AwaitingReady s -> Optional.of(pending(s, PendingState.OPENING));
             case Normal s -> isShuttingDown(s) ? Optional.of(pending(s, PendingState.WAITING_CLOSE)) : Optional.empty();

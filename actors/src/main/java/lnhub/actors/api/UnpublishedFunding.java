@@ -52,8 +52,8 @@ final class UnpublishedFunding {
 
     /** One whose data is lost may have been waiting for the signature just then. */
     static boolean isUnsigned(Live channel) {
-        return channel instanceof AwaitingSignature
-                || channel.isWithoutCommitments() && channel.funded().awaitsPublication();
+        return channel instanceof AwaitingSignature || channel.isWithoutCommitments()
+                && channel.funded().params().funder() && channel.funded().shortChannelId().isEmpty();
     }
 
     /** BOLT 2, "Definition of channel_id": it is the transaction's id but for the last two bytes. */

@@ -38,6 +38,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,12 +134,16 @@ class OutsideFundingTest {
 
     /** A channel of ours that waits for a transaction, whose peer has signed or not. */
     private ChannelState show(OutPoint funding, boolean signed) {
+        return show(funding, signed, Bytes.EMPTY);
+    }
+
+    private ChannelState show(OutPoint funding, boolean signed, Bytes transaction) {
         Event.FundingCreatedSent sent = (Event.FundingCreatedSent) TestStates.normalEvents(2).getFirst();
         ChannelParams p = sent.params();
         ChannelState asked = ChannelState.NEW.apply(new Event.FundingCreatedSent(new ChannelParams(p.ref(),
                 ChannelParams.channelId(funding), p.localNodeId(), p.remoteNodeId(), true, p.announced(), p.format(),
                 funding, OTHER_CHANNEL.amountSat(), p.local(), p.remote(), p.minimumDepth(), p.anySegwit(),
-                p.closeScript()), sent.opened(), Bytes.EMPTY));
+                p.closeScript()), sent.opened(), transaction));
         return hub.show(2, signed ? asked.apply(TestStates.normalEvents(2).get(1)) : asked);
     }
 
@@ -193,6 +198,29 @@ class OutsideFundingTest {
     void itIsNotListedBeforeThePeerHasSigned() throws Exception {
         show(TestStates.funding(7), false);
         assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void norIsItListedWhenItsDataWasLostBeforeThat() throws Exception {
+        hub.show(2, show(TestStates.funding(7), false).apply(new Event.DataLost("restored")));
+        assertThat(listed()).isEmpty();
+    }
+
+    /** Whoever has handed the signed transaction over still has it. */
+    @Tag("found")
+    @Test
+    void norIsItListedWhereTheNodeIsToPublishIt() throws Exception {
+        Psbt psbt = paying(OTHER_CHANNEL);
+        show(new OutPoint(psbt.transaction().txid(), 0), false, signed(psbt));
+        assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void whatWasHandedOverIsNotPublishedWhenTheDataOfItsUnsignedChannelWasLost() throws Exception {
+        Psbt psbt = paying(OTHER_CHANNEL);
+        hub.show(2, show(new OutPoint(psbt.transaction().txid(), 0), false, signed(psbt))
+                .apply(new Event.DataLost("restored")));
+        assertNotPublished(psbt);
     }
 
     /** Programs hand the transaction over and publish it at once: psbt_finalize does not wait for the peer. */

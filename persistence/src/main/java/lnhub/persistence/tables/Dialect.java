@@ -53,6 +53,11 @@ public enum Dialect {
         }
 
         @Override
+        String now() {
+            return "CURRENT_TIMESTAMP";
+        }
+
+        @Override
         void endHalfSent(Connection connection) {
             // Nor a network.
         }
@@ -113,6 +118,11 @@ public enum Dialect {
             try (Statement statement = connection.createStatement()) {
                 statement.execute("SELECT pg_advisory_xact_lock(" + lock + ")");
             }
+        }
+
+        @Override
+        String now() {
+            return "statement_timestamp()";
         }
 
         @Override
@@ -185,6 +195,9 @@ public enum Dialect {
 
     /** Waits for the other processes that have asked for the same lock; it is given back when the transaction ends. */
     abstract void takeTurn(Connection connection, long lock) throws SQLException;
+
+    /** When a statement began, perhaps long after its transaction, whose time CURRENT_TIMESTAMP is. */
+    abstract String now();
 
     /**
      * Ends transactions of processes that were frozen while they sent a batch. Others may wait for the rows that came

@@ -14,7 +14,7 @@ import javax.sql.DataSource;
  */
 public final class Processes {
     /** Any number; processes that start at once take turns on it. */
-    private static final long START_LOCK = 0x6c6e687563L;
+    static final long START_LOCK = 0x6c6e687563L;
     /** Five heartbeats were missed: it has died, or the database was away. */
     public static final Duration DEAD = Duration.ofSeconds(10);
     /** Far enough from {@link #DEAD} that one who is not waited for is not struck off a moment later. */
@@ -55,8 +55,9 @@ public final class Processes {
         return inTurn(connection -> {
             Schema.current(connection);
             delete(connection, past);
+            String now = Dialect.of(connection).now();
             Sql.update(connection, "INSERT INTO hub_process (id, address, stage, started_at, heard_at) "
-                    + "VALUES (?, ?, ?, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)", id, address, Stage.STARTING.name());
+                    + "VALUES (?, ?, ?, " + now + ", " + now + ")", id, address, Stage.STARTING.name());
             strikeOff(connection, id, silent, address.isEmpty() ? "" : " AND address = ''");
             return all(connection);
         });
@@ -76,8 +77,7 @@ public final class Processes {
     }
 
     /**
-     * While all are silent, and for {@link #DEAD} at most: the database may have been away until now. Not in a
-     * transaction, in which the database's time stands still.
+     * While all are silent, and for {@link #DEAD} at most: the database may have been away until now.
      */
     void awaitSilent() throws SQLException {
         long began = System.nanoTime();
@@ -119,8 +119,13 @@ public final class Processes {
      */
     private static void strikeOff(Connection connection, String id, Duration silent, String which)
             throws SQLException {
-        Sql.update(connection, "DELETE FROM hub_process WHERE id <> ? AND "
-                + "ABS(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP - heard_at)) >= ?" + which, id, silent.toSeconds());
+        Sql.update(connection, "DELETE FROM hub_process WHERE id <> ? AND " + silence(connection) + " >= ?" + which,
+                id, silent.toSeconds());
+    }
+
+    /** For how many seconds a row's process has not been heard of. */
+    private static String silence(Connection connection) throws SQLException {
+        return "ABS(EXTRACT(EPOCH FROM " + Dialect.of(connection).now() + " - heard_at))";
     }
 
     /**
@@ -169,8 +174,7 @@ public final class Processes {
     }
 
     private static List<Row> all(Connection connection) throws SQLException {
-        return Sql.query(connection, "SELECT id, address, stage, "
-                + "ABS(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP - heard_at)), deaf "
+        return Sql.query(connection, "SELECT id, address, stage, " + silence(connection) + ", deaf "
                 + "FROM hub_process ORDER BY started_at, id",
                 row -> new Row(row.getString(1), row.getString(2),
                         row.getBoolean(5) ? Stage.DEAF : Stage.valueOf(row.getString(3)),

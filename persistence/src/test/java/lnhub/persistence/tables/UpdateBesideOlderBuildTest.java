@@ -66,6 +66,33 @@ class UpdateBesideOlderBuildTest {
         }
     }
 
+    /**
+     * The test holds the turn for longer than one frozen process could: it takes two in a row, seven seconds each.
+     * The older build is heard of all the time.
+     */
+    @ParameterizedTest
+    @EnumSource(value = Dialect.class, names = "POSTGRESQL")
+    void theTablesStayAfterALongWaitForTheTurn(Dialect dialect) throws Exception {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource();
+                ScheduledExecutorService timer = Executors.newScheduledThreadPool(2);
+                Connection holder = tables.getConnection()) {
+            Processes processes = olderBuild(tables);
+            holder.setAutoCommit(false);
+            dialect.takeTurn(holder, Processes.START_LOCK);
+            Future<?> update = timer.submit(() -> {
+                Schema.migrate(tables);
+                return null;
+            });
+            for (int beat = 0; beat < 6; beat++) {
+                timer.schedule(() -> processes.heard("older", Stage.MEMBER), 2, TimeUnit.SECONDS).get();
+                Sql.query(holder, "SELECT 1", row -> true);
+            }
+            holder.commit();
+            assertThatThrownBy(update::get).hasMessageContaining("an older build runs this node");
+            assertThat(processes.heard("older", Stage.MEMBER)).as("whether it goes on").isTrue();
+        }
+    }
+
     /** Between its look at the tables and its row it waits for bitcoind. */
     @ParameterizedTest
     @EnumSource(Dialect.class)

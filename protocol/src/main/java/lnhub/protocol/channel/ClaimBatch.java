@@ -145,12 +145,14 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
     /**
      * What a cheater takes of an HTLC can be taken from him again, so that pays as if it had no deadline, or for a day.
      * With a spike, or one transaction that no block takes, he would have each penalty cost all that it is worth.
+     * What a full mempool asks for says nothing of the day, nor does a day matter while he cannot take it within one.
      */
     long highest(int coins, Bytes script, Context context) {
         long budgetPerKw = budgetPerKw(coins, script);
+        long dayPerKw = blocksLeft < FeePolicy.RELAXED_TARGET ? FeePolicy.lowestPerKw(context.feerateWithin()) : 0;
         return claims.stream().allMatch(claim -> claim.kind() == Claim.Kind.PENALTY_HTLC)
                 ? Math.max(FeePolicy.highestPerKw(FeePolicy.RELAXED_TARGET, context.feerateWithin(), budgetPerKw),
-                        Math.min(budgetPerKw, FeePolicy.lowestPerKw(context.feerateWithin())))
+                        dayPerKw > context.feerates().mempoolMinimum() ? Math.min(budgetPerKw, dayPerKw) : 0)
                 : FeePolicy.highestPerKw(blocksLeft, context.feerateWithin(), budgetPerKw);
     }
 

@@ -26,7 +26,7 @@ class PenaltyForHtlcsInASpikeTest {
     @ParameterizedTest
     @CsvSource({"20000", "45000", "60000", "200000"})
     void whatCanBeTakenAgainIsNotBurnt(long htlcSat) {
-        breach(htlcSat);
+        breach(hub, htlcSat);
         chained.mine(() -> {
             hub.end.node.feeratePerKw = SPIKE_PER_KW;
             hub.end.node.laterPerKw = CALM_PER_KW;
@@ -43,10 +43,53 @@ class PenaltyForHtlcsInASpikeTest {
                 .isLessThan(HTLCS * htlcSat / 5);
     }
 
-    private void breach(long htlcSat) {
+    /** Mempools are full meanwhile, and no estimate is below what they ask for: not even that for a day. */
+    @ParameterizedTest
+    @CsvSource({"20000, 25000", "20000, 37500", "45000, 75000"})
+    void norWhereMempoolsAreFullMeanwhile(long htlcSat, int minimumPerKw) {
+        breach(hub, htlcSat);
+        chained.mine(() -> fees(SPIKE_PER_KW, minimumPerKw));
+        assertThat(chained.spender()).as("the revoked commitment").isPresent();
+        chained.mine(20);
+        fees(CALM_PER_KW, 253);
+        chained.mine(20);
+
+        assertThat(open()).as("penalties that are in no block").isEmpty();
+        assertThat(chained.book.feesSat(hub.end.node))
+                .as("fees, also of the balances, for HTLCs of %d sat", HTLCS * htlcSat).isLessThan(HTLCS * htlcSat / 4);
+    }
+
+    /** His own HTLCs he cannot touch for days, so two dear ones are waited out. */
+    @ParameterizedTest
+    @CsvSource({"20000, 25000", "45000, 75000"})
+    void norWhatHeCannotTakeForDays(long htlcSat, int dearPerKw) {
+        breach(chained.bob, htlcSat);
+        chained.mine(() -> {
+            fees(dearPerKw, 253);
+            hub.end.node.laterPerKw = dearPerKw;
+        });
+        assertThat(chained.spender()).as("the revoked commitment").isPresent();
+        chained.mine(288);
+        fees(CALM_PER_KW, 253);
+        chained.mine(20);
+
+        assertThat(open()).as("penalties that are in no block").isEmpty();
+        assertThat(chained.book.feesSat(hub.end.node)).as("fees, for HTLCs of %d sat", HTLCS * htlcSat)
+                .isLessThan(HTLCS * htlcSat / 5);
+    }
+
+    private void fees(int blockPerKw, int minimumPerKw) {
+        hub.end.node.feeratePerKw = blockPerKw;
+        hub.end.node.laterPerKw = CALM_PER_KW;
+        hub.end.node.mempoolMinimum = minimumPerKw;
+        ledger.fullBelowPerKw = blockPerKw;
+        ledger.spike(minimumPerKw);
+    }
+
+    private void breach(ChainEnd payer, long htlcSat) {
         chained.pair.hold = true;
         for (int payment = 1; payment <= HTLCS; payment++) {
-            chained.pair.pay(hub.end, payment, htlcSat * 1000, EXPIRY);
+            chained.pair.pay(payer.end, payment, htlcSat * 1000, EXPIRY);
         }
         chained.pair.exchange();
         Rogue cheater = new Rogue(chained.pair.bob.node, chained.pair.bob.ref);
