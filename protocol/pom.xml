@@ -35,7 +35,8 @@
         <!-- Jazzer attaches an agent to the running JVM. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jvm} -XX:+EnableDynamicAgentLoading</argLine>
+          <!-- One JVM computes for many minutes here: the optimising compiler earns what it costs. -->
+          <argLine>${test.jvm} -XX:TieredStopAtLevel=4 -XX:+EnableDynamicAgentLoading</argLine>
         </configuration>
       </plugin>
     </plugins>
