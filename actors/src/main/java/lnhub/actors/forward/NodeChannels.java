@@ -17,7 +17,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.Capacity;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.ClaimWeight;
@@ -182,7 +181,7 @@ public final class NodeChannels {
     public Optional<NodeChannel> update(ChannelRef ref, ChannelState state, boolean connected, long revision) {
         funding.remove(ref);
         restarting.remove(ref);
-        if (state instanceof AwaitingReady || state instanceof Live live && live.funded().awaitsFunding()) {
+        if (state instanceof Live live && live.countsAsUnconfirmed()) {
             unconfirmed.add(ref);
         } else {
             unconfirmed.remove(ref);

@@ -140,6 +140,20 @@ class OpeningsTest {
         assertThat(openings.admits(TestStates.NODE)).isTrue();
     }
 
+    /** No number of blocks ends them and nobody can abandon them, so the places would never be free again. */
+    @Test
+    void channelsOfAnOlderDatabaseThatAreNeverFundedShutNoNewcomerOut() {
+        ChannelState accepted = TestStates.accepted(1);
+        ChannelState lost = accepted.apply(new Event.DataLost("the database was restored from an older backup"));
+        for (int i = 0; i < Openings.MAX_UNCONFIRMED; i++) {
+            channels.update(ref(i), accepted, false, 1);
+            channels.update(ref(i), lost, false, 2);
+        }
+        now = now.plus(Openings.PLACE_KEPT_FOR);
+        assertThat(openings.admits(TestStates.NODE)).as("a newcomer has a place").isTrue();
+        assertThat(openings.unconfirmed(TestStates.PEER)).as("their peer may begin others").isZero();
+    }
+
     /** An output of a few satoshi puts two names into the graph, and two others each time that it was pruned. */
     @Test
     void namesInTheGraphAreTooCheapToHavePlacesWithoutEnd() {

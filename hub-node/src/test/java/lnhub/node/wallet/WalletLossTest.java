@@ -23,6 +23,7 @@ import lnhub.node.sandbox.chain.RegtestServer;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a lost database and a lost answer once cost the wallet of our own seed. */
@@ -76,6 +77,24 @@ class WalletLossTest extends WalletFixture {
         assertThat(found.stream().map(coin -> coin.output().amountSat()).sorted())
                 .isEqualTo(closes.reversed().stream().map(close -> close.amount.toLong()).toList());
         check(get(wallet.fund(FUNDING, 3 * CLOSED_SAT, 253)), 3 * CLOSED_SAT, 253);
+    }
+
+    /** Each customer has an address, and all pay; the last of them does so first. */
+    @Test
+    @Tag("found")
+    void theMnemonicAloneFindsWhatWasPaidBeforeEarlierAddressesWere() throws Exception {
+        List<TxOut> deposits = new ArrayList<>();
+        for (int customer = 0; customer < 2 * WalletKeys.GAP; customer++) {
+            deposits.add(TestMoney.pay(CLOSED_SAT, wallet.scriptOf(get(wallet.newAddress()))));
+        }
+        confirm(deposits.subList(deposits.size() - 1, deposits.size()));
+        confirm(deposits.subList(0, deposits.size() - 1));
+        balance(deposits.size() * CLOSED_SAT, 0, 0);
+        wallet.close();
+        kept.delete();
+        wallet = open(chain, kept);
+
+        assertThat(get(wallet.balance()).confirmedSat()).as("what is found").isEqualTo(deposits.size() * CLOSED_SAT);
     }
 
     private void confirm(List<TxOut> outputs) throws Exception {
