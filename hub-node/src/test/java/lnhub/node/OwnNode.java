@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ import lnhub.ops.lnrpc.WalletBalanceRequest;
 import lnhub.ops.lnrpc.WalletBalanceResponse;
 import lnhub.ops.routerrpc.SendPaymentRequest;
 import lnhub.ops.routerrpc.TrackPaymentRequest;
+import lnhub.persistence.tables.Processes;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceCodec;
 import lnhub.protocol.invoice.MalformedInvoice;
@@ -55,6 +57,8 @@ final class OwnNode implements AutoCloseable {
     private NodeProcess process;
     private NodeFile file;
     private NodeClient client;
+    private volatile CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
+    private Instant backedUp;
 
     private OwnNode(String alias, Path folder, InteropSettings settings) {
         this.alias = alias;
@@ -119,6 +123,7 @@ final class OwnNode implements AutoCloseable {
     /** Copies all that it has on disk. It must not run. */
     void backUp() {
         copy(folder, backup());
+        backedUp = Instant.now();
     }
 
     /** Puts everything on its disk back as it was at {@link #backUp}. It must not run. */
@@ -131,6 +136,8 @@ final class OwnNode implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         copy(backup(), folder);
+        Await.until("the process that the copy knows to count as dead", Processes.DEAD.multipliedBy(2),
+                () -> Instant.now().isAfter(backedUp.plus(Processes.DEAD)));
     }
 
     private Path backup() {
@@ -149,11 +156,13 @@ final class OwnNode implements AutoCloseable {
 
     /** It stops in the middle of whatever it does; its connections stay, nobody answers on them. */
     void freeze() {
+        thawed = new CompletableFuture<>();
         signal("STOP");
     }
 
     void thaw() {
         signal("CONT");
+        thawed.complete(null);
     }
 
     private void signal(String name) {
@@ -283,7 +292,19 @@ final class OwnNode implements AutoCloseable {
         client.routerAsync().withDeadlineAfter(10, TimeUnit.MINUTES).sendPaymentV2(how.apply(
                 SendPaymentRequest.newBuilder().setPaymentRequest(invoice).setTimeoutSeconds(PAYMENT_SECONDS)
                         .setFeeLimitMsat(MAX_FEE_MSAT).setNoInflightUpdates(true)).build(), new Ending.Last(paid));
-        return paid;
+        // The client gives up a node that is frozen for half a minute.
+        return paid.exceptionallyCompose(lost -> thawed.isDone() ? paid : thawed.thenCompose(so -> track(invoice)));
+    }
+
+    private CompletableFuture<Payment> track(String invoice) {
+        CompletableFuture<Payment> ended = new CompletableFuture<>();
+        client.routerAsync().withWaitForReady().trackPaymentV2(TrackPaymentRequest.newBuilder()
+                .setPaymentHash(hash(invoice)).setNoInflightUpdates(true).build(), new Ending.Last(ended));
+        return ended;
+    }
+
+    private static ByteString hash(String invoice) {
+        return ByteString.copyFrom(paymentHash(invoice).toArray());
     }
 
     static Bytes32 paymentHash(String invoice) {
@@ -334,17 +355,6 @@ final class OwnNode implements AutoCloseable {
             }
             return payment.join().getStatus() == Payment.PaymentStatus.SUCCEEDED ? PaymentState.SUCCEEDED
                     : PaymentState.FAILED;
-        }
-
-        private CompletableFuture<Payment> track(String invoice) {
-            CompletableFuture<Payment> ended = new CompletableFuture<>();
-            client.routerAsync().trackPaymentV2(TrackPaymentRequest.newBuilder().setPaymentHash(hash(invoice))
-                    .setNoInflightUpdates(true).build(), new Ending.Last(ended));
-            return ended;
-        }
-
-        private ByteString hash(String invoice) {
-            return ByteString.copyFrom(paymentHash(invoice).toArray());
         }
 
         @Override
