@@ -154,6 +154,18 @@ class OpeningsTest {
         assertThat(openings.unconfirmed(TestStates.PEER)).as("their peer may begin others").isZero();
     }
 
+    /** No number of blocks ends them. With that message they would have no place either. */
+    @Test
+    void fundedChannelsWhosePeersNeverSayChannelReadyShutNoNewcomerOut() {
+        ChannelState accepted = TestStates.accepted(1);
+        for (int i = 0; i < Openings.MAX_UNCONFIRMED; i++) {
+            channels.update(ref(i), accepted, false, 1);
+            channels.update(ref(i), accepted.apply(new Event.FundingConfirmed(TestStates.id(i))), false, 2);
+        }
+        assertThat(openings.admits(TestStates.NODE)).as("a newcomer has a place").isTrue();
+        assertThat(openings.unconfirmed(TestStates.PEER)).as("their peer may begin others").isZero();
+    }
+
     /** An output of a few satoshi puts two names into the graph, and two others each time that it was pruned. */
     @Test
     void namesInTheGraphAreTooCheapToHavePlacesWithoutEnd() {

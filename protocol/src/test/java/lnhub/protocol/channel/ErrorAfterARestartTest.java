@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Predicate;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ChannelReestablish;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +19,10 @@ class ErrorAfterARestartTest {
 
     /** As it was when this held last. */
     private End older(End end, Predicate<Live> then) {
+        return older(pair, end, then);
+    }
+
+    private static End older(Pair pair, End end, Predicate<Live> then) {
         pair.disconnect();
         Journal replica = end.journal.copy(end.node);
         while (!then.test((Live) replica.durable())) {
@@ -32,6 +38,35 @@ class ErrorAfterARestartTest {
         pair.exchange();
         End behind = older(pair.alice, state -> state.funded().shortChannelId().isEmpty());
         assertThat(behind.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);
+    }
+
+    /** The new host's bitcoind has the header of the block that made the funding deep, and not the block yet. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itIsNotBelievedWhileTheChainIsKnownToLackBlocks(boolean funder) {
+        expectPatienceOfAUsedChannel(funder, 1);
+    }
+
+    /** It has not even the header: to the channel that is a funding which never was deep. */
+    @Tag("found")
+    @Test
+    void itIsNotBelievedWhileTheChainLacksABlockWithoutKnowingIt() {
+        expectPatienceOfAUsedChannel(true, 0);
+    }
+
+    private static void expectPatienceOfAUsedChannel(boolean funder, int knownToLack) {
+        Pair young = Pair.open(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 0);
+        young.pay(young.alice, 1, 400_000_000);
+        young.exchange();
+        End end = funder ? young.alice : young.bob;
+        assertThat(young.peerOf(end).commitments().secrets().get(0)).as("what revokes the first").isPresent();
+        End behind = older(young, end, state -> state.funded().shortChannelId().isEmpty());
+        behind.node.silentBlocks = knownToLack;
+        behind.tell(new Command.FundingUnconfirmed());
+        behind.tell(new Command.CaughtUp(behind.node.height));
+        behind.tell(new Command.Connected(TestNode.FEATURES));
+        assertThat(behind.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);
+        assertThat(behind.state()).isInstanceOf(AwaitingReady.class);
     }
 
     @Test
