@@ -90,9 +90,8 @@ final class UnilateralClose {
      */
     private static boolean isTooEarly(Live state, Link refusing, Context context, String text) {
         // Once its funding is deep the channel may have been used, whatever we remember of either channel_ready.
-        boolean mayBeDeep = state.funded().shortChannelId().isPresent()
-                || !refusing.knowsAllBlocks(context.blockHeight(), context);
-        boolean mayBeRevoked = state.maySignLater() && mayBeDeep && !refusing.acks().vouchForPeersWord();
+        boolean mayBeRevoked = state.maySignLater() && !refusing.acks().vouchForPeersWord() && (state.funded()
+                .shortChannelId().isPresent() || !refusing.knowsAllBlocks(context.blockHeight(), context));
         return (mayBeRevoked || TemporaryErrors.tellOfSpend(text)) && refusing.patience().refusal()
                 .filter(refusal -> context.nowMs() - refusal.sinceMs() >= BELIEVED_AFTER_MS).isEmpty();
     }
