@@ -311,7 +311,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      *
      * @param replacedFeeSat of what waits in the mempool for the same outputs
      */
-    ClaimBatch replaceable(ToLongFunction<ClaimBatch> rates, long replacedFeeSat, int nextHeight) {
+    ClaimBatch replaceable(ToLongFunction<ClaimBatch> rates, long replacedFeeSat, int coins, int nextHeight) {
         if (!isDivisible() || !needsCoins()) {
             return this;
         }
@@ -320,7 +320,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         ClaimBatch replaceable = this;
         while (stay.size() > best.claims().size()) {
             long rate = rates.applyAsLong(replaceable);
-            long feeSat = rate * replaceable.weight(1) / 1000;
+            long feeSat = rate * replaceable.weight(Math.max(1, coins)) / 1000;
             long leastSat = replacedFeeSat + replaceable.relayFeeSat();
             boolean fits = Math.max(feeSat, leastSat) + best.relayFeeSat() <= best.budgetSat();
             boolean isLast = LastBlocks.comeFirst(stay, best.claims(), rate, nextHeight);

@@ -179,7 +179,7 @@ final class ClaimPlan {
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
         long offered = last.offeredPerKw(worthwhile, state.claims());
         ClaimBatch wanted = worthwhile.replaceable(batch -> batch.rate(given.size(), offered, script, context), 0,
-                context.blockHeight() + 1);
+                given.size(), context.blockHeight() + 1);
         long rate = wanted.rate(given.size(), offered, script, context);
         if (!wanted.needsCoins() || reserved.isPresent() && rate >= wanted.leastWorthACoin(context)) {
             // Many small coins may use up the budget: no block would take that, and no large coin could outbid it.
@@ -239,10 +239,10 @@ final class ClaimPlan {
     /** Nobody is left out for a rate that the coins do not pay: those that stay would spend all of them. */
     private ClaimBatch toRaise(ClaimBatch all, ToLongFunction<ClaimBatch> rates, long replacedFeeSat, Purse purse) {
         int nextHeight = context.blockHeight() + 1;
-        ClaimBatch part = all.replaceable(rates, replacedFeeSat, nextHeight);
+        ClaimBatch part = all.replaceable(rates, replacedFeeSat, purse.coins().size(), nextHeight);
         return reserved.isEmpty() || purse.gainsBy(part, all, rates.applyAsLong(part)) ? part
                 : all.replaceable(batch -> purse.affordable(batch, rates.applyAsLong(batch)), replacedFeeSat,
-                        nextHeight);
+                        purse.coins().size(), nextHeight);
     }
 
     /** Coins may have been given back, and pay for something else by now: it would be replaced, and never come back. */
