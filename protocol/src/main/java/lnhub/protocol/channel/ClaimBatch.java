@@ -309,7 +309,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      * worth. So the least valuable ones are left out, and taken later. Whatever they leave must be outbid: so many go
      * at once that those that stay can pay for that. But see {@link LastBlocks#comeFirst}.
      *
-     * @param replacedFeeSat of what waits in the mempool for the same outputs
+     * @param coins count only for HTLCs of ours: before the deadline of his, parts that each pay for many miss it
      */
     ClaimBatch replaceable(ToLongFunction<ClaimBatch> rates, long replacedFeeSat, int coins, int nextHeight) {
         if (!isDivisible() || !needsCoins()) {
@@ -320,7 +320,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         ClaimBatch replaceable = this;
         while (stay.size() > best.claims().size()) {
             long rate = rates.applyAsLong(replaceable);
-            long feeSat = rate * replaceable.weight(Math.max(1, coins)) / 1000;
+            long feeSat = rate * replaceable.weight(stay.getFirst().lockTime() > 0 ? Math.max(1, coins) : 1) / 1000;
             long leastSat = replacedFeeSat + replaceable.relayFeeSat();
             boolean fits = Math.max(feeSat, leastSat) + best.relayFeeSat() <= best.budgetSat();
             boolean isLast = LastBlocks.comeFirst(stay, best.claims(), rate, nextHeight);

@@ -70,9 +70,60 @@ class ErrorAfterARestartTest {
     }
 
     @Test
+    void numbersThatHadStalledDoNotVouchForItOverTheNextConnection() {
+        End behind = afterStalledNumbersAndTheEndOfTheirConnection();
+        behind.tell(new Command.Connected(TestNode.FEATURES));
+        assertThat(behind.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);
+    }
+
+    /** The error is a late one of another connection, or the word that a new one has begun was lost. */
+    @Tag("found")
+    @Test
+    void numbersThatHadStalledDoNotVouchForItHoursAfterTheirConnectionHasEnded() {
+        End behind = afterStalledNumbersAndTheEndOfTheirConnection();
+        behind.node.nowMs += 5 * HOUR_MS;
+        behind.tell(new Command.PayDebts());
+        assertThat(behind.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);
+    }
+
+    private End afterStalledNumbersAndTheEndOfTheirConnection() {
+        pair.disconnect();
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        ChannelReestablish stalled = pair.bob.wire.stream().map(End::decode)
+                .filter(ChannelReestablish.class::isInstance).map(ChannelReestablish.class::cast)
+                .findFirst().orElseThrow();
+        pair.disconnect();
+        pair.reconnect();
+        pair.pay(pair.alice, 1, 400_000_000);
+        pair.exchange();
+        assertThat(pair.bob.commitments().secrets().get(0)).as("what revokes the first").isPresent();
+        End behind = older(pair.alice, state -> state.funded().commitments().remote().signedNumber() == 0);
+        behind.tell(new Command.Connected(TestNode.FEATURES));
+        assertThat(behind.tell(new Command.FromPeer(stalled)).link().isUp()).as("they fit").isTrue();
+        behind.tell(new Command.Disconnected());
+        assertThat(behind.state()).isInstanceOf(Normal.class);
+        return behind;
+    }
+
+    @Test
     void itIsBelievedAtOnceWhereTheFundingIsNotDeep() {
         End waiting = older(pair.alice, state -> state.funded().shortChannelId().isEmpty());
         waiting.tell(new Command.CaughtUp(waiting.node.height));
+        assertThat(waiting.tell(new Command.PeerError("go")).effects()).anyMatch(Effect.PublishTx.class::isInstance);
+    }
+
+    @Test
+    void oneThatCameWhileTheChainLaggedIsBelievedWhenThePeerIsAskedAgain() {
+        End waiting = older(pair.alice, state -> state.funded().shortChannelId().isEmpty());
+        waiting.node.silentBlocks = 1;
+        waiting.tell(new Command.CaughtUp(waiting.node.height));
+        waiting.tell(new Command.Connected(TestNode.FEATURES));
+        assertThat(waiting.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);
+        waiting.node.silentBlocks = 0;
+        waiting.wire.clear();
+        waiting.node.nowMs += HOUR_MS;
+        waiting.tell(new Command.PayDebts());
+        assertThat(waiting.wire.stream().map(End::decode)).anyMatch(ChannelReestablish.class::isInstance);
         assertThat(waiting.tell(new Command.PeerError("go")).effects()).anyMatch(Effect.PublishTx.class::isInstance);
     }
 
