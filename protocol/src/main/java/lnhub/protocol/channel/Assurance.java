@@ -8,7 +8,7 @@ public enum Assurance {
     EARLIER_NUMBERS,
     /**
      * Its channel_reestablish has fitted. It says that unasked, so the words may have stalled on a connection that it
-     * has long given up: they vouch only for what comes over that connection, and while it lasts.
+     * has long given up: they vouch for an error until the next one begins, for all else while it lasts.
      */
     NUMBERS,
     /** It has signed our next commitment, which it does only after it has heard our numbers. */
