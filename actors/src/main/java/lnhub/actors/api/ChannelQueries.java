@@ -154,7 +154,8 @@ final class ChannelQueries {
 
     private List<PendingClaim> waiting(OnChain state) {
         ChainView view = services.chain().view();
-        return PendingClaim.ofCommitment(state, view.height(), view::feerateWithin).stream().toList();
+        int delta = services.channels().all().policy(state.funded().params().ref()).cltvExpiryDelta();
+        return PendingClaim.ofCommitment(state, view.height(), delta, view::feerateWithin).stream().toList();
     }
 
     private static PendingChannel pending(Live state, PendingState kind) {

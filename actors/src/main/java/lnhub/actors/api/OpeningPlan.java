@@ -79,7 +79,7 @@ record OpeningPlan(long capacitySat, OptionalInt feeratePerKw, Optional<ChannelR
 
     /** Nobody uses what was stored for a channel that comes to nothing, and it is small. */
     private CompletionStage<OpeningPlan> withFees(ApiServices services, ChannelRef fresh, Wishes wishes) {
-        RelayPolicy usual = services.channels().all().defaults();
+        RelayPolicy usual = services.channels().all().policy(fresh);
         RelayPolicy policy = new RelayPolicy(wishes.feeBaseMsat().orElse(usual.feeBaseMsat()),
                 wishes.feeProportionalMillionths().orElse(usual.feeProportionalMillionths()), usual.cltvExpiryDelta(),
                 usual.htlcMinimumMsat(), usual.htlcMaximumMsat());

@@ -129,7 +129,8 @@ final class ProcessFigures implements FiguresApi {
         ChainView view = services.chain().view();
         for (NodeChannels.Seen seen : channels.seen()) {
             if (seen.state() instanceof OnChain ended) {
-                PendingClaim.ofCommitment(ended, view.height(), view::feerateWithin).ifPresent(all::add);
+                PendingClaim.ofCommitment(ended, view.height(), channels.policy(seen.ref()).cltvExpiryDelta(),
+                        view::feerateWithin).ifPresent(all::add);
                 Claims claims = before.get(seen.ref());
                 now.put(seen.ref(), claims != null && claims.revision() == seen.revision() ? claims
                         : new Claims(seen.revision(), pending(seen.ref(), ended)));

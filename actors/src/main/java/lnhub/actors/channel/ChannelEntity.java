@@ -351,7 +351,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return new Context(identity.nodeId(), chain.height(), chain.heightForDeadlines(), effects.followedSince(),
                 services.settings().clock().millis(), chain.feeratePerKw(), chain, identity.chainHash(),
                 services.settings().policy(), signer, identity.nodeKey(), services.node().relay().from(ref),
-                effects.walletScript());
+                effects.walletScript(), services.node().channels().policy(ref).cltvExpiryDelta());
     }
 
     @Override

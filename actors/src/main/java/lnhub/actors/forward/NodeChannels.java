@@ -208,8 +208,7 @@ public final class NodeChannels {
         Capacity capacity = Capacity.of(normal);
         return new NodeChannel(ref, normal.funded().params(), normal.funded().shortChannelId().orElseThrow(),
                 normal.funded().remoteAlias(), connected && capacity.open(), capacity.sendableMsat(),
-                capacity.freeSlots(),
-                NodeChannel.possible(policies.getOrDefault(ref, defaults), normal.funded().params()));
+                capacity.freeSlots(), NodeChannel.possible(policy(ref), normal.funded().params()));
     }
 
     /** After what is known of this channel was written. */
@@ -276,9 +275,9 @@ public final class NodeChannels {
 
     // --- policies ---
 
-    /** What we ask for where nothing else was set. */
-    public RelayPolicy defaults() {
-        return defaults;
+    /** What was set for a channel, which need not be open; else what we ask for everywhere. */
+    public RelayPolicy policy(ChannelRef ref) {
+        return policies.getOrDefault(ref, defaults);
     }
 
     /** What we ask for forwarding through this channel from now on, whichever member hosts it. */

@@ -8,10 +8,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainException.Kind;
@@ -38,7 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 final class BitcoindNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BitcoindNode.class);
-    private static final List<Integer> TARGETS = List.of(2, 6, 12, 144, 1008);
     /** A mempool with more transactions is not watched: asking for each of them would be all that we do. */
     private static final int MAX_WATCHED_MEMPOOL = 5_000;
     private static final int SPEND_ROUNDS = 3;
@@ -48,6 +45,7 @@ final class BitcoindNode implements AutoCloseable {
 
     private final BitcoindConfig config;
     private final BitcoindRpc rpc;
+    private final FeeEstimates estimates;
     private volatile boolean verified;
     private volatile Tip lastBest;
     private volatile int version;
@@ -65,6 +63,7 @@ final class BitcoindNode implements AutoCloseable {
     BitcoindNode(BitcoindConfig config) {
         this.config = config;
         this.rpc = new BitcoindRpc(config);
+        this.estimates = new FeeEstimates(config, rpc);
     }
 
     private JsonNode ask(String method, Object... params) throws InterruptedException {
@@ -321,27 +320,10 @@ final class BitcoindNode implements AutoCloseable {
     }
 
     FeeRates feeRates() throws InterruptedException {
-        JsonNode info = loadedMempool();
-        int minimum = Math.max(perKw(info.path("mempoolminfee")), perKw(info.path("minrelaytxfee")));
-        NavigableMap<Integer, Integer> byTarget = new TreeMap<>();
-        for (int target : TARGETS) {
-            JsonNode feerate = ask("estimatesmartfee", target).path("feerate");
-            Optional<Integer> estimate = feerate.isNumber() ? Optional.of(perKw(feerate))
-                    : config.fees().fallback().map(guess -> guess.perKw(info.path("bytes").asLong()));
-            estimate.ifPresent(perKw -> byTarget.put(target, config.fees().bounded(perKw)));
-        }
-        if (byTarget.isEmpty()) {
-            throw new ChainException(Kind.BUSY, "bitcoind has no fee estimates yet (it needs to see some blocks)");
-        }
-        return new FeeRates(byTarget, minimum);
+        return estimates.feeRates(loadedMempool());
     }
 
-    /** From bitcoin per 1000 virtual bytes to satoshi per 1000 weight units, rounded up. */
-    private static int perKw(JsonNode bitcoinPerKvb) {
-        return Math.toIntExact(Math.ceilDiv(sat(bitcoinPerKvb), 4L));
-    }
-
-    private static long sat(JsonNode bitcoin) {
+    static long sat(JsonNode bitcoin) {
         return bitcoin.decimalValue().movePointRight(8).longValueExact();
     }
 

@@ -4,11 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.AnchorClaim;
@@ -43,8 +41,6 @@ final class AnchorPlan {
 
     /** Outputs of a commitment that are no HTLCs; with anchors there are twice as many. */
     private static final int BALANCES = 2;
-    /** Below it no child of a commitment would relay. */
-    private static final long LEAST_BUDGET_SAT = 1_000;
 
     /** A commitment that is signed. @param penaltySat what a revoked one gives us beyond our balance */
     private record Waiting(Optional<Claim> anchor, long weight, long feeSat, Bytes transaction, long penaltySat) {
@@ -79,7 +75,7 @@ final class AnchorPlan {
         Commitments commitments = state.funded().commitments();
         Optional<Hearsay.Seen> seen = chain.spend();
         boolean mayPay = commitments.params().format().hasAnchors()
-                || blocksLeft(commitments, context.blockHeight() + 1) < RELAXED_BLOCKS;
+                || CarriedHtlcs.of(state, context).blocksLeft() < RELAXED_BLOCKS;
         if (state.facts().spend().isPresent() || !mayPay || state.funded().shortChannelId().isEmpty()) {
             return List.of();
         }
@@ -87,7 +83,7 @@ final class AnchorPlan {
                 .or(() -> revoked(state, spend.transaction(), context)));
         boolean stuck = seen.filter(spend ->
                 context.blockHeight() - spend.height() >= FeePolicy.PATIENCE).isPresent()
-                || blocksLeft(commitments, context.blockHeight() + 1) <= 2 * FeePolicy.PATIENCE
+                || CarriedHtlcs.of(state, context).blocksLeft() <= 2 * FeePolicy.PATIENCE
                         && peers.filter(waiting -> waiting.isRefused(chain)).isPresent();
         List<ClaimBatch> wanted = new ArrayList<>();
         peers.flatMap(waiting -> wanted(waiting, state, chain, context)).ifPresent(wanted::add);
@@ -116,14 +112,9 @@ final class AnchorPlan {
      * child, or a commitment that takes the place of the one that waited, would make up for all of them at once.
      */
     static Link waitingAnewIfDue(OnChain before, OnChain after, Link link, Context context) {
-        return after.facts().spend().isEmpty() && dueMsat(after, context) > 2 * dueMsat(before, context)
+        return after.facts().spend().isEmpty() && CarriedHtlcs.of(after, context).dueMsat()
+                > 2 * CarriedHtlcs.of(before, context).dueMsat()
                 ? link.with(link.chain().waitingAnew(after.claims(), context.blockHeight())) : link;
-    }
-
-    private static long dueMsat(OnChain state, Context context) {
-        return carried(state.funded().commitments())
-                .filter(htlc -> deadline(htlc) - context.blockHeight() <= FeePolicy.SECURITY_DELAY)
-                .mapToLong(AnchorPlan::atStakeMsat).sum();
     }
 
     /** Whether only a child on this anchor offers the estimate: else the commitment has waited without one too. */
@@ -225,22 +216,25 @@ final class AnchorPlan {
 
     private static Optional<ClaimBatch> wanted(Waiting waiting, OnChain state, Hearsay chain, Context context) {
         Commitments commitments = state.funded().commitments();
+        CarriedHtlcs carried = CarriedHtlcs.of(state, context);
         long weight = waiting.weight();
-        int blocksLeft = blocksLeft(commitments, context.blockHeight() + 1);
+        int blocksLeft = carried.blocksLeft();
         // What can wait never pays more than the next block costs: it may wait because no mempool takes it. What haste
         // may cost is for the operator to say; but what is due pays no less for it.
         int within = chain.haste().isPresent() && blocksLeft >= RELAXED_BLOCKS ? FeePolicy.RELAXED_TARGET : 1;
         long patientSat = (weight + CHILD_WEIGHT) * context.feerateWithin().applyAsInt(within) / 1000;
         // So can the balance, always: an HTLC of a few satoshi that is due must not have it spent on haste.
         long balanceSat = commitments.localMsat() / BALANCE_SHARE / 1000 + waiting.penaltySat() / 2
-                + overpaidSat(commitments) / 2;
-        long dueSat = htlcBudgetSat(commitments);
-        long budgetSat = Math.max(blocksLeft < RELAXED_BLOCKS ? dueSat + Math.min(balanceSat, patientSat)
-                        : Math.min(dueSat + balanceSat, patientSat),
+                + carried.overpaidSat() / 2;
+        long dueSat = carried.budgetSat();
+        long usualSat = blocksLeft < RELAXED_BLOCKS ? dueSat + Math.min(balanceSat, patientSat)
+                : Math.min(dueSat + balanceSat, patientSat);
+        long lastSat = new LastChance(state, context).commitmentSat(weight + CHILD_WEIGHT, balanceSat);
+        long budgetSat = Math.max(Math.max(usualSat, lastSat),
                 chain.haste().map(haste -> haste.budgetSat() - haste.budgetSat() / SPARE_SHARE).orElse(0L));
         long highest = Math.min(budgetSat * 1000 / weight, FeePolicy.HIGHEST_PER_KW);
         int waited = waited(waiting, commitments, chain, context);
-        Deadlines deadlines = deadlines(commitments, context.blockHeight() + 1);
+        Deadlines deadlines = carried.deadlines();
         long firstPerKw = FeePolicy.feeratePerKw(blocksLeft, context.feerateWithin(), highest);
         long refusedPerKw = state.claims().stream().mapToLong(PublishedClaim::feeratePerKw)
                 .reduce(Math.max(firstPerKw, ownPerKw(waiting.feeSat(), weight)), Math::max);
@@ -272,7 +266,7 @@ final class AnchorPlan {
      */
     private static long promisedSat(Waiting waiting, OnChain state, Hearsay chain, Context context) {
         Commitments commitments = state.funded().commitments();
-        int blocksLeft = blocksLeft(commitments, context.blockHeight() + 1);
+        int blocksLeft = CarriedHtlcs.of(state, context).blocksLeft();
         boolean maySpare = chain.haste().isEmpty()
                 && state.transaction().filter(waiting.transaction()::equals).isPresent();
         int parts = Math.clamp(blocksLeft - (FeePolicy.PATIENCE + 1 - PROMISE_PARTS), 0, PROMISE_PARTS);
@@ -313,63 +307,5 @@ final class AnchorPlan {
         return chain.spend().filter(seen -> seen.transaction().equals(waiting.transaction())
                         || peers(commitments, seen.transaction()).filter(his -> !his.isRefused(chain)).isEmpty())
                 .map(seen -> context.blocksWaited(Math.max(seen.height(), chain.closing().orElse(0)))).orElse(0);
-    }
-
-    /**
-     * When the first HTLC can be taken by the peer, or must be taken by us before it is due upstream. Also one that
-     * the waiting commitment lacks: until that is in a block the peer can publish another, which it has not revoked.
-     * Not the peer's dust: no block saves that, and since nobody closes for it he chooses how few blocks are left.
-     */
-    static Optional<Integer> deadline(Commitments commitments) {
-        return carried(commitments).map(AnchorPlan::deadline).min(Integer::compare);
-    }
-
-    private static Stream<Htlc> carried(Commitments commitments) {
-        return Stream.concat(commitments.offered().htlcs().stream(), commitments.received().htlcs().stream()
-                .filter(htlc -> htlc.preimage().isPresent() && UnilateralClose.mayHaveOutput(htlc, commitments)));
-    }
-
-    private static int deadline(Htlc htlc) {
-        return (int) htlc.cltvExpiry() + (htlc instanceof Htlc.Offered ? FeePolicy.SECURITY_DELAY : 0);
-    }
-
-    /** With one for the balance, which can always wait. */
-    private static Deadlines deadlines(Commitments commitments, int nextHeight) {
-        return new Deadlines(Stream.concat(Stream.of(new Deadlines.Due(RELAXED_BLOCKS, 0, true)),
-                carried(commitments).map(htlc -> new Deadlines.Due(
-                        Math.clamp(deadline(htlc) - nextHeight, 0, RELAXED_BLOCKS),
-                        atStakeMsat(htlc) / 1000, htlc instanceof Htlc.Offered))).toList());
-    }
-
-    static int blocksLeft(Commitments commitments, int nextHeight) {
-        return deadline(commitments).map(due -> Math.clamp(due - nextHeight, 0, RELAXED_BLOCKS)).orElse(RELAXED_BLOCKS);
-    }
-
-    /**
-     * Nothing hangs on an HTLC of ours that the peer has fulfilled. If it took all we had, his commitment without it
-     * may lack our anchor: he could pin that at no risk, and have the wallet spent on outbidding it. Nor may the haste
-     * for a forward cost more than was paid on: its sender can show the preimage of a crumb when his HTLC has expired,
-     * and take that back whatever the commitment pays.
-     */
-    private static long atStakeMsat(Htlc htlc) {
-        return switch (htlc) {
-            case Htlc.Offered offered -> OfferedOutcomes.isFulfilled(offered) ? 0 : offered.amountMsat();
-            case Htlc.Received received when received.preimage().isEmpty() -> 0;
-            case Htlc.Received received -> received.assignment().orElse(null) instanceof Assignment.ToChannel to
-                    ? Math.min(received.amountMsat(), 2 * to.amountOutMsat()) : received.amountMsat();
-        };
-    }
-
-    /** What we can claim beyond what is at stake: it is worth what the next block costs, as our balance is. */
-    private static long overpaidSat(Commitments commitments) {
-        return commitments.received().htlcs().stream().filter(htlc -> htlc.preimage().isPresent())
-                .mapToLong(htlc -> htlc.amountMsat() - atStakeMsat(htlc)).sum() / 1000;
-    }
-
-    private static long htlcBudgetSat(Commitments commitments) {
-        long msat = Stream.<Htlc>concat(commitments.offered().htlcs().stream(), commitments.received().htlcs().stream())
-                .mapToLong(htlc -> atStakeMsat(htlc) / 2).sum();
-        // Whoever opens and ends small channels would have all coins of the wallet pay for them.
-        return msat == 0 ? 0 : Math.max(LEAST_BUDGET_SAT, msat / 1000);
     }
 }

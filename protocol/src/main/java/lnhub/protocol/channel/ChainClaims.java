@@ -208,14 +208,24 @@ final class ChainClaims {
      * still owed: that waits in it, and is raised only with what all of them may cost. Nobody pays for one that
      * upstream could not wait for.
      */
-    List<Claim> open(Rivals rivals, int nextHeight) {
+    List<Claim> open(Rivals rivals, Context context) {
+        int nextHeight = context.blockHeight() + 1;
+        LastChance last = new LastChance(state, context);
         Set<Bytes32> ours = OfferedOutcomes.open(state).stream()
                 .flatMap(htlc -> offered.getOrDefault(htlc.id(), List.of()).stream()).map(rivals.txids()::get)
                 .filter(Objects::nonNull).collect(Collectors.toSet());
         return open().stream().map(claim -> claim.kind() == Claim.Kind.HTLC_TIMEOUT
                 && rivals.hasAny(List.of(claim.outPoint())) && !ours.contains(rivals.txids().get(claim.outPoint()))
                 && !state.failed().contains(htlcs.get(claim.outPoint()).htlc().id())
-                || isLateGift(claim, nextHeight) ? claim.withoutDeadline() : claim).toList();
+                || isLateGift(claim, nextHeight) ? claim.withoutDeadline() : urgent(claim, last)).toList();
+    }
+
+    private Claim urgent(Claim claim, LastChance last) {
+        Commitments commitments = state.funded().commitments();
+        return Optional.ofNullable(htlcs.get(claim.outPoint()))
+                .<Htlc>flatMap(output -> output.offeredByUs() ? commitments.offered().get(output.htlc().id())
+                        : commitments.received().get(output.htlc().id()))
+                .map(htlc -> claim.with(last.urgency(claim, htlc))).orElse(claim);
     }
 
     /**

@@ -280,7 +280,7 @@ final class Enforcement {
         draft.link(draft.link().with(draft.link().chain().comparing(state.claims(), context)));
         ClaimPlan plan = new ClaimPlan(state, draft, context, reserved);
         Optional<List<Claim>> open = ChainClaims.of(state, context.signer())
-                .map(claims -> claims.open(draft.link().chain().rivals(), context.blockHeight() + 1));
+                .map(claims -> claims.open(draft.link().chain().rivals(), context));
         if (context.walletScript().isEmpty() && open.filter(List::isEmpty).isEmpty()) {
             draft.effect(new Effect.FindWallet());
         }

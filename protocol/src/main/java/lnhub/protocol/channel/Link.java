@@ -242,6 +242,8 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
                     at(Math.min(chainHeight().getAsInt(), undone.fromHeight() - 1));
             case Command.FundingUnconfirmed gone -> unfunded(true);
             case Command.FundingDeep deep -> unfunded(false);
+            // The last words of a connection have been heard by now.
+            case Command.PayDebts look when !isUp() -> with(acks.overANewConnection());
             default -> this;
         };
     }

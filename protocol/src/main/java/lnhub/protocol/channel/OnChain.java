@@ -158,7 +158,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
      */
     private Optional<String> overdue(int height, Link link, Context context) {
         boolean mayCome = link.chain().spend().filter(seen -> height - seen.height() < FeePolicy.PATIENCE).isPresent()
-                && AnchorPlan.blocksLeft(funded.commitments(), height + 1) > 2 * FeePolicy.PATIENCE;
+                && CarriedHtlcs.of(this, height, context.cltvExpiryDelta()).blocksLeft() > 2 * FeePolicy.PATIENCE;
         boolean isGone = facts.spend().isEmpty() && !mayCome && !lost && funded.commitments().hasHtlcs();
         return isGone && !isOurs(context) ? UnilateralClose.overdue(funded, link, context, height) : Optional.empty();
     }

@@ -33,9 +33,11 @@ public record PendingClaim(OutPoint outPoint, long amountSat, int fromHeight, Op
      * The funding output of a channel that is closed by force, while no block has a commitment: our balance and HTLCs
      * hang on it. Nothing counts as published while one that is due pays too little, and has no child that pays for it.
      *
+     * @param cltvExpiryDelta that the channel asks of forwards
      * @param feerateWithin what confirms within so many blocks
      */
-    public static Optional<PendingClaim> ofCommitment(OnChain state, int height, IntUnaryOperator feerateWithin) {
+    public static Optional<PendingClaim> ofCommitment(OnChain state, int height, int cltvExpiryDelta,
+            IntUnaryOperator feerateWithin) {
         if (state.facts().spend().isPresent() || state.transaction().isEmpty() || state.lost()) {
             return Optional.empty();
         }
@@ -43,14 +45,15 @@ public record PendingClaim(OutPoint outPoint, long amountSat, int fromHeight, Op
         Balances balances = Balances.of(state);
         OutPoint funding = commitments.params().funding();
         Bytes raw = state.transaction().orElseThrow();
-        int blocksLeft = AnchorPlan.blocksLeft(commitments, height + 1);
+        CarriedHtlcs carried = CarriedHtlcs.of(state, height, cltvExpiryDelta);
+        int blocksLeft = carried.blocksLeft();
         boolean lacksChild = commitments.params().format().hasAnchors() && blocksLeft < AnchorPlan.RELAXED_BLOCKS
                 && balances.feeratePerKw() < feerateWithin.applyAsInt(Math.max(1, blocksLeft));
         Optional<PublishedClaim> published = state.claims().stream().findFirst().or(() -> lacksChild ? Optional.empty()
                 : Optional.of(new PublishedClaim(ChainTransaction.parse(raw).txid(), raw, List.of(funding), List.of(),
                         balances.commitFeeSat(), balances.feeratePerKw(), 0)));
         long msat = balances.localMsat() + balances.htlcs().stream().mapToLong(Balances.InFlight::amountMsat).sum();
-        return Optional.of(new PendingClaim(funding, msat / 1000, 0, AnchorPlan.deadline(commitments), published));
+        return Optional.of(new PendingClaim(funding, msat / 1000, 0, carried.deadline(), published));
     }
 
     static PendingClaim of(Claim claim, OnChain state) {

@@ -64,8 +64,8 @@ final class UnilateralClose {
         if (open && TemporaryErrors.contain(text, link.phase() == Link.Phase.RESUMED)) {
             return peerInTrouble(state, refusing, text);
         }
-        // Who has lost its data may say so only once, and gets its money only from us.
-        if (!Reestablish.wasBehind(link) && isTooEarly(state, refusing, context, text)) {
+        // Who has lost its data may say so only once, right after its numbers, and gets its money only from us.
+        if (!Reestablish.wasJustBehind(link) && isTooEarly(state, refusing, context, text)) {
             return leaveAlone(state, refusing.with(refusing.patience().rebuffed(context.nowMs())));
         }
         return state instanceof AwaitingReady waiting && isNothingToLose(waiting.funded())

@@ -21,7 +21,8 @@ import lnhub.protocol.units.Bytes;
  * @param secondStage present for HTLC-timeout and HTLC-success transactions of our commitment
  */
 public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCode, int sequence, long lockTime,
-        long fromHeight, long deadline, SigningKey key, InputWitness witness, Optional<SecondStage> secondStage) {
+        long fromHeight, long deadline, SigningKey key, InputWitness witness, Optional<SecondStage> secondStage,
+        Urgency urgency) {
     /** Nobody else can ever take the output. */
     public static final long NO_DEADLINE = Long.MAX_VALUE;
     /** No relative lock, nLockTime in force, replaceable (BIP 125). */
@@ -66,6 +67,22 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
         }
     }
 
+    /**
+     * What follows from the world around an HTLC, not from its output.
+     *
+     * @param raceBlocks that it may take where it is a race from the beginning, see {@link FeePolicy#raceBlocks}
+     * @param beyondHalfSat that it may cost more than half of its amount, since it is lost otherwise
+     */
+    public record Urgency(int raceBlocks, long beyondHalfSat) {
+        public static final Urgency USUAL = new Urgency(FeePolicy.SECURITY_DELAY, 0);
+    }
+
+    public Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCode, int sequence, long lockTime,
+            long fromHeight, long deadline, SigningKey key, InputWitness witness, Optional<SecondStage> secondStage) {
+        this(kind, outPoint, amountSat, scriptCode, sequence, lockTime, fromHeight, deadline, key, witness, secondStage,
+                Urgency.USUAL);
+    }
+
     public Claim {
         if (amountSat < 0 || lockTime < 0 || fromHeight < 0 || deadline < 0) {
             throw new IllegalArgumentException("a claim of " + amountSat + " sat from height " + fromHeight
@@ -91,6 +108,11 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
     public Claim withoutDeadline() {
         return new Claim(kind, outPoint, amountSat, scriptCode, sequence, lockTime, fromHeight, NO_DEADLINE, key,
                 witness, secondStage);
+    }
+
+    public Claim with(Urgency other) {
+        return new Claim(kind, outPoint, amountSat, scriptCode, sequence, lockTime, fromHeight, deadline, key, witness,
+                secondStage, other);
     }
 
     /** Whether a block of this height may contain the claim. */

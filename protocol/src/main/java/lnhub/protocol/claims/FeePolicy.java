@@ -21,10 +21,18 @@ public final class FeePolicy {
     private static final long PATIENT_SHARE = 10;
     /** A claim that has waited for so many blocks pays more, without a deadline up to {@link #highestPerKw}. */
     public static final int PATIENCE = 6;
-    /** Blocks after its expiry by which an HTLC of ours is to be back: some fewer than a safe cltv_expiry_delta. */
-    private static final int BACK_WITHIN = 54;
+    /** The commitment, the claim, and as much again for an outage or estimates that are wrong. */
+    private static final int RACES = 3;
 
     private FeePolicy() {
+    }
+
+    /**
+     * Blocks that each transaction may take which brings an expired HTLC of ours back, so that it is in a block some
+     * time before the HTLC upstream expires (BOLT 2, "cltv_expiry_delta Selection").
+     */
+    public static int raceBlocks(int cltvExpiryDelta) {
+        return Math.clamp((cltvExpiryDelta - PATIENCE) / RACES, PATIENCE, SECURITY_DELAY);
     }
 
     /** Blocks until claims taken together must be confirmed; {@link #RELAXED_TARGET} without a deadline, 0 at it. */
@@ -41,7 +49,7 @@ public final class FeePolicy {
      * cheater's transaction may be in the block of his commitment, and then takes part from the start.
      */
     private static long deadline(Claim claim) {
-        return isRace(claim) ? claim.fromHeight() + SECURITY_DELAY : claim.deadline();
+        return isRace(claim) ? claim.fromHeight() + claim.urgency().raceBlocks() : claim.deadline();
     }
 
     /**
@@ -52,8 +60,9 @@ public final class FeePolicy {
      * @param blocksLeft until the deadline that was chosen for its race: the time upstream runs out with them
      */
     public static int upstreamWithin(Claim claim, int blocksLeft) {
+        long backBy = claim.lockTime() + (long) RACES * claim.urgency().raceBlocks();
         return claim.lockTime() > 0 && isRace(claim)
-                ? (int) Math.max(1, claim.lockTime() + BACK_WITHIN - (deadline(claim) - blocksLeft)) : RELAXED_TARGET;
+                ? (int) Math.max(1, backBy - (deadline(claim) - blocksLeft)) : RELAXED_TARGET;
     }
 
     static boolean isRace(Claim claim) {
@@ -132,10 +141,11 @@ public final class FeePolicy {
         return Math.min((long) (feeratePerKw * Math.pow((double) highest / feeratePerKw, share)), highest);
     }
 
-    /** The most that claims may pay in fees: all of it where otherwise a cheater gets it, else half. */
+    /** The most that claims may pay in fees: all of it where otherwise a cheater gets it, else half, as a rule. */
     public static long budgetSat(List<Claim> claims) {
         long sum = claims.stream().mapToLong(Claim::amountSat).sum();
-        return claims.stream().allMatch(FeePolicy::isPenalty) ? sum : sum / 2;
+        return claims.stream().allMatch(FeePolicy::isPenalty) ? sum
+                : sum / 2 + claims.stream().mapToLong(claim -> claim.urgency().beyondHalfSat()).sum();
     }
 
     /**

@@ -77,7 +77,6 @@ class ErrorAfterARestartTest {
     }
 
     /** The error is a late one of another connection, or the word that a new one has begun was lost. */
-    @Tag("found")
     @Test
     void numbersThatHadStalledDoNotVouchForItHoursAfterTheirConnectionHasEnded() {
         End behind = afterStalledNumbersAndTheEndOfTheirConnection();

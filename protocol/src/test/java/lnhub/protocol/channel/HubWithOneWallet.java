@@ -20,6 +20,8 @@ final class HubWithOneWallet {
     final TestNode hub = new TestNode(100);
     /** While true the wallet keeps coins, and its answer is lost. */
     boolean deafToWallet;
+    /** Whether its estimates follow what blocks have asked for, as with a bitcoind. */
+    boolean readsBlocks;
     private final List<Pair> pairs = new ArrayList<>();
 
     void earn(int coins, long coinSat) {
@@ -115,6 +117,9 @@ final class HubWithOneWallet {
         while (chain.ledger.height() < height) {
             List<Bytes> mined = chain.ledger.mine();
             hub.height = chain.ledger.height();
+            if (readsBlocks) {
+                hub.blocksAsked.addFirst((int) chain.ledger.fullBelowPerKw);
+            }
             chain.book.mined(hub.height, mined);
             for (Pair pair : pairs) {
                 chain.mined(pair.bob.ref, hub.height, mined);

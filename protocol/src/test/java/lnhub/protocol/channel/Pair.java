@@ -27,6 +27,8 @@ import lnhub.protocol.wire.Message;
 final class Pair {
     static final long CAPACITY_SAT = 1_000_000;
     static final Bytes FUNDING_TX = Bytes.wrap("funding transaction".getBytes());
+    /** The number of the channel by which forwards have come. */
+    private static final int UPSTREAM = 99;
 
     End alice;
     End bob;
@@ -200,6 +202,15 @@ final class Pair {
         TestNode to = peerOf(from).node;
         Bytes onion = Onions.build(payment, List.of(Onions.last(to, amountMsat, cltvExpiry, payment))).onion();
         return offer(from, payment, amountMsat, cltvExpiry, onion);
+    }
+
+    /** The same for an HTLC that has come by another channel. */
+    Decision forward(End from, long payment, long amountMsat, long cltvExpiry) {
+        TestNode to = peerOf(from).node;
+        Bytes onion = Onions.build(payment, List.of(Onions.last(to, amountMsat, cltvExpiry, payment))).onion();
+        payments.put(Onions.hash(payment), payment);
+        return from.tell(new Command.OfferHtlc(new Offer(new Origin.Forwarded(from.node.ref(UPSTREAM), attempts++), 0,
+                amountMsat, Onions.hash(payment), cltvExpiry, onion)));
     }
 
     /** {@code from} pays until nothing goes any more. */

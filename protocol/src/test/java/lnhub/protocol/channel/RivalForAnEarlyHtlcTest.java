@@ -130,6 +130,8 @@ class RivalForAnEarlyHtlcTest {
     void theyDoNotInheritTheHasteOfThoseThatAreLost(int untouched) {
         close(id -> id < HTLCS / 2 ? 0 : LATER);
         hub.end.node.soonPerKw = SPIKE_PER_KW;
+        // More than they are worth.
+        ledger.fullBelowPerKw = 2 * SPIKE_PER_KW;
         chained.mine(EXPIRY - ledger.height());
         List<OutPoint> early = expired().stream().skip(untouched).toList();
         Bytes rival = pin(early);

@@ -6,11 +6,9 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Numbers that have stalled are older still than what a standby has, and the next connection brings only an error. */
-@Tag("found")
 class StalledNumbersOlderThanAStandbyTest {
     private final Pair pair = Pair.open();
 

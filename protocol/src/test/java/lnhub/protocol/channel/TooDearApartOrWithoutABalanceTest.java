@@ -6,7 +6,6 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,7 +28,6 @@ class TooDearApartOrWithoutABalanceTest {
     }
 
     /** Commitment and claim cost 388,000 sat together. */
-    @Tag("found")
     @ParameterizedTest
     @CsvSource({"490000, 0", "400000, 1000000"})
     void andSoDoesAnHtlcThatIsWorthMoreThanAllFees(long htlcSat, long balanceSat) {
@@ -42,7 +40,6 @@ class TooDearApartOrWithoutABalanceTest {
         assertTakenBack(peersCommitment, htlcs, htlcSat, 0);
     }
 
-    @Tag("found")
     @ParameterizedTest
     @CsvSource({"false, 20, 180000", "false, 16, 270000", "true, 20, 130000"})
     void andSoAreThoseThatExpireABlockApart(boolean peersCommitment, int htlcs, long htlcSat) {
@@ -68,7 +65,7 @@ class TooDearApartOrWithoutABalanceTest {
         ChainEnd hub = chained.alice;
         chained.pair.hold = true;
         for (int id = 0; id < htlcs; id++) {
-            chained.pair.pay(hub.end, id + 1, htlcSat * 1000, EXPIRY + id * blocksApart);
+            chained.pair.forward(hub.end, id + 1, htlcSat * 1000, EXPIRY + id * blocksApart);
         }
         chained.pair.exchange();
         chained.pair.disconnect();
@@ -86,6 +83,7 @@ class TooDearApartOrWithoutABalanceTest {
 
     private void spike(ChainEnd hub) {
         hub.end.node.feeratePerKw = SPIKE_PER_KW;
+        hub.end.node.claimSat = 20_000_000;
         ledger.fullBelowPerKw = SPIKE_PER_KW * 19L / 20;
     }
 

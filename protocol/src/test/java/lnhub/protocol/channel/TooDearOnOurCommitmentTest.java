@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,7 +22,6 @@ class TooDearOnOurCommitmentTest {
         assertClaimed(htlcs, htlcSat);
     }
 
-    @Tag("found")
     @ParameterizedTest
     @CsvSource({"1, 200000", "1, 280000", "20, 150000", "20, 170000"})
     void andSoIsWhatWouldBeOnThePeersCommitment(int htlcs, long htlcSat) {
@@ -38,6 +36,7 @@ class TooDearOnOurCommitmentTest {
         chained.payAndPart(htlcs, htlcSat * 1000, EXPIRY);
         chained.alice.mute = true;
         hub.end.node.feeratePerKw = SPIKE_PER_KW;
+        hub.end.node.claimSat = 10_000_000;
         ledger.fullBelowPerKw = SPIKE_PER_KW * 19L / 20;
         for (int id = 0; id < htlcs; id++) {
             hub.tell(new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty()));

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Channels close in one block, each with an HTLC that is due. The wallet has a coin for each, and enough for all fees.
  * Blocks ask for half as much again as the estimate. Where nearly all of it is in one coin, they take turns with that
- * and its change, and each finds out anew that the estimate is too low.
+ * and its change, and there is no time for each to find out anew that the estimate is too low: the blocks say so.
  */
 class UnevenCoinsForManyChannelsTest {
     private static final int EXPIRY = TestNode.HEIGHT + 19;
@@ -20,18 +19,20 @@ class UnevenCoinsForManyChannelsTest {
     @ParameterizedTest
     @CsvSource({"14, 12500, 100000", "20, 12500, 100000", "20, 25000, 200000"})
     void coinsOfOneSizeSaveAll(int channels, int perKw, long meanSat) {
-        assertAllAreClaimed(channels, perKw, meanSat, meanSat);
+        assertAllAreClaimed(channels, perKw, meanSat, meanSat, false);
+        assertAllAreClaimed(channels, perKw, meanSat, meanSat, true);
     }
 
-    @Tag("found")
     @ParameterizedTest
     @CsvSource({"14, 12500, 100000, 10000", "20, 12500, 100000, 10000", "20, 25000, 200000, 20000"})
     void soDoesTheSameSumInOneLargeCoinAndSmallOnes(int channels, int perKw, long meanSat, long smallSat) {
-        assertAllAreClaimed(channels, perKw, meanSat, smallSat);
+        assertAllAreClaimed(channels, perKw, meanSat, smallSat, true);
     }
 
-    private static void assertAllAreClaimed(int channels, int perKw, long meanSat, long smallSat) {
+    private static void assertAllAreClaimed(int channels, int perKw, long meanSat, long smallSat,
+            boolean readsBlocks) {
         HubWithOneWallet hub = new HubWithOneWallet();
+        hub.readsBlocks = readsBlocks;
         hub.earn(channels - 1, smallSat);
         hub.earn(1, channels * meanSat - (channels - 1) * smallSat);
         hub.blocksAsk(perKw);

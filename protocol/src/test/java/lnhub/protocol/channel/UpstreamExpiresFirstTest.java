@@ -8,14 +8,12 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The hub, Alice, has paid an HTLC on, and the peer is silent. Her commitment is given 18 blocks after the expiry and
- * her claim 18 more, whenever the HTLC upstream expires.
- * The peer shows the preimage once upstream has been failed.
+ * The hub, Alice, has paid an HTLC on, and the peer is silent. Her commitment and her claim share the blocks until
+ * the HTLC upstream expires. The peer shows the preimage once that has been failed.
  */
 class UpstreamExpiresFirstTest {
     private static final int EXPIRY = TestNode.HEIGHT + 30;
@@ -60,7 +58,6 @@ class UpstreamExpiresFirstTest {
         assertThat(lostSat(USUAL_DELTA, 0, htlcSat)).isZero();
     }
 
-    @Tag("found")
     @ParameterizedTest
     @CsvSource("400000, 25000, 125000")
     void andSoDoesTheLeast(long htlcSat, int estimatePerKw, int askedPerKw) {
@@ -76,6 +73,7 @@ class UpstreamExpiresFirstTest {
 
     /** @param late blocks after the expiry at which she is back, if she is away */
     private long lostSat(int delta, int late, long htlcSat) {
+        hub.end.node.cltvExpiryDelta = delta;
         chained.payAndPart(1, htlcSat * 1000, EXPIRY);
         Origin origin = hub.end.commitments().offered().get(0).orElseThrow().origin();
         peer.mute = true;
