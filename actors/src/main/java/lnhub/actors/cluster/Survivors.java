@@ -50,7 +50,7 @@ public final class Survivors extends DowningProvider {
 
     private static final Logger LOG = LoggerFactory.getLogger(Survivors.class);
     private static final Duration LOOK = Duration.ofMillis(500);
-    /** Nothing has changed for so long. */
+    /** Nothing has changed for so long; not waited for where all that are missed have died, see {@link Deaths}. */
     private static final Duration STABLE = Duration.ofSeconds(2);
     /** The smaller side lets the larger one ask first. */
     private static final Duration SMALLER = Duration.ofSeconds(4);
@@ -85,6 +85,10 @@ public final class Survivors extends DowningProvider {
     private record Answer(Set<Address> lost, boolean mayGoOn) {
     }
 
+    /** @param members who have all died; none where that is not known of each */
+    private record Dead(Set<Address> members) {
+    }
+
     private static final class Decider extends AbstractBehavior<Object> {
         private final Cluster cluster;
         private final Executor executor;
@@ -94,6 +98,7 @@ public final class Survivors extends DowningProvider {
         private long sinceNanos;
         private volatile long lookedNanos = System.nanoTime();
         private boolean asked;
+        private boolean probed;
         private OptionalLong unansweredSince = OptionalLong.empty();
         /** When it last reached another one, or was alone because there was none. */
         private long reachedNanos = System.nanoTime();
@@ -111,6 +116,7 @@ public final class Survivors extends DowningProvider {
             return newReceiveBuilder()
                     .onMessageEquals(Look.NOW, this::look)
                     .onMessage(Answer.class, this::answered)
+                    .onMessage(Dead.class, this::died)
                     .onMessage(ThisActorSystemQuarantinedEvent.class, this::shunned)
                     .onMessage(Throwable.class, this::unanswered)
                     .build();
@@ -136,9 +142,43 @@ public final class Survivors extends DowningProvider {
             Duration patience = isSmaller(members()) ? SMALLER : STABLE;
             if (lost.isEmpty()) {
                 unansweredSince = OptionalLong.empty();
-            } else if (!asked && mayAsk() && System.nanoTime() - sinceNanos >= patience.toNanos()) {
+            } else if (System.nanoTime() - sinceNanos >= patience.toNanos()) {
+                decide();
+            } else if (!probed && !asked && !wasAway) {
+                probe();
+            }
+            return this;
+        }
+
+        private void decide() {
+            if (!asked && mayAsk()) {
                 asked = true;
                 getContext().pipeToSelf(ask(), (answer, failed) -> failed == null ? answer : failed);
+            }
+        }
+
+        /** Patience is for those who may come back, or ask first. On a thread of its own: asking must not wait. */
+        private void probe() {
+            Set<Address> missed = lost;
+            probed = true;
+            getContext().pipeToSelf(CompletableFuture.supplyAsync(() -> {
+                try {
+                    return Deaths.haveAllDied(missed, cluster.system().settings().config());
+                } catch (SQLException failed) {
+                    throw new CompletionException(failed);
+                }
+            }, Thread::startVirtualThread), (died, failed) -> {
+                if (failed != null) {
+                    LOG.debug("the database does not say whether {} have died: {}", missed, failed.getMessage());
+                }
+                return new Dead(failed == null && died ? missed : Set.of());
+            });
+        }
+
+        private Behavior<Object> died(Dead dead) {
+            probed = false;
+            if (!lost.isEmpty() && dead.members().equals(lost)) {
+                decide();
             }
             return this;
         }
