@@ -59,8 +59,8 @@ class RestoredUnderRunningNodeIT {
 
     /** Just after the node has looked at the epoch. */
     private static void restore(EmbeddedPostgres postgres, long lastRow) {
-        long epoch = execute(postgres, "SELECT epoch FROM hub_epoch");
-        Await.until("the next epoch", () -> execute(postgres, "SELECT epoch FROM hub_epoch") > epoch);
+        long epoch = execute(postgres, "SELECT MAX(epoch) FROM hub_epoch");
+        Await.until("the next epoch", () -> execute(postgres, "SELECT MAX(epoch) FROM hub_epoch") > epoch);
         execute(postgres, "DELETE FROM event_journal WHERE ordering > " + lastRow + "; UPDATE hub_epoch SET epoch = 1");
     }
 

@@ -1,9 +1,13 @@
 package lnhub.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -12,10 +16,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
+import lnhub.node.sandbox.processes.LoadBalancer;
 import lnhub.node.sandbox.processes.LocalPostgres;
 import lnhub.persistence.journal.JournalConfig;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +30,6 @@ class SeveralServersInTheUrlTest {
     private Path folder;
 
     /** Its machine has started again, and with it PostgreSQL: nobody has made that a standby yet. */
-    @Tag("found")
     @Test
     void anOldPrimaryThatComesBackByItselfIsNotTaken() throws Exception {
         try (LocalPostgres postgres = new LocalPostgres(folder)) {
@@ -35,9 +39,62 @@ class SeveralServersInTheUrlTest {
             postgres.crash();
             promote(promoted);
             postgres.startAgain();
-            String url = "jdbc:postgresql://127.0.0.1:" + old + ",127.0.0.1:" + promoted + "/postgres";
-            assertThat(portBehind(url)).as("the server taken; the old one has %d", old).isEqualTo(promoted);
+            assertThat(portBehind(url(old, promoted))).as("the server taken; the old one has %d", old)
+                    .isEqualTo(promoted);
         }
+    }
+
+    /** It takes connections and says nothing, as a machine does that is frozen. The pool waits five seconds. */
+    @Test
+    void aSilentServerDoesNotKeepThePoolFromTheNext() throws Exception {
+        try (LocalPostgres _ = new LocalPostgres(folder);
+                ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                HikariDataSource tables = open(url(silent.getLocalPort(), port("postgres")) + "?hostRecheckSeconds=0",
+                        "postgres")) {
+            tables.evictConnection(tables.getConnection());
+            assertThat(portBehind(tables)).isEqualTo(port("postgres"));
+        }
+    }
+
+    /** Somebody tries out a standby. Connections to both would write one half of the events here and one there. */
+    @Test
+    void aProcessStaysWithAPrimaryThatHasRunAllTheWhile() throws Exception {
+        try (LocalPostgres postgres = new LocalPostgres(folder)) {
+            postgres.addStandby();
+            String url = url(port("standby-"), port("postgres"));
+            assertThat(portBehind(url)).isEqualTo(port("postgres"));
+            promote(port("standby-"));
+            assertThat(portBehind(url)).isEqualTo(port("postgres"));
+        }
+    }
+
+    @Test
+    void itFollowsAFailoverAndDoesNotGoBackWhileTheNewPrimaryIsAway() throws Exception {
+        try (LocalPostgres postgres = new LocalPostgres(folder); LoadBalancer way = new LoadBalancer()) {
+            postgres.addStandby();
+            int promoted = port("standby-");
+            way.behind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), promoted)));
+            String url = url(port("postgres"), way.address().getPort());
+            assertThat(portBehind(url)).isEqualTo(port("postgres"));
+            postgres.crash();
+            promote(promoted);
+            postgres.startAgain();
+            assertThat(portBehind(url)).isEqualTo(promoted);
+
+            way.behind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1)));
+            assertThatThrownBy(() -> portBehind(url)).hasMessageContaining("was replaced");
+        }
+    }
+
+    @Test
+    void aRefusalIsToldThoughAnotherServerIsAway() throws Exception {
+        try (LocalPostgres _ = new LocalPostgres(folder)) {
+            assertThatThrownBy(() -> open(url(1, port("postgres")), "nobody")).hasMessageContaining("nobody");
+        }
+    }
+
+    private static String url(int first, int second) {
+        return "jdbc:postgresql://127.0.0.1:" + first + ",127.0.0.1:" + second + "/postgres";
     }
 
     /** Not by {@link LocalPostgres}, which would forget how to start the old one. */
@@ -56,10 +113,18 @@ class SeveralServersInTheUrlTest {
         }
     }
 
+    private static HikariDataSource open(String url, String user) throws InterruptedException {
+        return DatabaseStartup.open(JournalConfig.postgres(url, user, "postgres").resolve(), 1, Duration.ZERO);
+    }
+
     private static int portBehind(String url) throws SQLException, InterruptedException {
-        try (HikariDataSource tables = DatabaseStartup.open(
-                JournalConfig.postgres(url, "postgres", "postgres").resolve(), 1, Duration.ZERO);
-                Connection connection = tables.getConnection();
+        try (HikariDataSource tables = open(url, "postgres")) {
+            return portBehind(tables);
+        }
+    }
+
+    private static int portBehind(HikariDataSource tables) throws SQLException {
+        try (Connection connection = tables.getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT inet_server_port()")) {
             row.next();

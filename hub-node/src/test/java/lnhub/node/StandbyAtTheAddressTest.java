@@ -63,7 +63,7 @@ class StandbyAtTheAddressTest {
 
     private static boolean writes(HikariDataSource tables) {
         try {
-            return Epoch.advance(tables, 0).isPresent();
+            return Epoch.advance(tables, new Epoch.Seen(0), 7).isPresent();
         } catch (SQLException refused) {
             return false;
         }
@@ -91,7 +91,7 @@ class StandbyAtTheAddressTest {
     @Test
     void ofTheServersInTheUrlThePrimaryIsTaken() throws Exception {
         try (HikariDataSource tables = open(standby, primary)) {
-            assertThat(Epoch.advance(tables, 0)).isPresent();
+            assertThat(Epoch.advance(tables, new Epoch.Seen(0), 7)).isPresent();
         }
     }
 }

@@ -133,12 +133,16 @@ final class MemberSyncs {
 
     void received(MemberMessage.Accepted m) {
         Member member = all.get(m.from());
-        if (member == null || member.merging || !member.isFollowed() || m.sequence() != member.next
-                || isTooEarly(m.gossip())) {
+        if (member == null || member.merging || !member.isFollowed() || m.sequence() != member.next) {
             return;
         }
+        boolean early = isTooEarly(m.gossip());
+        if (early) {
+            // The rest does not wait: what is left out here is found by comparing.
+            member.comparedMs = 0;
+        }
         member.merging = true;
-        merger.merge(m.gossip(), () -> {
+        merger.merge(m.gossip().withChannels(told -> !early || isKnown(told)), () -> {
             member.merging = false;
             member.next = m.next();
             if (all.containsValue(member)) {
@@ -165,11 +169,14 @@ final class MemberSyncs {
 
     /**
      * Whether it comes from one that has seen fewer blocks, and tells of a channel that we lack, perhaps since it
-     * has ended: then nothing is taken in, and it is asked again later.
+     * has ended: then that is not taken in, and it is asked again later.
      */
     private boolean isTooEarly(SharedGossip gossip) {
-        return gossip.height() < chain.blockHeight() && gossip.channels().stream().anyMatch(told -> digests.graph()
-                .channel(told.shortChannelId()).isEmpty());
+        return gossip.height() < chain.blockHeight() && !gossip.channels().stream().allMatch(this::isKnown);
+    }
+
+    private boolean isKnown(SharedGossip.Funded told) {
+        return digests.graph().channel(told.shortChannelId()).isPresent();
     }
 
     /** The chain is known: without it nothing can be taken in. */

@@ -172,6 +172,17 @@ final class OwnChannels {
                 say(channel, channel.again(services));
             }
         }
+        forgetUnspoken(now - GossipRules.STALE_SECONDS);
+    }
+
+    /** Whoever hosted it would have spoken again: it has ended, and the process that knew has died before it told. */
+    private void forgetUnspoken(long since) {
+        for (ShortChannelId id : unannounced.lastSaidBefore(since)) {
+            if (!channels.containsKey(id) && !early.containsKey(id) && graph.get().channel(id).isEmpty()) {
+                unannounced.remove(id);
+                services.graph().forget(id);
+            }
+        }
     }
 
     /** The other end, if this is an update of the other end of a channel of ours; which another member may host. */

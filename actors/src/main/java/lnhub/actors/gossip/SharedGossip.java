@@ -2,6 +2,7 @@ package lnhub.actors.gossip;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ShortChannelId;
@@ -24,6 +25,10 @@ public record SharedGossip(int height, List<Funded> channels, List<NodeAnnouncem
         nodes = List.copyOf(nodes);
         unannounced = List.copyOf(unannounced);
         closed = List.copyOf(closed);
+    }
+
+    SharedGossip withChannels(Predicate<Funded> wanted) {
+        return new SharedGossip(height, channels.stream().filter(wanted).toList(), nodes, unannounced, closed);
     }
 
     /**

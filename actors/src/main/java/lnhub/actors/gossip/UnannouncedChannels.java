@@ -1,5 +1,6 @@
 package lnhub.actors.gossip;
 
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,6 +40,12 @@ final class UnannouncedChannels {
 
     void remove(ShortChannelId shortChannelId) {
         channels.remove(shortChannelId);
+    }
+
+    /** By our own word: peers need not repeat theirs. */
+    List<ShortChannelId> lastSaidBefore(long timestamp) {
+        return channels.values().stream().filter(said -> said.ours().filter(ours -> ours.timestamp() < timestamp)
+                .isPresent()).map(SharedGossip.Unannounced::shortChannelId).toList();
     }
 
     /** From this one (inclusive) on, in order. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -68,12 +69,22 @@ record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Clock clock
     /** Listed before anybody is told of it. */
     private CompletionStage<NodeApi.Invoice> found(InvoiceAnswer answer, Clock asked) {
         return switch (answer) {
-            case InvoiceAnswer.Found found -> list.find(found.view()).thenApply(listed -> invoice(listed, asked));
+            case InvoiceAnswer.Found found -> certain(found.view(), asked).thenCompose(list::find)
+                    .thenApply(listed -> invoice(listed, asked));
             case InvoiceAnswer.AlreadyExists exists -> throw new NodeApi.Refused(
                     NodeApi.Refused.Code.ALREADY_EXISTS, "invoice with payment hash already exists");
-            case InvoiceAnswer.Refused refused -> throw refusal(state(refused.view(), asked));
+            case InvoiceAnswer.Refused refused -> certain(refused.view(), asked).thenApply(view -> {
+                throw refusal(state(view, asked));
+            });
             case InvoiceAnswer.Unknown unknown -> throw new NodeApi.Refused(NodeApi.Refused.Code.NOT_FOUND, NONE);
         };
+    }
+
+    /** Cancelled is final, and its host may have a slower clock: so it is recorded before anybody is told. */
+    private CompletionStage<InvoiceView> certain(InvoiceView view, Clock asked) {
+        return state(view, asked) == state(view.status()) ? CompletableFuture.completedStage(view)
+                : invoices.expire(view.invoice().paymentHash())
+                        .thenApply(answer -> answer instanceof InvoiceAnswer.Found found ? found.view() : view);
     }
 
     /**

@@ -28,6 +28,10 @@ public sealed interface InvoiceCommand {
         }
     }
 
+    /** Somebody is about to call it too old, by his own clock: unless it is paid, no other clock may let it be. */
+    record Expire(ActorRef<InvoiceAnswer> replyTo) implements InvoiceCommand {
+    }
+
     /** The operator wants no payment for this invoice any more. */
     record Cancel(ActorRef<InvoiceAnswer> replyTo) implements InvoiceCommand {
     }

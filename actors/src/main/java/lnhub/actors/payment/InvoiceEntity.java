@@ -25,6 +25,7 @@ import java.util.function.Function;
 import lnhub.actors.entity.Backlog;
 import lnhub.actors.payment.InvoiceCommand.Add;
 import lnhub.actors.payment.InvoiceCommand.Cancel;
+import lnhub.actors.payment.InvoiceCommand.Expire;
 import lnhub.actors.payment.InvoiceCommand.Look;
 import lnhub.actors.payment.InvoiceCommand.Lookup;
 import lnhub.actors.payment.InvoiceCommand.Next;
@@ -36,6 +37,7 @@ import lnhub.actors.payment.InvoiceEvent.HtlcHeld;
 import lnhub.actors.payment.InvoiceEvent.HtlcRefused;
 import lnhub.actors.payment.InvoiceEvent.InvoiceAdded;
 import lnhub.actors.payment.InvoiceEvent.InvoiceCanceled;
+import lnhub.actors.payment.InvoiceEvent.InvoiceExpired;
 import lnhub.actors.payment.InvoiceEvent.InvoiceSettled;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -123,6 +125,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         return backlog.handler(Effect().none(), (state, command) -> switch (command) {
             case Add add -> add(state, add);
             case Lookup lookup -> lookup(state, lookup);
+            case Expire expire -> expire(state, expire.replyTo());
             case Receive receive -> receive(state, receive);
             case Settle order -> settle(state, order);
             case Cancel order -> cancel(state, order);
@@ -144,15 +147,13 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
                 });
     }
 
+    /** If a former host has taken a payment, this write fails. */
+    private Effect<InvoiceEvent, InvoiceState> expire(InvoiceState state, ActorRef<InvoiceAnswer> asker) {
+        return state.invoice().isEmpty() || state.isClosed() ? lookup(state, new Lookup(asker))
+                : Effect().persist(new InvoiceExpired()).thenRun(after -> asker.tell(answer(after)));
+    }
+
     private Effect<InvoiceEvent, InvoiceState> lookup(InvoiceState state, Lookup lookup) {
-        boolean expiredSince = state.invoice()
-                .filter(invoice -> !invoice.isExpired(sinceMs) && invoice.isExpired(clock.millis())).isPresent();
-        if (expiredSince && state.status() == InvoiceStatus.OPEN && !sureOfOpen) {
-            // It is shown as cancelled, which is final. If a former host has taken a payment, this write fails.
-            sureOfOpen = true;
-            return Effect().persist(new InvoiceAdded(state.invoice().get()))
-                    .thenRun(same -> lookup.replyTo().tell(answer(same)));
-        }
         return Effect().none().thenRun(same -> {
             lookup.replyTo().tell(answer(state));
             boolean old = Math.abs(clock.millis() - sinceMs) >= READ_AGAIN_MS;

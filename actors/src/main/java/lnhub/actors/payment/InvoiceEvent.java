@@ -40,6 +40,10 @@ public sealed interface InvoiceEvent {
         }
     }
 
+    /** It was called too old, which is final, whatever the clock of its host says. */
+    record InvoiceExpired() implements InvoiceEvent {
+    }
+
     /** Nothing pays this invoice any more. In the same write is the refusal of every HTLC that has waited for it. */
     record InvoiceCanceled(long atMs) implements InvoiceEvent {
     }

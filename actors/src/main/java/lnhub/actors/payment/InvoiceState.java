@@ -10,6 +10,7 @@ import lnhub.actors.payment.InvoiceEvent.HtlcHeld;
 import lnhub.actors.payment.InvoiceEvent.HtlcRefused;
 import lnhub.actors.payment.InvoiceEvent.InvoiceAdded;
 import lnhub.actors.payment.InvoiceEvent.InvoiceCanceled;
+import lnhub.actors.payment.InvoiceEvent.InvoiceExpired;
 import lnhub.actors.payment.InvoiceEvent.InvoiceSettled;
 import lnhub.actors.payment.InvoiceEvent.PreimageGiven;
 import lnhub.protocol.units.Bytes;
@@ -23,11 +24,12 @@ import lnhub.protocol.units.Bytes32;
  * @param held what has paid a hold invoice, whatever became of it since
  * @param settled with what it was paid: one HTLC, or the parts of one payment
  * @param canceledMs when it was, in milliseconds since the epoch
+ * @param expired whether somebody was told that it is too old
  */
 record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> refused, List<HtlcHeld> held,
-        List<InvoiceSettled> settled, Optional<Long> canceledMs) {
+        List<InvoiceSettled> settled, Optional<Long> canceledMs, boolean expired) {
     static final InvoiceState UNKNOWN =
-            new InvoiceState(Optional.empty(), Map.of(), List.of(), List.of(), Optional.empty());
+            new InvoiceState(Optional.empty(), Map.of(), List.of(), List.of(), Optional.empty(), false);
 
     /** A payer who keeps failing cannot make the journal grow for ever: after so many the invoice is closed. */
     static final int MAX_REFUSED = 500;
@@ -38,17 +40,20 @@ record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> refused
             case HtlcRefused more -> {
                 Map<HtlcKey, Bytes> all = new LinkedHashMap<>(refused);
                 all.put(more.htlc(), more.failure());
-                yield new InvoiceState(invoice, Collections.unmodifiableMap(all), held, settled, canceledMs);
+                yield new InvoiceState(invoice, Collections.unmodifiableMap(all), held, settled, canceledMs, expired);
             }
-            case HtlcHeld more -> new InvoiceState(invoice, refused, and(held, more), settled, canceledMs);
+            case HtlcHeld more -> new InvoiceState(invoice, refused, and(held, more), settled, canceledMs, expired);
             case PreimageGiven given -> of(invoice.orElseThrow().with(given.preimage()));
-            case InvoiceSettled paid -> new InvoiceState(invoice, refused, held, and(settled, paid), canceledMs);
-            case InvoiceCanceled end -> new InvoiceState(invoice, refused, held, settled, Optional.of(end.atMs()));
+            case InvoiceSettled paid ->
+                    new InvoiceState(invoice, refused, held, and(settled, paid), canceledMs, expired);
+            case InvoiceCanceled end ->
+                    new InvoiceState(invoice, refused, held, settled, Optional.of(end.atMs()), expired);
+            case InvoiceExpired end -> new InvoiceState(invoice, refused, held, settled, canceledMs, true);
         };
     }
 
     private InvoiceState of(StoredInvoice known) {
-        return new InvoiceState(Optional.of(known), refused, held, settled, canceledMs);
+        return new InvoiceState(Optional.of(known), refused, held, settled, canceledMs, expired);
     }
 
     private static <T> List<T> and(List<T> before, T more) {
@@ -68,7 +73,7 @@ record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> refused
     }
 
     boolean isClosed() {
-        return status() != InvoiceStatus.OPEN || refused.size() >= MAX_REFUSED;
+        return status() != InvoiceStatus.OPEN || expired || refused.size() >= MAX_REFUSED;
     }
 
     boolean isHeld(HtlcKey htlc) {

@@ -99,6 +99,11 @@ public final class Invoices {
         return entity(paymentHash).ask(InvoiceCommand.Cancel::new, ANSWER_WITHIN);
     }
 
+    /** Answers as {@link #lookup}; one that is open then is never paid. */
+    public CompletionStage<InvoiceAnswer> expire(Bytes32 paymentHash) {
+        return entity(paymentHash).ask(InvoiceCommand.Expire::new, ANSWER_WITHIN);
+    }
+
     /** {@code Found} or {@code Unknown}. */
     public CompletionStage<InvoiceAnswer> lookup(Bytes32 paymentHash) {
         return entity(paymentHash).ask(InvoiceCommand.Lookup::new, ANSWER_WITHIN);

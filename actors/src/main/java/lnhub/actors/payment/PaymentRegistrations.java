@@ -111,6 +111,7 @@ public final class PaymentRegistrations {
         table.register(505, InvoiceEvent.HtlcHeld.class, 1);
         table.register(506, InvoiceEvent.PreimageGiven.class, 1);
         table.register(507, InvoiceEvent.InvoiceCanceled.class, 1);
+        table.register(930, InvoiceEvent.InvoiceExpired.class, 1);
         table.register(830, Arrival.class, 1);
         table.register(831, PayingHtlc.class, 1);
     }
@@ -131,6 +132,7 @@ public final class PaymentRegistrations {
         table.register(520, InvoiceAnswer.Refused.class, 1);
         table.register(521, InvoiceCommand.Settle.class, 1);
         table.register(522, InvoiceCommand.Cancel.class, 1);
+        table.register(931, InvoiceCommand.Expire.class, 1);
     }
 
     private static void payments(KryoRegistry.Builder table) {

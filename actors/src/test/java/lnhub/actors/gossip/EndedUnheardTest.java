@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Optional;
 import lnhub.protocol.units.ShortChannelId;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A private channel ends in one process, which dies. Each that starts takes over what the others remember. */
@@ -18,9 +17,24 @@ class EndedUnheardTest extends GossipFixture {
     }
 
     @Test
-    @Tag("found")
     void soIsOneThatNobodyHasSpokenForSince() {
         forgottenAfterAMonth(false);
+    }
+
+    /** Its host speaks again before two weeks are over. */
+    @Test
+    void oneThatLivesIsKept() {
+        TestNode host = node(US);
+        TestNode other = node(US);
+        host.has(ID, A, false, true, Party.POLICY, Optional.empty());
+        eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id())).isPresent());
+        for (int round = 0; round < 3; round++) {
+            long before = other.graph.ownUpdate(ID, US.id()).orElseThrow().timestamp();
+            clock.advance(Duration.ofDays(13));
+            passes(TestNode.LIMITS.syncTimeout());
+            eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id()))
+                    .hasValueSatisfying(update -> assertThat(update.timestamp()).isGreaterThan(before)));
+        }
     }
 
     private void forgottenAfterAMonth(boolean told) {

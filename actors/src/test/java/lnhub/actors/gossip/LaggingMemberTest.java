@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.graph.Direction;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Another process of the node has a bitcoind of its own, which answers but lacks the last block. */
@@ -21,15 +20,29 @@ class LaggingMemberTest extends GossipFixture {
     }
 
     @Test
-    @Tag("found")
     void aChannelThatIsNewToUsDoesNotHoldUpWhatElseItTells() {
         TestNode node = node(US);
         tellsAfterABlock(node, RawMember.unsigned(ShortChannelId.of(21, 1, 0), B, C, NOW));
         assertThat(timestamp(node)).as("of the update of a channel that is open").isEqualTo(NOW + 1);
     }
 
+    @Test
+    void theNewOneIsTakenOnlyOnceItHasSeenTheBlock() {
+        TestNode node = node(US);
+        SharedGossip.Funded beside = RawMember.unsigned(ShortChannelId.of(21, 1, 0), B, C, NOW);
+        RawMember member = tellsAfterABlock(node, beside);
+        for (int height : new int[] {TestChain.HEIGHT, TestChain.HEIGHT + 1}) {
+            passes(TestNode.LIMITS.retry());
+            MemberMessage.Compare compare = member.awaitsCompare();
+            compare.from().tell(new MemberMessage.Part(member.ref(), compare.start(), new GossipCursor.End(),
+                    RawMember.tells(height, beside)));
+            peer(node, C).settled();
+            assertThat(node.graph().channel(beside.shortChannelId()).isPresent()).isEqualTo(height > TestChain.HEIGHT);
+        }
+    }
+
     /** Both know two channels. The block that only we see spends one; it tells an update of the other, and this. */
-    private void tellsAfterABlock(TestNode node, SharedGossip.Funded beside) {
+    private RawMember tellsAfterABlock(TestNode node, SharedGossip.Funded beside) {
         RawPeer peer = peer(node, C);
         RawMember member = new RawMember(kit, US);
         peer.settled();
@@ -42,6 +55,7 @@ class LaggingMemberTest extends GossipFixture {
         to.tell(new MemberMessage.Accepted(member.ref(), 3, 5,
                 RawMember.tells(TestChain.HEIGHT, beside, RawMember.unsigned(ID, A, B, NOW + 1))));
         peer.settled();
+        return member;
     }
 
     private static long timestamp(TestNode node) {

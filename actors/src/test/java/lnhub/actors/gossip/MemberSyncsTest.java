@@ -179,9 +179,8 @@ class MemberSyncsTest extends GossipFixture {
         peer.settled();
         assertThat(node.graph().channelCount()).isZero();
         passes(TestNode.LIMITS.retry());
-        member.awaitsAsk(2);
-        to.tell(new MemberMessage.Accepted(member.ref(), 2, 3, RawMember.tells(TestChain.HEIGHT + 73, open)));
-        member.awaitsAsk(3);
+        to.tell(new MemberMessage.Part(member.ref(), member.awaitsCompare().start(), new GossipCursor.End(),
+                RawMember.tells(TestChain.HEIGHT + 73, open)));
         peer.settled();
         assertThat(node.graph().channel(ID)).isEmpty();
         assertKnown(node, open.shortChannelId());

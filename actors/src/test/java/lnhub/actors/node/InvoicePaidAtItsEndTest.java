@@ -44,7 +44,6 @@ import lnhub.protocol.onion.HopPayload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,7 +122,6 @@ class InvoicePaidAtItsEndTest {
     }
 
     @Test
-    @Tag("found")
     void whatAProcessWhoseClockIsAheadCallsCancelledIsNotPaid() throws Exception {
         StoredInvoice invoice = inItsLastSecond();
         Clock ahead = Clock.offset(clock, Duration.ofSeconds(1));

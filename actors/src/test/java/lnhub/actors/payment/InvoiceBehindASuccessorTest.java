@@ -102,7 +102,7 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
         clock.advance(2000);
 
-        if (answerOf(entity, InvoiceCommand.Lookup::new) instanceof InvoiceAnswer.Found found) {
+        if (answerOf(entity, InvoiceCommand.Expire::new) instanceof InvoiceAnswer.Found found) {
             assertThat(found.view().status()).isEqualTo(InvoiceStatus.SETTLED);
         }
 
@@ -116,9 +116,19 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         clock.advance(invoice.expirySeconds() * 1000);
         for (int minute = 0; minute < 5; minute++) {
             assertThat(poll()).isEqualTo(InvoiceStatus.OPEN);
+            crash();
+            assertThat(answerOf(entity, InvoiceCommand.Expire::new)).isInstanceOf(InvoiceAnswer.Found.class);
             clock.advance(MINUTE_MS);
         }
         assertThat(TestJournal.events(persistenceId())).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void whatWasCalledTooOldIsNotPaidAtAHostWhoseClockIsBehind() {
+        add();
+        assertThat(answerOf(entity, InvoiceCommand.Expire::new)).isInstanceOf(InvoiceAnswer.Found.class);
+        crash();
+        assertThat(refusal(delivery(invoice, 7, AMOUNT))).isEqualTo(unknown(AMOUNT));
     }
 
     @Test

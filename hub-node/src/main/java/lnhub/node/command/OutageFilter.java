@@ -51,10 +51,16 @@ public final class OutageFilter extends TurboFilter {
         long now = nanos.getAsLong();
         if (now - failedAt.getAndSet(now) >= SAME_OUTAGE.toNanos()) {
             logger.getLoggerContext().getLogger(OutageFilter.class).warn("the database was lost amid some work, "
-                    + "which is done again when it is back: {}", String.valueOf(why.getMessage()).lines()
-                    .findFirst().orElse(""));
+                    + "which is done again when it is back: {}", reason(why));
         }
         return FilterReply.DENY;
+    }
+
+    /** In one line. Of a pool without connections the cause says why it has none: a password may have changed. */
+    private static String reason(Throwable outage) {
+        Throwable why = outage instanceof SQLTransientConnectionException && outage.getCause() != null
+                ? outage.getCause() : outage;
+        return String.valueOf(why.getMessage()).lines().findFirst().orElse("");
     }
 
     private static boolean isOutage(Throwable why) {

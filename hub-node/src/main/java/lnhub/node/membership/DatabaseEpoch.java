@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.ops.access.DataFiles;
 import lnhub.persistence.journal.LatestDatabase;
 import lnhub.persistence.tables.Epoch;
+import lnhub.persistence.tables.Epoch.Seen;
 import lnhub.persistence.tables.Processes;
 import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
@@ -29,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Recognises a database that was restored from an older backup, or that is not the one this node worked with: its
- * epoch is lower than the one in the file {@code epoch} of the data folder. While the node runs both advance, the
+ * epoch lacks the one in the file {@code epoch} of the data folder. While the node runs both advance, the
  * database's first. (The safety invariant "never publish a revoked commitment"; what was signed within the last
  * {@link #INTERVAL} before the backup's successor was lost is found by the peers' channel_reestablish only.)
  */
@@ -41,16 +43,26 @@ public final class DatabaseEpoch implements AutoCloseable {
     /** Epochs by which processes differ that were stopped one after the other: ten minutes of a single one. */
     private static final long STOPPED_TOGETHER = 60;
     private static final String FILE = "epoch";
+    private static final String ADOPTED = "adopted";
 
     private final Path file;
     private final DataSource tables;
     private final Set<String> lost;
     private final Consumer<String> older;
-    private volatile long last;
+    private volatile Noted last;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("epoch").unstarted(task));
 
-    private DatabaseEpoch(Path file, DataSource tables, long last, Set<String> lost, Consumer<String> older) {
+    /**
+     * What the file says.
+     *
+     * @param adopted the folder was new and the database was not, and nobody has said {@code recover} here since:
+     *     however long it has run with it, it cannot vouch that it was not a backup
+     */
+    private record Noted(Seen seen, boolean adopted) {
+    }
+
+    private DatabaseEpoch(Path file, DataSource tables, Noted last, Set<String> lost, Consumer<String> older) {
         this.file = file;
         this.tables = tables;
         this.last = last;
@@ -66,37 +78,44 @@ public final class DatabaseEpoch implements AutoCloseable {
     public static DatabaseEpoch open(Path folder, DataSource tables, OlderDatabase policy, Consumer<String> older)
             throws IOException, SQLException {
         Path file = folder.resolve(FILE);
-        long known = read(file);
+        Noted noted = read(file);
+        Seen known = noted.seen();
         long found = Epoch.current(tables);
-        if (policy == OlderDatabase.RECOVER && Epoch.current(tables) > (known == 0 ? 0 : known + STOPPED_TOGETHER)
-                && isAlone(tables)) {
-            String finding = "this data folder is new, or the node has gone on without it, and it cannot tell "
-                    + "whether the database is the latest one";
-            declareLost(tables, finding, known);
+        if (policy == OlderDatabase.RECOVER) {
+            recoverUnlessVouchedFor(tables, noted.adopted() ? 0 : known.epoch());
         }
-        if (policy == OlderDatabase.RECOVER && known == 0 && Epoch.current(tables) == 0) {
-            // Else a folder that comes back later finds it older, and gives up the channels that were opened since.
-            Epoch.accept(tables, known);
-        }
-        Optional<Long> next = Epoch.advance(tables, known);
+        long run = Epoch.newRun(new SecureRandom());
+        Optional<Seen> next = Epoch.advance(tables, known, run);
         while (next.isEmpty()) {
-            String finding = finding(tables, known);
-            if (policy == OlderDatabase.REFUSE) {
-                // Others may not have noticed: they must not go on with it.
-                Epoch.advanceOrMark(tables, known);
-            }
-            judge(tables, policy, finding, known);
-            next = Epoch.advance(tables, known);
+            String finding = finding(tables, known.epoch());
+            // Others may not have noticed: they must not go on with it.
+            Epoch.advanceOrMark(tables, known, run);
+            judge(tables, policy, finding, known.epoch());
+            next = Epoch.advance(tables, known, run);
         }
-        if (policy == OlderDatabase.RECOVER && !Epoch.wasAccepted(found, next.get())) {
+        if (policy == OlderDatabase.RECOVER && !Epoch.wasAccepted(found, next.get().epoch())) {
             LOG.warn("hub.journal.older-database = recover has given up no channel at this start. If the database is "
                     + "an older one that was not recovered yet, stop all processes, delete {} and start again", file);
         }
-        write(file, next.get());
-        DatabaseEpoch epoch = new DatabaseEpoch(file, tables, next.get(), Epoch.lost(tables), older);
+        Noted now = new Noted(next.get(),
+                policy != OlderDatabase.RECOVER && (noted.adopted() || known.epoch() == 0 && found != 0));
+        write(file, now);
+        DatabaseEpoch epoch = new DatabaseEpoch(file, tables, now, Epoch.lost(tables), older);
         epoch.timer.scheduleWithFixedDelay(epoch::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
         return epoch;
+    }
+
+    /** @param known the epoch up to which the data folder can vouch for the database */
+    private static void recoverUnlessVouchedFor(DataSource tables, long known) throws SQLException {
+        if (Epoch.current(tables) > (known == 0 ? 0 : known + STOPPED_TOGETHER) && isAlone(tables)) {
+            declareLost(tables, "this data folder is younger than the database, or the node has gone on without it, "
+                    + "and it cannot tell whether the database is the latest one", known);
+        }
+        if (known == 0 && Epoch.current(tables) == 0) {
+            // Else a folder that comes back later finds it older, and gives up the channels that were opened since.
+            Epoch.accept(tables, known);
+        }
     }
 
     /**
@@ -120,7 +139,7 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     private static String finding(DataSource tables, long known) throws SQLException {
         long stored = Epoch.current(tables);
-        return stored < 0 ? "the database lacks what a process of this node had written to it"
+        return stored < 0 || stored >= known ? "the database lacks what a process of this node had written to it"
                 : "the database is at epoch " + stored + ", but this node has seen it at " + known;
     }
 
@@ -143,27 +162,31 @@ public final class DatabaseEpoch implements AutoCloseable {
         Epoch.declareLost(tables, Entities.CHANNEL.name() + "|", known);
     }
 
-    private static long read(Path file) throws IOException {
+    private static Noted read(Path file) throws IOException {
         if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-            return 0;
+            return new Noted(new Seen(0), false);
         }
-        String text = Files.readString(file, StandardCharsets.US_ASCII).strip();
+        List<String> words = List.of(Files.readString(file, StandardCharsets.US_ASCII).strip().split(" "));
         try {
-            return Long.parseLong(text);
+            long epoch = Long.parseLong(words.getFirst());
+            // Builds before named no run.
+            return new Noted(words.size() == 1 ? new Seen(epoch) : new Seen(epoch, Long.parseLong(words.get(1))),
+                    words.contains(ADOPTED));
         } catch (NumberFormatException damaged) {
             throw new IOException(file + " is damaged: expected a number. Without it an older database would not be"
                     + " recognised; delete it only if the database is the latest one");
         }
     }
 
-    private static void write(Path file, long epoch) throws IOException {
-        DataFiles.write(file, Long.toString(epoch).getBytes(StandardCharsets.US_ASCII), false);
+    private static void write(Path file, Noted noted) throws IOException {
+        String text = noted.seen().epoch() + " " + noted.seen().run() + (noted.adopted() ? " " + ADOPTED : "");
+        DataFiles.write(file, text.getBytes(StandardCharsets.US_ASCII), false);
     }
 
     /** Both, the database's first; but neither in an older database, which the next start would take for the latest. */
     synchronized void advance() {
         try {
-            Optional<Long> next = Epoch.advanceOrMark(tables, last);
+            Optional<Seen> next = Epoch.advanceOrMark(tables, last.seen(), last.seen().run());
             if (next.isEmpty()) {
                 timer.shutdown();
                 older.accept("the database lacks what this process had written to it: a standby that was behind has "
@@ -171,13 +194,13 @@ public final class DatabaseEpoch implements AutoCloseable {
                         + "hub.journal.older-database");
                 return;
             }
-            if (Epoch.wasAccepted(last, next.get())) {
+            if (Epoch.wasAccepted(last.seen().epoch(), next.get().epoch())) {
                 timer.shutdown();
                 older.accept("another process was told to go on with an older database: which of its channels are lost "
                         + "is read at the start");
                 return;
             }
-            last = next.get();
+            last = new Noted(next.get(), last.adopted());
             write(file, last);
         } catch (SQLException away) {
             // Membership asks more often, and tells of it.
@@ -190,7 +213,7 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     /** For the journal, which cannot wait until the epoch advances next. */
     public LatestDatabase latest(String processId) {
-        return new LatestDatabase(connection -> Epoch.follows(connection, last),
+        return new LatestDatabase(connection -> Epoch.follows(connection, last.seen()),
                 connection -> Processes.isListed(connection, processId));
     }
 

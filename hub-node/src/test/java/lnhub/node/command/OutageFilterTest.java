@@ -12,8 +12,10 @@ import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import lnhub.node.sandbox.processes.Await;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.duration.Duration;
 
@@ -79,6 +81,18 @@ class OutageFilterTest {
             broken.close();
             assertThat(isTold(new IllegalStateException(catchThrowable(() -> broken.setAutoCommit(true))))).isFalse();
         }
+    }
+
+    /** Whoever reads only that the database was lost looks at the network. */
+    @Test
+    void theLineSaysWhyAPoolHasNoConnection() throws Exception {
+        try (Connection _ = DriverManager.getConnection("jdbc:h2:mem:changed", "hub", "another password");
+                HikariDataSource refused = pool("jdbc:h2:mem:changed", false)) {
+            new Await(30).until("the pool's reason", () -> failure(refused).getCause() != null);
+            logs.getLogger("channel").error("failed to persist", failure(refused));
+        }
+        assertThat(lines.list).singleElement().satisfies(line ->
+                assertThat(line.getFormattedMessage()).contains("Wrong user name or password"));
     }
 
     @Test

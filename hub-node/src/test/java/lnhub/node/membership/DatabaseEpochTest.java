@@ -16,10 +16,10 @@ import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Schema;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An older database is recognised, also one that takes the place of the latest under a running node. */
@@ -85,7 +85,6 @@ class DatabaseEpochTest {
      * standby takes over, and a comes back when b has run for as long.
      */
     @Test
-    @Tag("found")
     void anHourThatOnlyAnAbsentProcessHasSeenIsMissedWhenThatComesBack() throws Exception {
         Path a = Files.createDirectory(folder.resolve("a"));
         Path b = Files.createDirectory(folder.resolve("b"));
@@ -101,6 +100,44 @@ class DatabaseEpochTest {
             runForAnHour(b, tables);
             assertThatThrownBy(() -> DatabaseEpoch.open(a, tables, OlderDatabase.REFUSE, told::add).close(),
                     "how a's start ends").isInstanceOf(IllegalStateException.class);
+        }
+    }
+
+    /** No channel is news, and the epoch is high enough: the operator's word must be recorded all the same. */
+    @ParameterizedTest
+    @EnumSource(names = {"RECOVER", "TRUST"})
+    void theOperatorDecidesOnADatabaseThatOthersHaveGoneOnWith(OlderDatabase policy) throws Exception {
+        Path a = Files.createDirectory(folder.resolve("a"));
+        Path b = Files.createDirectory(folder.resolve("b"));
+        try (HikariDataSource tables = JournalConfig.dataSource(
+                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 2)) {
+            Schema.migrate(tables);
+            DatabaseEpoch.open(a, tables, OlderDatabase.REFUSE, told::add).close();
+            try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
+                statement.execute("DELETE FROM hub_epoch");
+            }
+            try (DatabaseEpoch running = DatabaseEpoch.open(b, tables, OlderDatabase.REFUSE, told::add)) {
+                running.advance();
+                DatabaseEpoch.open(a, tables, policy, told::add).close();
+                running.advance();
+                assertThat(told).singleElement().asString().contains("was told to go on");
+            }
+            DatabaseEpoch.open(b, tables, OlderDatabase.REFUSE, told::add).close();
+            DatabaseEpoch.open(a, tables, OlderDatabase.REFUSE, told::add).close();
+        }
+    }
+
+    @Test
+    void theFileOfABuildThatNamedNoRunStillCounts() throws Exception {
+        try (HikariDataSource tables = JournalConfig.dataSource(
+                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 2)) {
+            Schema.migrate(tables);
+            DatabaseEpoch.open(folder, tables, OlderDatabase.REFUSE, told::add).close();
+            Files.writeString(folder.resolve("epoch"), "1");
+            DatabaseEpoch.open(folder, tables, OlderDatabase.REFUSE, told::add).close();
+            Files.writeString(folder.resolve("epoch"), "3");
+            assertThatThrownBy(() -> DatabaseEpoch.open(folder, tables, OlderDatabase.REFUSE, told::add).close())
+                    .hasMessageContaining("older backup");
         }
     }
 

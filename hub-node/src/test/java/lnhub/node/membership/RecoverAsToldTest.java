@@ -21,7 +21,6 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,7 +107,6 @@ class RecoverAsToldTest {
 
     /** The new machine's first start lacks the setting, and ends before it has read a channel: bitcoind is not up. */
     @Test
-    @Tag("found")
     void alsoWhereAStartWasTriedThereWithoutIt() throws Exception {
         Path fresh = Files.createDirectory(folder.resolve("fresh"));
         try (HikariDataSource tables = database()) {
@@ -117,6 +115,25 @@ class RecoverAsToldTest {
             try (DatabaseEpoch epoch = DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add)) {
                 assertThat(epoch.isLost(CHANNEL)).as("nothing is signed or published").isTrue();
             }
+        }
+    }
+
+    /** A supervisor has started it again and again. Later the setting is forgotten, and there is a new channel. */
+    @Test
+    void howeverOftenThatWasAndOnlyOnce() throws Exception {
+        Path fresh = Files.createDirectory(folder.resolve("fresh"));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(Files.createDirectory(folder.resolve("lost")), tables);
+            for (int starts = 0; starts < 2; starts++) {
+                try (DatabaseEpoch tried = DatabaseEpoch.open(fresh, tables, OlderDatabase.REFUSE, told::add)) {
+                    tried.advance();
+                }
+            }
+            DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add).close();
+            add(new ChannelRef(Bytes32.fromHex("cd".repeat(32))), tables);
+            DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add).close();
+
+            assertThat(Epoch.lost(tables)).containsExactly(ChannelEntity.persistenceId(CHANNEL));
         }
     }
 

@@ -4,20 +4,37 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import javax.sql.DataSource;
 
 /**
  * A number in the database that only grows while a node runs. Compared with one kept outside it tells a database that
- * was restored from an older backup from the one that was left.
+ * was restored from an older backup from the one that was left. Others may have gone on with an older one until its
+ * number is as high: so it also keeps how far each run of a process has brought it, which no other can make up for.
  */
 public final class Epoch {
-    private static final Table TABLE = Table.of("hub_epoch", "id SMALLINT, epoch BIGINT", "id");
+    private static final Table TABLE = Table.of("hub_epoch", "id BIGINT, epoch BIGINT", "id");
+    /** The row of the epoch itself. The others are of runs. */
+    private static final long NODE = 1;
     /** Below what anybody has seen, be it nothing; and lower by what was seen, which a new data folder must pass. */
     private static final long OLDER = -1;
     /** More than the processes of a node can differ by, however long one of them was off. */
     private static final long YEARS = 1_000_000_000;
 
+    /** What the epoch has been, and the run of a process that has made it so. */
+    public record Seen(long epoch, long run) {
+        /** By nobody in particular. */
+        public Seen(long epoch) {
+            this(epoch, NODE);
+        }
+    }
+
     private Epoch() {
+    }
+
+    /** Not counted: two databases that have parted would give the same number to different runs. */
+    public static long newRun(RandomGenerator random) {
+        return random.nextLong(NODE + 1, Long.MAX_VALUE);
     }
 
     /** @return 0 in a new database */
@@ -28,7 +45,11 @@ public final class Epoch {
     }
 
     private static long current(Connection connection) throws SQLException {
-        return Sql.query(connection, "SELECT epoch FROM hub_epoch WHERE id = 1", row -> row.getLong(1)).stream()
+        return of(connection, NODE);
+    }
+
+    private static long of(Connection connection, long id) throws SQLException {
+        return Sql.query(connection, "SELECT epoch FROM hub_epoch WHERE id = ?", row -> row.getLong(1), id).stream()
                 .findFirst().orElse(0L);
     }
 
@@ -37,10 +58,11 @@ public final class Epoch {
      * failover could put an older database in place, which would then pass for the latest.
      *
      * @param seen what it has been before, as far as the caller knows
-     * @return empty, and the epoch stays, when it is less than that: this is an older database
+     * @param run  of the caller
+     * @return empty, and the epoch stays, when the database lacks that: it is an older one
      */
-    public static Optional<Long> advance(DataSource dataSource, long seen) throws SQLException {
-        return Sql.transaction(dataSource, connection -> advance(connection, seen));
+    public static Optional<Seen> advance(DataSource dataSource, Seen seen, long run) throws SQLException {
+        return Sql.transaction(dataSource, connection -> advance(connection, seen, run));
     }
 
     /**
@@ -48,27 +70,37 @@ public final class Epoch {
      * node's other processes may not have seen what it lacks, and what they add would soon make it pass for the latest.
      * So they find it out too, as does whoever starts.
      */
-    public static Optional<Long> advanceOrMark(DataSource dataSource, long seen) throws SQLException {
+    public static Optional<Seen> advanceOrMark(DataSource dataSource, Seen seen, long run) throws SQLException {
         return Sql.transaction(dataSource, connection -> {
-            Optional<Long> next = advance(connection, seen);
+            Optional<Seen> next = advance(connection, seen, run);
             if (next.isEmpty()) {
-                Sql.update(connection, "UPDATE hub_epoch SET epoch = LEAST(epoch, ?) WHERE id = 1", OLDER - seen);
+                Sql.update(connection, "UPDATE hub_epoch SET epoch = LEAST(epoch, ?) WHERE id = 1",
+                        OLDER - seen.epoch());
             }
             return next;
         });
     }
 
-    private static Optional<Long> advance(Connection connection, long seen) throws SQLException {
-        Sql.insertIfAbsent(connection, TABLE, 1, 0L);
-        boolean latest = Sql.update(connection,
-                "UPDATE hub_epoch SET epoch = epoch + 1 WHERE id = 1 AND epoch >= ?", seen) == 1;
-        return latest ? Optional.of(current(connection)) : Optional.empty();
+    private static Optional<Seen> advance(Connection connection, Seen seen, long run) throws SQLException {
+        Sql.insertIfAbsent(connection, TABLE, NODE, 0L);
+        long now = Sql.query(connection, "SELECT epoch FROM hub_epoch WHERE id = 1 FOR UPDATE", row -> row.getLong(1))
+                .getFirst();
+        if (!has(connection, now, seen) && !wasAccepted(seen.epoch(), now)) {
+            return Optional.empty();
+        }
+        Sql.put(connection, TABLE, NODE, now + 1);
+        Sql.put(connection, TABLE, run, now + 1);
+        return Optional.of(new Seen(now + 1, run));
+    }
+
+    private static boolean has(Connection connection, long now, Seen seen) throws SQLException {
+        return now >= seen.epoch() && of(connection, seen.run()) >= seen.epoch();
     }
 
     /** Whether one who has seen that may go on with this database. Changes nothing. */
-    public static boolean follows(Connection connection, long seen) throws SQLException {
+    public static boolean follows(Connection connection, Seen seen) throws SQLException {
         long now = current(connection);
-        return now >= seen && !wasAccepted(seen, now);
+        return has(connection, now, seen) && !wasAccepted(seen.epoch(), now);
     }
 
     /** Whether between these two another process was told that an older database is to be used. */
@@ -87,7 +119,7 @@ public final class Epoch {
     }
 
     private static void accept(Connection connection, long seen) throws SQLException {
-        Sql.insertIfAbsent(connection, TABLE, 1, 0L);
+        Sql.insertIfAbsent(connection, TABLE, NODE, 0L);
         Sql.update(connection, "UPDATE hub_epoch SET epoch = GREATEST(epoch, ?, ? - epoch) WHERE id = 1", seen + YEARS,
                 YEARS);
     }

@@ -7,12 +7,17 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
 import lnhub.persistence.journal.TestDatabase;
+import lnhub.persistence.tables.Epoch.Seen;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class EpochTest {
+    private static final long RUN = 7;
+
     @TempDir
     private Path folder;
 
@@ -22,9 +27,9 @@ class EpochTest {
         try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
             Schema.migrate(tables);
             assertThat(Epoch.current(tables)).isZero();
-            assertThat(Epoch.advance(tables, 0)).contains(1L);
-            assertThat(Epoch.advance(tables, 1)).contains(2L);
-            assertThat(Epoch.advance(tables, 0)).as("of another process, which has seen less").contains(3L);
+            assertThat(advance(tables, 0)).contains(1L);
+            assertThat(advance(tables, 1)).contains(2L);
+            assertThat(advance(tables, 0)).as("of another process, which has seen less").contains(3L);
             assertThat(Epoch.current(tables)).isEqualTo(3);
         }
     }
@@ -34,15 +39,15 @@ class EpochTest {
     void anOlderDatabaseIsNotAdvancedUntilItIsAccepted(Dialect dialect) throws SQLException {
         try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
             Schema.migrate(tables);
-            Epoch.advance(tables, 0);
-            assertThat(Epoch.advance(tables, 40)).isEmpty();
+            advance(tables, 0);
+            assertThat(advance(tables, 40)).isEmpty();
             assertThat(Epoch.current(tables)).as("the epoch of the older one").isEqualTo(1);
-            assertThat(Epoch.advanceOrMark(tables, 40)).isEmpty();
-            assertThat(Epoch.advance(tables, 1)).as("what others may do with one that is marked").isEmpty();
-            assertThat(Epoch.advance(tables, 0)).as("what a new one may do with it").isEmpty();
+            assertThat(advanceOrMark(tables, 40)).isEmpty();
+            assertThat(advance(tables, 1)).as("what others may do with one that is marked").isEmpty();
+            assertThat(advance(tables, 0)).as("what a new one may do with it").isEmpty();
             Epoch.accept(tables, 40);
-            assertThat(Epoch.advanceOrMark(tables, 40)).isPresent();
-            assertThat(Epoch.advanceOrMark(tables, 4_000)).as("a process that has seen more").isPresent();
+            assertThat(advanceOrMark(tables, 40)).isPresent();
+            assertThat(advanceOrMark(tables, 4_000)).as("a process that has seen more").isPresent();
         }
     }
 
@@ -61,6 +66,31 @@ class EpochTest {
             Epoch.declareLost(tables, "channel|", 0);
             assertThat(Epoch.lost(tables)).hasSize(3);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void whatOneRunHasAddedNoOtherMakesUpFor(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource();
+                Connection connection = tables.getConnection()) {
+            Schema.migrate(tables);
+            Seen kept = Epoch.advance(tables, new Seen(0), Long.MAX_VALUE).orElseThrow();
+            advance(tables, 0);
+            advance(tables, 0);
+            assertThat(Epoch.follows(connection, kept)).isTrue();
+            for (Seen lost : List.of(new Seen(2, kept.run()), new Seen(2, RUN + 1))) {
+                assertThat(Epoch.follows(connection, lost)).isFalse();
+                assertThat(Epoch.advance(tables, lost, RUN)).isEmpty();
+            }
+        }
+    }
+
+    private static Optional<Long> advance(HikariDataSource tables, long seen) throws SQLException {
+        return Epoch.advance(tables, new Seen(seen), RUN).map(Seen::epoch);
+    }
+
+    private static Optional<Long> advanceOrMark(HikariDataSource tables, long seen) throws SQLException {
+        return Epoch.advanceOrMark(tables, new Seen(seen), RUN).map(Seen::epoch);
     }
 
     private static void insert(HikariDataSource tables, String persistenceId) throws SQLException {
