@@ -201,7 +201,7 @@ final class CommitmentDance {
         boolean onlyFeeLacks = mayNegotiate && !commitments.fees().isEmpty()
                 && !commitments.remote().awaitingRevocation();
         boolean waits = closes ? isHeldUp(commitments, link) : switch (link.phase()) {
-            case DOWN -> Reestablish.wasBehind(link);
+            case DOWN -> Reestablish.wasJustBehind(link);
             case SYNCING -> !commitments.isQuiet() || Channel.isRefusedForEver(link);
             case READY_FIRST -> true;
             case RESUMED, UP -> commitments.remote().awaitingRevocation() || onlyFeeLacks;

@@ -123,7 +123,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     Link connected(Phase phase, Command.PeerFeatures features) {
         return new Link(phase, Optional.of(features), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT,
                 phase == Phase.UP ? acks.assured(Assurance.SIGNATURE) : acks.overANewConnection(), Optional.empty(),
-                closingFees.connected(), chain, Optional.empty(), patience);
+                closingFees.connected(), chain, Optional.empty(), patience.overANewConnection());
     }
 
     Link resumed() {

@@ -13,8 +13,12 @@ import java.util.Optional;
 public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Optional<Awaited> lowerFee) {
     static final Patience NEW = new Patience(Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** @param times in a row for this reason @param sinceMs when it was the first time */
-    public record Refusal(String reason, int times, long sinceMs) {
+    /**
+     * @param times in a row for this reason
+     * @param sinceMs when it was the first time
+     * @param recent whether no connection has begun since then
+     */
+    public record Refusal(String reason, int times, long sinceMs, boolean recent) {
     }
 
     /**
@@ -60,8 +64,14 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
 
     Patience refusing(String reason, long nowMs) {
         Refusal next = refusal.filter(last -> last.reason.equals(reason))
-                .map(last -> new Refusal(reason, last.times + 1, last.sinceMs)).orElse(new Refusal(reason, 1, nowMs));
+                .map(last -> new Refusal(reason, last.times + 1, last.sinceMs, last.recent))
+                .orElse(new Refusal(reason, 1, nowMs, true));
         return new Patience(Optional.of(next), answer, lowerFee);
+    }
+
+    Patience overANewConnection() {
+        return new Patience(refusal.map(last -> new Refusal(last.reason, last.times, last.sinceMs, false)), answer,
+                lowerFee);
     }
 
     Patience accepting() {

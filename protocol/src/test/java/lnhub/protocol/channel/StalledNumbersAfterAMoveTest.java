@@ -184,11 +184,16 @@ class StalledNumbersAfterAMoveTest {
         assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
     }
 
+    /** Until then it cannot be told from one whose numbers had stalled, and that has closed since. */
     @Test
-    void soDoesOneThatAsksForACloseNext() {
+    void soDoesOneThatAsksForACloseOverTheNextConnectionAndAgainADayLater() {
         ChannelReestablish old = stalled();
         pair.alice.crash();
         hear(pair.alice, old);
+        pair.alice.tell(new Command.Connected(TestNode.FEATURES));
+        pair.alice.tell(new Command.PeerError("please publish your local commitment"));
+        assertThat(pair.alice.state()).isInstanceOf(Normal.class);
+        pair.alice.node.nowMs += 24 * 3_600_000L;
         pair.alice.tell(new Command.Connected(TestNode.FEATURES));
         pair.alice.tell(new Command.PeerError("please publish your local commitment"));
         assertThat(pair.alice.state()).isInstanceOf(OnChain.class);

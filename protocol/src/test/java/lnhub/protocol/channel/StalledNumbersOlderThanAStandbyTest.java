@@ -43,6 +43,44 @@ class StalledNumbersOlderThanAStandbyTest {
         assertThat(old.effects(Effect.PublishTx.class).size()).as("published, and revoked").isZero();
     }
 
+    /** The error goes by the peer's entity, while the channel itself watches the connection. */
+    @Test
+    void norHasOneThatIsHeardAfterTheEndOfItsConnection() {
+        End old = connectedAgain();
+        old.tell(new Command.Disconnected());
+        old.tell(new Command.PeerError("Internal error"));
+        assertThat(old.effects(Effect.PublishTx.class).size()).as("published, and revoked").isZero();
+    }
+
+    @Test
+    void norHasOneThatFollowsPassingTrouble() {
+        End old = connectedAgain();
+        old.tell(new Command.PeerError("link shutting down"));
+        old.tell(new Command.PeerError("sync error"));
+        assertThat(old.effects(Effect.PublishTx.class).size()).as("published, and revoked").isZero();
+    }
+
+    /** Core Lightning ends each connection over which the channel is spoken of, and that is the others' too. */
+    @Test
+    void thePeerIsAskedLessAndLessOftenUntilItIsBelieved() {
+        End old = connectedAgain();
+        int ended = 0;
+        for (int minute = 0; minute <= 25 * 60 && old.state() instanceof Normal; minute++) {
+            if (!old.sent(ChannelReestablish.class).isEmpty()) {
+                old.sent.clear();
+                ended++;
+                old.tell(new Command.PeerError("Awaiting unilateral close"));
+                old.tell(new Command.Disconnected());
+                old.tell(new Command.PayDebts());
+                old.tell(new Command.Connected(TestNode.FEATURES));
+            }
+            old.node.nowMs += 60_000;
+            old.tell(new Command.PayDebts());
+        }
+        assertThat(ended).as("connections ended").isBetween(24, 30);
+        assertThat(old.state()).isInstanceOf(OnChain.class);
+    }
+
     @Test
     void norHaveTheZerosAndTheErrorOfLdk() {
         End old = connectedAgain();
