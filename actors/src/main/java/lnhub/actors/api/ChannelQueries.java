@@ -137,9 +137,8 @@ final class ChannelQueries {
     private Optional<PendingChannel> pending(ChannelRef ref, Live state) {
         return switch (state) {
             // Programs publish their transaction once its channels are in any of the lists, as lnd has none before.
-            case AwaitingSignature s when s.funded().awaitsPublication() -> Optional.empty();
-            case DataLost s when s.isWithoutCommitments() && s.funded().awaitsPublication() -> Optional.empty();
-            case AwaitingSignature s -> Optional.of(pending(s, PendingState.OPENING));
+            case AwaitingSignature s -> Optional.empty();
+            case DataLost s when UnpublishedFunding.isUnsigned(s) -> Optional.empty();
             case AwaitingReady s -> Optional.of(pending(s, PendingState.OPENING));
             case Normal s -> isShuttingDown(s) ? Optional.of(pending(s, PendingState.WAITING_CLOSE)) : Optional.empty();
             case NegotiatingClose s -> Optional.of(pending(s, PendingState.WAITING_CLOSE));

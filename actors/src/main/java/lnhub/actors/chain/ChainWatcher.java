@@ -278,8 +278,8 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     private CompletionStage<List<SpendSearch.Found>> spends(Effect.WatchFunding watch) {
-        return (watch.place().isEmpty() ? missing : spent)
-                .find(Set.of(watch.funding()), watch.sinceHeight(), Set.of());
+        return watch.place().isEmpty() ? Fundings.spendsOfMissing(missing, watch)
+                : spent.find(Set.of(watch.funding()), watch.sinceHeight(), Set.of());
     }
 
     private CompletionStage<LookedUp> atTip(LookUp lookUp, Optional<Integer> undone, List<SpendSearch.Found> spends) {

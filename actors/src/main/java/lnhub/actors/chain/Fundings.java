@@ -2,6 +2,7 @@ package lnhub.actors.chain;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -190,6 +191,22 @@ final class Fundings {
             return known.isPresent() ? CompletableFuture.completedFuture(tip)
                     : isIn(chain.block(unspent.get().height()), watch.funding(), placed, pruned)
                             .thenApply(found -> found ? tip : OptionalInt.empty());
+        });
+    }
+
+    /**
+     * What has spent a funding output that the channel has never seen deep. One that waits longer than blocks are kept
+     * is taken for missing: to be in pruned blocks with its close, both would have had to come during one stop.
+     */
+    static CompletionStage<List<SpendSearch.Found>> spendsOfMissing(SpendLookups lookups, Effect.WatchFunding watch) {
+        return lookups.find(Set.of(watch.funding()), watch.sinceHeight(), Set.of()).exceptionallyCompose(failure -> {
+            if (!ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK)) {
+                return CompletableFuture.failedFuture(StageFailure.cause(failure));
+            }
+            LOG.warn("the funding output {} is taken for missing, though some blocks since {} are pruned. If the hub"
+                    + " was stopped for longer than blocks are kept, start it with a bitcoind that has them",
+                    watch.funding(), watch.sinceHeight());
+            return CompletableFuture.completedFuture(List.of());
         });
     }
 

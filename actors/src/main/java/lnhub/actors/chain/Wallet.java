@@ -95,7 +95,8 @@ public interface Wallet extends AutoCloseable {
 
     /**
      * What {@link #send} or {@link #pay} has paid for that request, without its bytes. Fails with
-     * {@link IllegalArgumentException} when its id was used for another payment, and says for which.
+     * {@link IllegalArgumentException} when its id was used for another payment, and says for which; and when
+     * another transaction has spent one of its coins for good.
      */
     CompletionStage<Optional<FundedTransaction>> sent(Bytes32 request, Bytes scriptPubkey);
 

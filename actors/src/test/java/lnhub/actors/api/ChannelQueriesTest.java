@@ -130,7 +130,7 @@ class ChannelQueriesTest extends HubFixture {
     }
 
     @Test
-    void everyStateButNormalIsPending() throws Exception {
+    void everyStateButNormalIsPendingOnceThePeerHasSigned() throws Exception {
         ChannelState normal = TestStates.normal(3);
         hub.show(1, TestStates.awaitingSignature(1));
         hub.show(2, TestStates.awaitingReady(2));
@@ -139,8 +139,8 @@ class ChannelQueriesTest extends HubFixture {
                 new FundingSpend.Unknown("none that we know"))));
         hub.show(5, TestStates.normal(5));
         List<PendingChannel> pending = TestHub.get(hub.api.pendingChannels());
-        assertThat(pending).hasSize(4);
-        assertThat(find(pending, 1).state()).isEqualTo(PendingState.OPENING);
+        assertThat(pending).hasSize(3);
+        assertThat(find(pending, 2).state()).isEqualTo(PendingState.OPENING);
         assertThat(find(pending, 2).confirmationsNeeded()).isEqualTo(3);
         assertThat(find(pending, 2).limboSat()).isZero();
         assertThat(find(pending, 3).state()).isEqualTo(PendingState.WAITING_CLOSE);

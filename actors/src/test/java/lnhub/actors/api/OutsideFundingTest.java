@@ -38,7 +38,6 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -207,11 +206,12 @@ class OutsideFundingTest {
     }
 
     /** Whoever has handed the signed transaction over still has it. */
-    @Tag("found")
     @Test
     void norIsItListedWhereTheNodeIsToPublishIt() throws Exception {
         Psbt psbt = paying(OTHER_CHANNEL);
-        show(new OutPoint(psbt.transaction().txid(), 0), false, signed(psbt));
+        ChannelState asked = show(new OutPoint(psbt.transaction().txid(), 0), false, signed(psbt));
+        assertThat(listed()).isEmpty();
+        hub.show(2, asked.apply(new Event.DataLost("restored")));
         assertThat(listed()).isEmpty();
     }
 

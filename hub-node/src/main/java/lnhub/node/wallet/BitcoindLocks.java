@@ -79,6 +79,24 @@ final class BitcoindLocks {
     }
 
     /**
+     * The same before a payment is made. bitcoind abandons a transaction together with a claim whose output it spends,
+     * and offers its other coins again. Both may come back: only claims get those coins, so they are locked just until
+     * the locks are compared the next time.
+     */
+    void setForPayment() throws InterruptedException {
+        set();
+        Set<OutPoint> offered = reservedCoins.spent();
+        if (!offered.isEmpty()) {
+            offered.retainAll(rpc.unlocked(false).stream().map(BitcoindWalletRpc.Listed::outPoint)
+                    .collect(Collectors.toSet()));
+        }
+        known &= offered.isEmpty();
+        for (OutPoint coin : offered) {
+            lockUnlessSpent(coin);
+        }
+    }
+
+    /**
      * A coin stays locked when a transaction spends it that bitcoind's wallet has seen before: a claim that was out of
      * the mempool for a while. What is spent bitcoind refuses to unlock by its name, and all that is named with it.
      *
@@ -137,10 +155,11 @@ final class BitcoindLocks {
     /** Whether this process still keeps the wallet is asked first: a lock without a reservation would be of no use. */
     void put(Funded entry) throws InterruptedException {
         reservedCoins.requireHeld();
+        boolean wereKnown = known;
         known = false;
         rpc.lock(ReservedCoins.inputs(entry));
         reservedCoins.put(entry);
-        known = true;
+        known = wereKnown;
     }
 
     /**
@@ -205,8 +224,10 @@ final class BitcoindLocks {
             for (OutPoint coin : ReservedCoins.inputs(entry)) {
                 parents.put(coin.txid(), rpc.raw(coin.txid()));
             }
-            if (!Collections.disjoint(ReservedCoins.inputs(entry), taken)
-                    || BitcoindWallet.await(LostCoins.anyOf(entry, chain, parents::get))) {
+            if (!Collections.disjoint(ReservedCoins.inputs(entry), taken)) {
+                known = false;
+                reservedCoins.bury(entry, false);
+            } else if (BitcoindWallet.await(LostCoins.anyOf(entry, chain, parents::get))) {
                 known = false;
                 reservedCoins.forgetStranded(entry);
             }
@@ -234,6 +255,7 @@ final class BitcoindLocks {
         Set<OutPoint> free = rpc.unlocked(false).stream().filter(coin -> coin.confirmations() > 0)
                 .map(BitcoindWalletRpc.Listed::outPoint).collect(Collectors.toSet());
         free.removeAll(overlooked(free));
+        free.removeAll(reservedCoins.spent());
         List<OutPoint> taken = coins.stream()
                 .filter(coin -> !free.contains(coin) && !reservedCoins.leased().has(name, coin)).toList();
         if (taken.isEmpty()) {

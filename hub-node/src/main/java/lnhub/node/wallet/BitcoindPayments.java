@@ -59,7 +59,7 @@ final class BitcoindPayments {
     /** From coins that are free; a second time when it turns out that they are not. Nothing is locked yet. */
     Made make(Order order) throws InterruptedException {
         for (int attempt = 0; attempt < 2; attempt++) {
-            locks.set();
+            locks.setForPayment();
             Made made = withinReserve(order);
             if (locks.overlooked(spent(made)).isEmpty()) {
                 return made;

@@ -122,20 +122,16 @@ public final class BitcoindWallet implements Wallet {
 
     /** Forgets what is buried, publishes what it should, and has exactly the reserved coins locked. */
     private void tidy() throws InterruptedException {
-        Set<Bytes32> buried = new HashSet<>();
         List<WalletState.Funded> lost = new ArrayList<>();
-        for (WalletState.Funded entry : reservedCoins.funded()) {
+        for (WalletState.Funded entry : List.copyOf(reservedCoins.funded())) {
             int confirmations = rpc.confirmations(entry.tx().txid()).orElse(0);
             // bitcoind's wallet still has what the mempool has thrown out, and tries that only once a day or so.
             if (confirmations == 0 && entry.isPublishedByWallet()) {
                 lost.add(entry);
             } else if (Math.abs(confirmations) >= ReservedCoins.BURIED) {
-                // Or, when negative, something else that spends its coins is that deep.
-                buried.add(entry.tx().txid());
+                // When negative, something else that spends its coins is that deep.
+                reservedCoins.bury(entry, confirmations > 0);
             }
-        }
-        if (reservedCoins.removeIf(entry -> buried.contains(entry.tx().txid()))) {
-            reservedCoins.save();
         }
         Tip tip = await(chain.tip());
         locks.forgetStranded(chain, tip.height());

@@ -14,18 +14,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lnhub.actors.BriefFailure;
-import lnhub.actors.chain.PaymentName;
-import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.wallet.WalletState.Funded;
-import lnhub.node.wallet.WalletState.Paid;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
@@ -54,16 +50,14 @@ final class ReservedCoins {
     static final int ABANDONED = 144;
     private static final int MAX_FUNDED = 10_000;
     private static final int MAX_PURPOSES = 10_000;
-    /** Payments of which it is known what they were asked for as, and what was signed; the oldest give way. */
-    private static final int MAX_PAID = 500;
+    /** The oldest give way. */
     private static final int MAX_SIGNED = 5_000;
 
     private final WalletState state;
     private final Supplier<WalletState.Own> own;
     private final Map<Bytes32, Funded> funded = new LinkedHashMap<>();
     private final Map<Bytes32, List<FeeInput>> fees = new LinkedHashMap<>();
-    /** By {@link PaymentName#id}. */
-    private final Map<Bytes, Paid> paid = new LinkedHashMap<>();
+    private final PaidRequests paid;
     private final LeasedCoins leased;
     private final SequencedSet<Bytes32> signed = new LinkedHashSet<>();
     /** The height at which a coin kept for fees was first missed in the chain; a restart counts again. */
@@ -90,7 +84,7 @@ final class ReservedCoins {
         this.clock = clock;
         content.funded().forEach(entry -> funded.put(entry.tx().txid(), entry));
         content.fees().forEach((purpose, coins) -> fees.put(purpose, List.copyOf(coins)));
-        content.paid().forEach(entry -> paid.put(PaymentName.id(entry.request()), entry));
+        this.paid = new PaidRequests(content.paid());
         signed.addAll(content.signed());
         this.leased = new LeasedCoins(clock, content.leases(), this::save);
     }
@@ -106,17 +100,24 @@ final class ReservedCoins {
         return coins;
     }
 
-    /** The same, and what transactions of the wallet spend that are not buried yet. */
+    /** What transactions of the wallet spend that are not buried yet. */
+    Set<OutPoint> spent() {
+        Set<OutPoint> coins = new HashSet<>();
+        funded.values().forEach(entry -> coins.addAll(inputs(entry)));
+        return coins;
+    }
+
+    /** Both together. */
     Set<OutPoint> all() {
         Set<OutPoint> coins = promised();
-        funded.values().forEach(entry -> coins.addAll(inputs(entry)));
+        coins.addAll(spent());
         return coins;
     }
 
     void save() {
         isStored = false;
         state.write(new WalletState.Content(own.get(), List.copyOf(funded.values()),
-                Collections.unmodifiableMap(fees), List.copyOf(paid.values()), leased.all(), List.copyOf(signed)));
+                Collections.unmodifiableMap(fees), paid.all(), leased.all(), List.copyOf(signed)));
         isStored = true;
     }
 
@@ -182,23 +183,15 @@ final class ReservedCoins {
     void put(Funded entry) {
         Bytes32 txid = entry.tx().txid();
         Funded before = funded.put(txid, entry);
-        Optional<Bytes32> request = entry.payment()
-                .filter(name -> entry.isPublishedByWallet() && !name.equals(Wallet.UNNAMED));
-        request.ifPresent(name -> {
-            ChainTransaction.Output output = entry.tx().outputs().get(entry.funded().outputIndex());
-            paid.put(PaymentName.id(name), new Paid(name, output.scriptPubkey(), OptionalLong.of(output.amountSat()),
-                    txid, entry.funded().outputIndex(), entry.funded().feeSat()));
-        });
+        paid.add(entry);
         saveOr(() -> {
             funded.remove(txid);
-            request.map(PaymentName::id).ifPresent(paid::remove);
+            paid.remove(entry);
             if (before != null) {
                 funded.put(txid, before);
             }
         });
-        if (paid.size() > MAX_PAID) {
-            paid.remove(paid.keySet().iterator().next());
-        }
+        paid.forgetOldest();
     }
 
     /** From now on it counts as published. @return the transaction, where that is new */
@@ -211,35 +204,41 @@ final class ReservedCoins {
     /**
      * What was paid for this request, if anything was. A write that failed may have kept it: the next one decides.
      *
-     * @throws IllegalArgumentException when its id was used for another payment
+     * @throws IllegalArgumentException when its id was used for another payment, or for one that was beaten
      */
     Optional<FundedTransaction> paid(Bytes32 request, Bytes script, Addresses addresses) {
-        if (!isStored && !paid.containsKey(PaymentName.id(request))) {
+        if (!isStored && !paid.has(request)) {
             save();
-        } else if (!paid.containsKey(PaymentName.id(request))) {
+        } else if (!paid.has(request)) {
             requireHeld(); // a successor may have paid it
         }
-        return Optional.ofNullable(paid.get(PaymentName.id(request))).map(first -> {
-            if (!first.script().equals(script) || first.amountSat().isPresent() && !first.request().equals(request)) {
-                throw new IllegalArgumentException("nothing more was paid: this request id was used for another"
-                        + " payment, transaction " + first.txid().reversed() + ", whose output " + first.outputIndex()
-                        + " pays " + (first.amountSat().isPresent() ? first.amountSat().getAsLong() + " sat " : "")
-                        + "to " + addresses.address(first.script()).orElseGet(first.script()::toHex));
-            }
-            return new FundedTransaction(Bytes.EMPTY, first.txid(), first.outputIndex(), first.feeSat());
-        });
+        return paid.find(request, script, addresses);
     }
 
     /** A write that fails may have taken a payment's name, so it is not made later. @return what was known of it */
     Optional<Funded> remove(Bytes32 txid) {
         Funded entry = funded.remove(txid);
         if (entry != null && entry.isPublishedByWallet()) {
-            entry.payment().map(PaymentName::id).ifPresent(paid::remove);
+            paid.remove(entry);
             save();
         } else if (entry != null) {
             saveOr(() -> funded.put(txid, entry));
         }
         return Optional.ofNullable(entry);
+    }
+
+    /**
+     * One of its coins is spent for good. That is not stored yet.
+     *
+     * @param mined whether by this transaction, and not by another
+     */
+    void bury(Funded entry, boolean mined) {
+        isStored = false;
+        funded.remove(entry.tx().txid());
+        if (!mined) {
+            paid.beaten(entry);
+            LOG.warn("no block can have transaction {}: another has spent its coin", entry.tx().txid().reversed());
+        }
     }
 
     /** @return whether any was */
@@ -291,14 +290,14 @@ final class ReservedCoins {
         }
     }
 
-    /** To be called with each block. */
+    /** To be called with each block: also for what was buried. */
     void storeSigned() {
         try {
             if (!isStored) {
                 save();
             }
         } catch (UncheckedIOException away) {
-            LOG.warn("it is not stored yet what was signed: {}", new BriefFailure(away));
+            LOG.warn("it is not stored yet what was signed or buried: {}", new BriefFailure(away));
         }
     }
 

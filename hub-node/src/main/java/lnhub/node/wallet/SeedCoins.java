@@ -1,13 +1,12 @@
 package lnhub.node.wallet;
 
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -40,20 +39,15 @@ final class SeedCoins {
     private static final Logger LOG = LoggerFactory.getLogger(SeedCoins.class);
     /** In blocks: about an hour. A bitcoind that prunes may have no more than the last 288 when we are back. */
     private static final int KEEP_EVERY = 6;
-    /** What is this deep is not reorganised any more: a wallet that is opened again begins there. */
-    private static final int READ_AGAIN = 100;
 
     private final WalletKeys keys;
     private final WalletLedger.Listener listener;
-    private final WalletLedger ledger;
     private final ReservedCoins reservedCoins;
     /** Until the next block: coins that the mempool spends in a way this wallet has not seen. */
     private final Set<OutPoint> spentElsewhere = new HashSet<>();
-    /** The blocks read last, at most {@link #READ_AGAIN}. */
-    private final Deque<Tip> recent = new ArrayDeque<>();
+    private final ReadBlocks blocks;
+    private WalletLedger ledger;
     private int tipHeight;
-    /** Blocks read since the wallet was last up to date, over restarts too: a recovery takes hours. */
-    private int readBehind;
     private volatile LongSupplier feeReserve = () -> 0;
 
     /** A coin of ours as it is shown. @param locked whether it is reserved */
@@ -73,7 +67,7 @@ final class SeedCoins {
         keys.advance(Branch.EXTERNAL, content.own().nextExternal());
         keys.changeFrom(content.own().nextInternal());
         keys.advance(Branch.CLOSING, content.own().nextClosing());
-        readBehind = content.own().further();
+        this.blocks = new ReadBlocks(keys, content.own());
         content.own().read().ifPresent(this::restore);
         this.reservedCoins = new ReservedCoins(state, content, this::own);
     }
@@ -81,20 +75,17 @@ final class SeedCoins {
     private void restore(WalletState.Read read) {
         read.coins().forEach(ledger::restore);
         ledger.recall(read.upTo().height());
-        recent.add(read.upTo());
         tipHeight = read.upTo().height();
     }
 
     /** Where the chain is to be read on; nothing when it never was. */
     synchronized Optional<Tip> lastRead() {
-        return Optional.ofNullable(recent.peekLast());
+        return blocks.last();
     }
 
     private WalletState.Own own() {
-        return new WalletState.Own(keys.next(Branch.EXTERNAL), keys.nextChange(), keys.next(Branch.CLOSING),
-                readBehind, Optional.ofNullable(recent.peekFirst()).map(old -> new WalletState.Read(old,
-                        ledger.confirmedAt(old.height()).stream().map(coin -> new WalletState.Coin(coin.outPoint(),
-                                coin.output(), coin.height(), coin.coinbase())).toList())));
+        return blocks.toStore(height -> ledger.confirmedAt(height).stream().map(coin ->
+                new WalletState.Coin(coin.outPoint(), coin.output(), coin.height(), coin.coinbase())).toList());
     }
 
     void feeReserve(LongSupplier sat) {
@@ -108,13 +99,13 @@ final class SeedCoins {
         tipHeight = block.height();
         spentElsewhere.clear();
         int taken = taken();
-        readBehind = caughtUp ? 0 : readBehind + 1;
-        keys.lookFurther(readBehind);
+        blocks.begin(block, caughtUp);
         listener.reading(block);
         block.transactions().forEach(tx -> ledger.confirmed(tx, block.height()));
-        remember(block.tip());
-        boolean buried = reservedCoins.removeIf(this::isBuried);
-        if (buried || taken != taken() || tipHeight % KEEP_EVERY == 0) {
+        blocks.remember(block.tip());
+        List<WalletState.Funded> buried = reservedCoins.funded().stream().filter(this::isBuried).toList();
+        buried.forEach(entry -> reservedCoins.bury(entry, ledger.isConfirmed(entry.tx().txid())));
+        if (!buried.isEmpty() || taken != taken() || tipHeight % KEEP_EVERY == 0) {
             ledger.prune(tipHeight, txid -> reservedCoins.funded(txid).isPresent());
             reservedCoins.save();
         }
@@ -123,22 +114,18 @@ final class SeedCoins {
         }
     }
 
-    synchronized void caughtUp() {
+    /** @return as {@link ReadBlocks#end} */
+    synchronized OptionalInt caughtUp() {
         ledger.caughtUp();
+        OptionalInt again = blocks.end();
+        if (again.isPresent()) {
+            ledger = new WalletLedger(keys, listener);
+        }
+        return again;
     }
 
     private int taken() {
         return Arrays.stream(Branch.values()).mapToInt(keys::next).sum();
-    }
-
-    /** A block that could not be stored comes again. */
-    private void remember(Tip block) {
-        if (!block.equals(recent.peekLast())) {
-            recent.add(block);
-        }
-        if (recent.size() > READ_AGAIN) {
-            recent.remove();
-        }
     }
 
     private boolean isBuried(WalletState.Funded entry) {
@@ -162,8 +149,7 @@ final class SeedCoins {
 
     synchronized void disconnect(Block block) {
         tipHeight = block.height() - 1;
-        recent.remove(block.tip());
-        remember(block.parent());
+        blocks.undone(block);
         block.transactions().reversed().forEach(ledger::disconnected);
     }
 

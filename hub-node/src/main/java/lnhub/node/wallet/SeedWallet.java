@@ -17,12 +17,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lnhub.actors.StageFailure;
-import lnhub.actors.chain.Block;
-import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.PaymentName;
-import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.node.wallet.WalletKeys.Branch;
@@ -36,8 +33,6 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.bitcoinj.base.SegwitAddress;
 import org.bitcoinj.crypto.DeterministicKey;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The hub's coins, kept by P2WPKH keys of one account (BIP 84) in this process. Beside the chain there is a small store
@@ -50,19 +45,17 @@ public final class SeedWallet implements Wallet {
     /** Anybody can offer us any number of coins, and each costs a call that claims would wait behind. */
     static final int MAX_UNCONFIRMED = 500;
 
-    private static final Logger LOG = LoggerFactory.getLogger(SeedWallet.class);
-
     private final Chain chain;
     private final BitcoinNetwork network;
     private final SeedCoins coins;
     private final SeedMempool mempool;
     private final StuckCoins stuck;
+    private final SeedFollower follower;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     /** Ends when what was asked for last about coins for fees is done. */
     private CompletionStage<?> feesSettled = ready;
     /** A request that is repeated waits for the one before: that has the coins, and the network may yet refuse it. */
     private final Map<Bytes, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
-    private Subscription subscription;
 
     private SeedWallet(Chain chain, BitcoinNetwork network, SeedCoins coins) {
         this.chain = chain;
@@ -74,6 +67,7 @@ public final class SeedWallet implements Wallet {
                 ? CompletableFuture.failedStage(new IllegalStateException("the network has not answered its payment"))
                 : signFeeInputs(bare, Optional.empty()), spent -> CompletableFuture.completedStage(
                         spent.stream().allMatch(coin -> coins.isInChain(coin.outPoint()))));
+        this.follower = new SeedFollower(chain, coins, mempool, stuck, ready);
     }
 
     /**
@@ -97,54 +91,8 @@ public final class SeedWallet implements Wallet {
             IntSupplier birthHeight, WalletStore store, WalletLedger.Listener transactions) {
         SeedCoins coins = new SeedCoins(account, store, transactions);
         SeedWallet wallet = new SeedWallet(chain, network, coins);
-        BlockListener follower = wallet.new Follower();
-        wallet.subscription = coins.lastRead().map(last -> chain.resume(last, follower))
-                .orElseGet(() -> chain.subscribe(birthHeight.getAsInt(), follower));
+        wallet.follower.start(birthHeight);
         return wallet;
-    }
-
-    /** Keeps the coins in step with the chain. */
-    private final class Follower implements BlockListener {
-        @Override
-        public CompletionStage<?> connected(Block block) {
-            coins.connect(block, ready.isDone());
-            if (ready.isDone()) {
-                stuck.newBlock();
-                mempool.publishAgain();
-                mempool.look();
-            }
-            return CompletableFuture.completedFuture(null);
-        }
-
-        @Override
-        public void upToDate(boolean recent) {
-            if (!ready.isDone()) {
-                coins.caughtUp();
-                mempool.publishAgain();
-                mempool.look();
-                ready.completeAsync(() -> null);
-            }
-        }
-
-        @Override
-        public CompletionStage<?> disconnected(Block block) {
-            coins.disconnect(block);
-            return CompletableFuture.completedFuture(null);
-        }
-
-        @Override
-        public void unconfirmed(ChainTransaction transaction) {
-            coins.see(transaction);
-        }
-
-        /** A bitcoind may have pruned what is needed, and then this never ends. */
-        @Override
-        public void interrupted(ChainException cause) {
-            if (!ready.isDone()) {
-                LOG.error("the wallet cannot read the chain, and all that needs its coins waits, claims too: {}",
-                        cause.getMessage());
-            }
-        }
     }
 
     @Override
@@ -389,6 +337,6 @@ public final class SeedWallet implements Wallet {
 
     @Override
     public void close() {
-        subscription.close();
+        follower.close();
     }
 }

@@ -106,10 +106,13 @@ final class WalletKeys {
     /**
      * So many addresses beyond the gap. A shop asks for one for each invoice, and most are never paid: the longer a
      * node has lived, the more of them may lie between two coins.
+     *
+     * @return how many it is now
      */
-    void lookFurther(int addresses) {
+    int lookFurther(int addresses) {
         further = Math.clamp(addresses, further, MOST_FURTHER);
         derive(Branch.EXTERNAL);
+        return further;
     }
 
     /** Names the account without giving away its public key. */

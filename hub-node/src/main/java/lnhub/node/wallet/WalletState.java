@@ -61,16 +61,26 @@ final class WalletState {
      * What came of a request to pay, long after its transaction needs no care any more.
      *
      * @param amountSat of that output; not known of a release before, whose requests had nothing but an id in them
+     * @param beaten    whether another transaction has spent one of its coins for good
      */
-    record Paid(Bytes32 request, Bytes script, OptionalLong amountSat, Bytes32 txid, int outputIndex, long feeSat) {
+    record Paid(Bytes32 request, Bytes script, OptionalLong amountSat, Bytes32 txid, int outputIndex, long feeSat,
+            boolean beaten) {
     }
 
     /** An unspent output of ours in a block. */
     record Coin(OutPoint outPoint, ChainTransaction.Output output, int height, boolean coinbase) {
     }
 
-    /** @param coins all that there were when this block was the last */
-    record Read(Tip upTo, List<Coin> coins) {
+    /**
+     * A reading of the chain from the wallet's first block.
+     *
+     * @param addresses if no more than so many were ever used, it has looked for all coins from its beginning
+     */
+    record Pass(int fromHeight, int addresses) {
+    }
+
+    /** @param coins all that there were when this block was the last @param pass while one is not finished */
+    record Read(Tip upTo, List<Coin> coins, Optional<Pass> pass) {
     }
 
     /**
@@ -186,7 +196,7 @@ final class WalletState {
                     Bytes.fromHex(entry.path("script").asText()),
                     entry.has("amountSat") ? OptionalLong.of(entry.path("amountSat").asLong()) : OptionalLong.empty(),
                     Bytes32.fromHex(entry.path("txid").asText()).reversed(), index(entry, "index"),
-                    entry.path("feeSat").asLong()));
+                    entry.path("feeSat").asLong(), entry.path("beaten").asBoolean()));
         }
         return paid;
     }
@@ -213,8 +223,11 @@ final class WalletState {
                     Bytes.fromHex(coin.path("script").asText())), index(coin, "height"),
                     coin.path("coinbase").asBoolean()));
         }
+        JsonNode pass = json.path("pass");
         return new Read(
-                new Tip(index(json, "height"), Bytes32.fromHex(json.path("block").asText()).reversed()), coins);
+                new Tip(index(json, "height"), Bytes32.fromHex(json.path("block").asText()).reversed()), coins,
+                pass.isMissingNode() ? Optional.empty()
+                        : Optional.of(new Pass(index(pass, "fromHeight"), index(pass, "addresses"))));
     }
 
     private static OutPoint outPoint(JsonNode coin) throws IOException {
@@ -261,12 +274,7 @@ final class WalletState {
             entry.payment.ifPresent(request -> object.put("request", request.toHex()));
         });
         ArrayNode paid = json.putArray("paid");
-        content.paid.forEach(entry -> {
-            ObjectNode object = paid.addObject().put("request", entry.request.toHex())
-                    .put("script", entry.script.toHex()).put("txid", entry.txid.reversed().toHex())
-                    .put("index", entry.outputIndex).put("feeSat", entry.feeSat);
-            entry.amountSat.ifPresent(sat -> object.put("amountSat", sat));
-        });
+        content.paid.forEach(entry -> write(entry, paid.addObject()));
         ArrayNode fees = json.putArray("fees");
         content.fees.forEach((purpose, coins) -> {
             ArrayNode array = fees.addObject().put("purpose", purpose.toHex()).putArray("coins");
@@ -283,12 +291,23 @@ final class WalletState {
         }
     }
 
+    private static void write(Paid paid, ObjectNode json) {
+        json.put("request", paid.request.toHex()).put("script", paid.script.toHex())
+                .put("txid", paid.txid.reversed().toHex()).put("index", paid.outputIndex).put("feeSat", paid.feeSat);
+        paid.amountSat.ifPresent(sat -> json.put("amountSat", sat));
+        if (paid.beaten) {
+            json.put("beaten", true);
+        }
+    }
+
     private static void write(Read read, ObjectNode json) {
         ArrayNode coins = json.put("height", read.upTo.height()).put("block", read.upTo.hash().reversed().toHex())
                 .putArray("coins");
         read.coins.forEach(coin -> coin(coins, coin.outPoint, coin.output.amountSat())
                 .put("script", coin.output.scriptPubkey().toHex()).put("height", coin.height)
                 .put("coinbase", coin.coinbase));
+        read.pass.ifPresent(pass ->
+                json.putObject("pass").put("fromHeight", pass.fromHeight).put("addresses", pass.addresses));
     }
 
     private static ObjectNode coin(ArrayNode coins, OutPoint outPoint, long amountSat) {

@@ -1,6 +1,7 @@
 package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import fr.acinq.bitcoin.Transaction;
 import java.util.List;
@@ -11,7 +12,6 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A claim that no mempool has gives its coin back, and a payment takes that. Whoever has the claim can publish it. */
@@ -20,7 +20,6 @@ class PaymentBeatenByAnOldClaimTest extends SeedWalletFixture {
     private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
 
     @Test
-    @Tag("found")
     void itIsNotCalledPaidOnceNoBlockCanHaveIt() throws Exception {
         deposit(500_000, 600_000);
         FeeInput coin = get(wallet.reserveForFees(PURPOSE, 550_000, 253)).getFirst();
@@ -42,5 +41,8 @@ class PaymentBeatenByAnOldClaimTest extends SeedWalletFixture {
             assertThat(get(chain.unspentOutput(new OutPoint(again.get().txid(), again.get().outputIndex()))))
                     .as("what its request id finds").isPresent();
         }
+        regtest.generate(150, TestMoney.SCRIPT);
+        restart();
+        assertThatThrownBy(() -> get(wallet.sent(REQUEST, FUNDING))).hasMessageContaining("no block can have");
     }
 }

@@ -1,6 +1,7 @@
 package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import fr.acinq.bitcoin.Transaction;
@@ -20,7 +21,6 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -63,9 +63,10 @@ class PaymentBehindALostClaimTest extends WalletFixture {
         restart();
     }
 
-    @Test
-    @Tag("found")
-    void theNextPaymentDoesNotTakeItsOtherCoin() throws Exception {
+    private record Lost(Bytes claim, FundedTransaction payment) {
+    }
+
+    private Lost loseBoth() throws Exception {
         deposit(500_000, 600_000);
         FeeInput coin = get(wallet.reserveForFees(PURPOSE, 550_000, 253)).getFirst();
         Bytes claim = get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
@@ -79,14 +80,43 @@ class PaymentBehindALostClaimTest extends WalletFixture {
         undoAndLose(undone);
         // The claim is due again, and gets its coin back.
         assertThat(get(wallet.reserveForFees(PURPOSE, 550_000, 253))).containsExactly(coin);
+        return new Lost(claim, first);
+    }
+
+    @Test
+    void theNextPaymentDoesNotTakeItsOtherCoin() throws Exception {
+        Lost lost = loseBoth();
+        FundedTransaction first = lost.payment();
 
         get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 400_000, 2_500).exceptionally(refused -> first));
-        get(chain.publish(claim));
+        get(chain.publish(lost.claim()));
         get(chain.publish(first.signedTx()));
         mine(1, TestMoney.ADDRESS);
 
         assertThat(get(wallet.sent(REQUEST, FUNDING))).map(FundedTransaction::txid).contains(first.txid());
         assertThat(get(chain.unspentOutput(new OutPoint(first.txid(), first.outputIndex()))))
                 .as("what its request id finds").isPresent();
+    }
+
+    /** Also right after a payment for which it was locked. Then the request id says what has become of the first. */
+    @Test
+    void aClaimDoes() throws Exception {
+        Lost lost = loseBoth();
+        mine(1, TestMoney.ADDRESS);
+        pay(get(wallet.closingScript()), 100_000);
+        mine(1, TestMoney.ADDRESS);
+        get(wallet.releaseFees(PURPOSE));
+        List<OutPoint> spent = List.copyOf(inputs(lost.payment()));
+        assertThat(get(wallet.lease(OTHER_PURPOSE, spent, Long.MAX_VALUE))).containsExactlyElementsOf(spent);
+        assertThat(inputs(get(wallet.fund(FUNDING, 50_000, 253)))).doesNotContainAnyElementsOf(spent);
+
+        FeeInput other = get(wallet.reserveForFees(OTHER_PURPOSE, 5_000_000, 253)).stream()
+                .filter(coin -> spent.contains(coin.outPoint())).findAny().orElseThrow();
+        get(chain.publish(get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
+                List.of(TestMoney.input(other.outPoint())), List.of(TestMoney.pay(400_000)), 0)), Optional.empty()))));
+        mine(ReservedCoins.BURIED, TestMoney.ADDRESS);
+        restart();
+
+        assertThatThrownBy(() -> get(wallet.sent(REQUEST, FUNDING))).hasMessageContaining("no block can have");
     }
 }

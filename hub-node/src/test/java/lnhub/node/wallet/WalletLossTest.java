@@ -23,8 +23,9 @@ import lnhub.node.sandbox.chain.RegtestServer;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a lost database and a lost answer once cost the wallet of our own seed. */
 class WalletLossTest extends WalletFixture {
@@ -54,7 +55,8 @@ class WalletLossTest extends WalletFixture {
 
     /**
      * The youngest channels close first, the worst order for who looks only so far beyond the last coin. Each gets
-     * another amount, so that none can be taken for another that has the same key.
+     * another amount, so that none can be taken for another that has the same key. More than a gap of
+     * others stay open: no second reading of the chain gets past those.
      */
     @Test
     void theMnemonicAloneFindsWhatEachChannelWasClosedTo() throws Exception {
@@ -63,6 +65,9 @@ class WalletLossTest extends WalletFixture {
             closes.addFirst(TestMoney.pay(CLOSED_SAT + channel, get(wallet.closingScript())));
             if (channel == CHANNELS / 2) {
                 restart();
+                for (int open = 0; open < 2 * WalletKeys.GAP; open++) {
+                    get(wallet.closingScript());
+                }
             }
         }
         wallet.close();
@@ -80,9 +85,9 @@ class WalletLossTest extends WalletFixture {
     }
 
     /** Each customer has an address, and all pay; the last of them does so first. */
-    @Test
-    @Tag("found")
-    void theMnemonicAloneFindsWhatWasPaidBeforeEarlierAddressesWere() throws Exception {
+    @ParameterizedTest(name = "the recovery is interrupted: {0}")
+    @ValueSource(booleans = {false, true})
+    void theMnemonicAloneFindsWhatWasPaidBeforeEarlierAddressesWere(boolean interrupted) throws Exception {
         List<TxOut> deposits = new ArrayList<>();
         for (int customer = 0; customer < 2 * WalletKeys.GAP; customer++) {
             deposits.add(TestMoney.pay(CLOSED_SAT, wallet.scriptOf(get(wallet.newAddress()))));
@@ -92,6 +97,14 @@ class WalletLossTest extends WalletFixture {
         balance(deposits.size() * CLOSED_SAT, 0, 0);
         wallet.close();
         kept.delete();
+        if (interrupted) {
+            mine(110, TestMoney.ADDRESS);
+            SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), WalletLedger.Listener.NOBODY);
+            int tip = get(chain.tip()).height();
+            for (int height = 0; height <= tip; height++) {
+                first.connect(get(chain.block(height)).orElseThrow(), false);
+            }
+        }
         wallet = open(chain, kept);
 
         assertThat(get(wallet.balance()).confirmedSat()).as("what is found").isEqualTo(deposits.size() * CLOSED_SAT);

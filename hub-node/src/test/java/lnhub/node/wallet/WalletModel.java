@@ -9,7 +9,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Balance;
 import lnhub.actors.chain.Wallet.FundedTransaction;
@@ -46,12 +48,24 @@ final class WalletModel {
         checkList(rows, truth);
         for (Payment payment : payments) {
             if (!payment.request.equals(Wallet.UNNAMED)) {
-                assertThat(get(wallet.sent(payment.request, payment.payee)).map(FundedTransaction::txid))
-                        .as("what a request id finds").hasValue(payment.funded.txid());
+                checkFound(wallet.sent(payment.request, payment.payee).thenApply(Optional::orElseThrow), payment,
+                        truth);
             }
         }
         assertThat(payments.stream().filter(payment -> truth.height(payment.funded.txid()) > 0).map(Payment::payee))
                 .as("nobody is paid twice").doesNotHaveDuplicates();
+    }
+
+    /** A request id finds its payment, or that another has beaten it: of one that was given up before, either. */
+    void checkFound(CompletionStage<FundedTransaction> answer, Payment payment, ChainTruth truth) throws Exception {
+        Bytes32 txid = payment.funded.txid();
+        String found = get(answer.handle((paid, refusal) -> refusal == null ? paid.txid().toHex() : refusal + ""));
+        boolean beaten = truth.isBeaten(made.get(txid));
+        if (beaten && !(mayBeGivenUp.contains(txid) && found.equals(txid.toHex()))) {
+            assertThat(found).as("what a request id finds").contains("no block can have transaction");
+        } else {
+            assertThat(found).as("what a request id finds").isEqualTo(txid.toHex());
+        }
     }
 
     /** What the wallet keeps may count as if the mempool had it. All else is exact. */

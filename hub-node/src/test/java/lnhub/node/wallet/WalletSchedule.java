@@ -1,7 +1,6 @@
 package lnhub.node.wallet;
 
 import static lnhub.node.wallet.SeedWalletFixture.get;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import fr.acinq.bitcoin.Script;
 import fr.acinq.bitcoin.Transaction;
@@ -251,8 +250,8 @@ final class WalletSchedule {
         Payment first = repeated.get();
         trace.add("ask again for " + first.funded().txid());
         if (!first.request().equals(Wallet.UNNAMED)) {
-            assertThat(get(wallet.send(first.request(), first.payee(), first.amountSat(), feeratePerKw())).txid())
-                    .as("a repeated request").isEqualTo(first.funded().txid());
+            model.checkFound(wallet.send(first.request(), first.payee(), first.amountSat(), feeratePerKw()), first,
+                    truth());
         } else if (rows().stream().flatMap(row -> ChainTransaction.parse(row.raw()).outputs().stream())
                 .noneMatch(output -> output.scriptPubkey().equals(first.payee()))) {
             send(Wallet.UNNAMED, first.payee(), first.amountSat(), feeratePerKw());

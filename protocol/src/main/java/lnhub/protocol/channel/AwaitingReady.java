@@ -34,24 +34,18 @@ public record AwaitingReady(Funded funded) implements Live {
     public Decision decideHere(Command command, Link link, Context context) {
         return switch (command) {
             case Command.FundingDeep deep when funded.shortChannelId().isEmpty() -> deep(deep, link, context);
-            case Command.NewBlock block -> publishAgain(link);
+            case Command.NewBlock block -> Decision.of(link, funded.publishMissing(link));
             case Command.FromPeer message -> fromPeer(message.message(), link, context);
             case Command.Close close -> ShuttingDown.close(this, close, link);
             default -> ignore(command, link);
         };
     }
 
-    private Decision publishAgain(Link link) {
-        DecisionDraft draft = new DecisionDraft(link);
-        funded.fundingTx().ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
-        return draft.decision();
-    }
-
     @Override
     public Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
         effects.forEach(draft::effect);
-        funded.fundingTx().ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
+        funded.missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
         return ShuttingDown.finish(this, draft, context);
     }
 

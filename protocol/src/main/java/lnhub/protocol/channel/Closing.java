@@ -91,7 +91,7 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
     }
 
     private void watch(DecisionDraft draft) {
-        funded.fundingTx().ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
+        funded.missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
         draft.effect(new Effect.PublishAgain(transaction));
         draft.effect(Live.watch(funded));
     }

@@ -43,10 +43,10 @@ public record DataLost(Funded funded, String reason) implements Live {
             // Its answer. For some time connections are the other channels' now.
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
             case Command.UpstreamExpiring expiring -> giveUp(expiring, link, context);
-            case Command.NewBlock block when funded.fundingTx().isPresent() ->
+            case Command.NewBlock block when funded.missingTx(link).isPresent() ->
                     Decision.of(link, new Effect.FindFunding(funded.params().funding()));
             // We do not publish it any more: only the peer could close the channel, and may have forgotten it.
-            case Command.FundingFound found when !found.published() -> Decision.of(link, funded.fundingTx()
+            case Command.FundingFound found when !found.published() -> Decision.of(link, funded.missingTx(link)
                     .map(Effect.ReleaseFunding::new).stream().toArray(Effect.Unbinding[]::new));
             case Command.PayDebts debts -> askAgain(link, context);
             default -> Live.super.decide(command, link, context);

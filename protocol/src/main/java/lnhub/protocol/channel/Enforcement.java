@@ -302,7 +302,7 @@ final class Enforcement {
 
     private void awaitSpend() {
         draft.effect(Live.watch(state.funded()));
-        state.funded().fundingTx().ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
+        state.funded().missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
         state.transaction().ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
         publish(Optional.empty());
     }

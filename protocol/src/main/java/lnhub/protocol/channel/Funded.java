@@ -10,8 +10,8 @@ import lnhub.protocol.units.ShortChannelId;
 /**
  * What every state has in which money is at stake.
  *
- * @param fundingTx signed, where we are the funder: published again until it confirms. Empty where somebody else
- *     publishes what we fund the channel with
+ * @param fundingTx signed, where we are the funder: see {@link #missingTx}. Empty where somebody else publishes
+ *     what we fund the channel with
  * @param shortChannelId once the funding is deep enough for us: we have sent channel_ready
  * @param remoteReady whether the peer has sent channel_ready
  * @param remoteHalf the peer's announcement_signatures
@@ -42,9 +42,18 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
                 localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
     }
 
-    /** Once it is in the chain for good there is no need to keep the funding transaction. */
+    /** Our funding transaction while it is not deep: not yet, or after a reorganisation not any more. */
+    Optional<Bytes> missingTx(Link link) {
+        return fundingTx.filter(tx -> shortChannelId.isEmpty() || link.chain().unfunded());
+    }
+
+    /** Nobody else may have it: a mempool can lose what a block has given back. */
+    Effect.Unbinding[] publishMissing(Link link) {
+        return missingTx(link).map(Effect.PublishAgain::new).stream().toArray(Effect.Unbinding[]::new);
+    }
+
     Funded confirmed(ShortChannelId id) {
-        return new Funded(commitments, debts, Optional.empty(), Optional.of(id), remoteReady, remoteAlias,
+        return new Funded(commitments, debts, fundingTx, Optional.of(id), remoteReady, remoteAlias,
                 remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
     }
 

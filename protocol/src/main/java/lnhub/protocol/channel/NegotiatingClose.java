@@ -55,8 +55,8 @@ public record NegotiatingClose(Funded funded) implements Live {
         Decision decision = Live.super.decide(command, link, context);
         return switch (command) {
             // A mempool may have lost it, and no close can be published without it.
-            case Command.PayDebts debts -> Channel.then(decision, funded.fundingTx().map(Effect.PublishAgain::new)
-                    .stream().toArray(Effect.Unbinding[]::new)).and(waited(decision.link(), context));
+            case Command.PayDebts debts -> Channel.then(decision, funded.publishMissing(link))
+                    .and(waited(decision.link(), context));
             case Command.OutputSpentUnconfirmed seen when isAgreed(seen, context) ->
                     decision.and(published(seen.transaction(), decision.link()));
             default -> decision;

@@ -78,7 +78,10 @@ public record Normal(Funded funded) implements Live {
             case Command.ResumeHeld resume -> Holding.resume(this, link, resume, context);
             case Command.ChangeFeerate change -> changeFeerate(change, link, context);
             case Command.Close close -> ShuttingDown.close(this, close, link);
-            case Command.NewBlock block -> Announcing.ifDeep(this, link, block.height(), context);
+            case Command.NewBlock block -> Channel.then(Announcing.ifDeep(this, link, block.height(), context),
+                    funded.publishMissing(link));
+            // At once: a channel at rest hears of few blocks.
+            case Command.FundingUnconfirmed gone -> Decision.of(link, funded.publishMissing(link));
             case Command.FromPeer message -> fromPeer(message.message(), link, context);
             default -> ignore(command, link);
         };

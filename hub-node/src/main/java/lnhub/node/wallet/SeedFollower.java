@@ -1,0 +1,101 @@
+package lnhub.node.wallet;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
+import lnhub.actors.chain.Block;
+import lnhub.actors.chain.BlockListener;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.ChainException;
+import lnhub.actors.chain.Subscription;
+import lnhub.protocol.claims.ChainTransaction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the coins of a {@link SeedWallet} in step with the chain. */
+final class SeedFollower implements BlockListener {
+    private static final Logger LOG = LoggerFactory.getLogger(SeedFollower.class);
+
+    private final Chain chain;
+    private final SeedCoins coins;
+    private final SeedMempool mempool;
+    private final StuckCoins stuck;
+    private final CompletableFuture<Void> ready;
+    private Subscription subscription;
+    private boolean closed;
+
+    /** @param ready completed here, once the chain is read */
+    SeedFollower(Chain chain, SeedCoins coins, SeedMempool mempool, StuckCoins stuck, CompletableFuture<Void> ready) {
+        this.chain = chain;
+        this.coins = coins;
+        this.mempool = mempool;
+        this.stuck = stuck;
+        this.ready = ready;
+    }
+
+    synchronized void start(IntSupplier birthHeight) {
+        subscription = coins.lastRead().map(last -> chain.resume(last, this))
+                .orElseGet(() -> chain.subscribe(birthHeight.getAsInt(), this));
+    }
+
+    private synchronized void readAgain(int fromHeight) {
+        if (!closed) {
+            LOG.info("the wallet has found addresses in use, and reads the chain once more from block {}: for what"
+                    + " was paid to later ones before", fromHeight);
+            subscription.close();
+            subscription = chain.subscribe(fromHeight, this);
+        }
+    }
+
+    @Override
+    public CompletionStage<?> connected(Block block) {
+        coins.connect(block, ready.isDone());
+        if (ready.isDone()) {
+            stuck.newBlock();
+            mempool.publishAgain();
+            mempool.look();
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void upToDate(boolean recent) {
+        if (!ready.isDone()) {
+            coins.caughtUp().ifPresentOrElse(this::readAgain, () -> {
+                mempool.publishAgain();
+                mempool.look();
+                ready.completeAsync(() -> null);
+            });
+        }
+    }
+
+    @Override
+    public CompletionStage<?> disconnected(Block block) {
+        coins.disconnect(block);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void unconfirmed(ChainTransaction transaction) {
+        coins.see(transaction);
+    }
+
+    /** A bitcoind may have pruned what is needed, and then this never ends. */
+    @Override
+    public void interrupted(ChainException cause) {
+        if (!ready.isDone()) {
+            LOG.error("the wallet cannot read the chain, and all that needs its coins waits, claims too: {}",
+                    cause.getMessage());
+        }
+    }
+
+    /** Not under the lock: to end a subscription waits for what it is telling just then. */
+    void close() {
+        last().close();
+    }
+
+    private synchronized Subscription last() {
+        closed = true;
+        return subscription;
+    }
+}
