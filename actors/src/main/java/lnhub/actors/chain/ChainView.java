@@ -48,6 +48,7 @@ public final class ChainView implements Context.Feerates {
     private volatile boolean feeRatesAreCurrent = true;
     private volatile boolean lacksFeeRates;
     private volatile LongUnaryOperator claimSat = ownWeight -> 0;
+    private volatile LongUnaryOperator allEndsPerKw = ownWeight -> 0;
 
     /**
      * @param tip           the chain's tip at this moment
@@ -162,6 +163,11 @@ public final class ChainView implements Context.Feerates {
         return claimSat.applyAsLong(ownWeight);
     }
 
+    @Override
+    public long allEndsPerKw(long ownWeight) {
+        return allEndsPerKw.applyAsLong(ownWeight);
+    }
+
     /**
      * Whether the chain was asked and had no estimates, as a bitcoind that was off for more than 60 hours: those that
      * we have are of another time then, and no transaction that cannot be taken back should be made with them.
@@ -170,9 +176,10 @@ public final class ChainView implements Context.Feerates {
         return lacksFeeRates;
     }
 
-    /** @param sat of the wallet's coins, for a channel with claims of such a weight; 0 when it cannot say */
-    public void claimsMayCost(LongUnaryOperator sat) {
+    /** Who answers {@link #claimSat} and {@link #allEndsPerKw}. */
+    public void claimsMayCost(LongUnaryOperator sat, LongUnaryOperator perKw) {
         claimSat = sat;
+        allEndsPerKw = perKw;
     }
 
     /** The chain was asked and has nothing new. While it catches up itself no block counts as one that was followed. */

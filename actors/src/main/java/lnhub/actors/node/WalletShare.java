@@ -68,7 +68,8 @@ final class WalletShare {
      *         HTLCs are taken on
      */
     Runnable follow(ChainView view, Wallet wallet, BooleanSupplier counted) {
-        view.claimsMayCost(ownWeight -> of(ownWeight, view.feerateWithin(FeePolicy.SECURITY_DELAY)));
+        view.claimsMayCost(ownWeight -> of(ownWeight, view.feerateWithin(FeePolicy.SECURITY_DELAY)),
+                this::allEndsPerKw);
         view.onBlock(tip -> ask(wallet, view, tip.height(), counted));
         return () -> {
             count();
@@ -177,6 +178,10 @@ final class WalletShare {
     void count() {
         sharing = channels.withAnchors();
         here = channels.withAnchorsHere();
+    }
+
+    private long allEndsPerKw(long ownWeight) {
+        return Math.max(0, walletSat) * 1000 / Math.max(ownWeight, channels.promisedWeight());
     }
 
     /** Never 0 when it is known. @param ownWeight what the channel counts in {@link NodeChannels#claimWeight} */

@@ -60,6 +60,14 @@ class WalletShareTest {
     }
 
     @Test
+    void itSaysWhatRateTheWalletPaysForAllEnds() {
+        share.follow(view, null, () -> false);
+        assertThat(view.allEndsPerKw(4_000)).as("before the wallet has answered").isZero();
+        share.has(HEIGHT, new Wallet.Balance(WALLET_SAT, 0, 0, WALLET_SAT));
+        assertThat(view.allEndsPerKw(4_000)).isEqualTo(WALLET_SAT / 4);
+    }
+
+    @Test
     void aChannelHasWhatTheOthersLeaveAndItsPartAtLeast() {
         assertThat(share.of(0, FEERATE_PER_KW)).as("before the wallet has answered").isZero();
         open(CHANNELS);

@@ -83,7 +83,8 @@ final class FeeEstimates {
         Map<String, Integer> seen = new HashMap<>();
         List<Integer> asked = new ArrayList<>();
         int tip = rpc.call("getblockcount").asInt();
-        for (int height = tip; height > Math.max(0, tip - MOST) && !asked.contains(0); height--) {
+        int lowest = Math.max(1, tip - 2 * MOST);
+        for (int height = tip; height >= lowest && asked.size() < MOST && !asked.contains(0); height--) {
             String hash = rpc.call("getblockhash", height).asText();
             Integer before = known.get(hash);
             int perKw = before != null ? before : askedPerKw(hash);

@@ -148,7 +148,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      * What a full mempool asks for says nothing of the day, nor does a day matter while he cannot take it within one.
      */
     long highest(int coins, Bytes script, Context context) {
-        long budgetPerKw = budgetPerKw(coins, script);
+        long budgetPerKw = Math.min(budgetPerKw(coins, script), LastChance.mostPerKw(this, coins, context));
         long dayPerKw = blocksLeft < FeePolicy.RELAXED_TARGET ? FeePolicy.lowestPerKw(context.feerateWithin()) : 0;
         return claims.stream().allMatch(claim -> claim.kind() == Claim.Kind.PENALTY_HTLC)
                 ? Math.max(FeePolicy.highestPerKw(FeePolicy.RELAXED_TARGET, context.feerateWithin(), budgetPerKw),

@@ -59,6 +59,15 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
         default long claimSat(long ownWeight) {
             return 0;
         }
+
+        /**
+         * The rate that the wallet could pay if all channels of the node ended at once; 0: that is not known.
+         *
+         * @param ownWeight as for {@link #claimSat}, more than 0
+         */
+        default long allEndsPerKw(long ownWeight) {
+            return 0;
+        }
     }
 
     /** How many blocks passed over a transaction that was in the mempool since this height. */

@@ -15,7 +15,7 @@ final class LastChance {
     private static final int LEFT_SHARE = 10;
     /** And so much at least: the output of a second stage has to be taken too, once fees are low. */
     private static final long LEFT_SAT = 2_000;
-    /** So many times the wallet must have what the end of the channel costs: others have been promised coins too. */
+    /** So many times the wallet must have what the ends of all channels cost: fees may rise, and HTLCs come. */
     private static final int PLENTY = 2;
     /** A fee that is half of an HTLC may take more than one coin. */
     private static final int COINS = 3;
@@ -30,7 +30,7 @@ final class LastChance {
         this.context = context;
         this.nextPerKw = ClaimBatch.leastStep(context.feerateWithin().applyAsInt(1));
         long weight = ClaimWeight.of(state);
-        this.hasPlenty = PLENTY * weight * nextPerKw / 1000 <= context.feerates().claimSat(weight);
+        this.hasPlenty = weight == 0 || context.feerates().allEndsPerKw(weight) >= PLENTY * nextPerKw;
     }
 
     Claim.Urgency urgency(Claim claim, Htlc htlc) {
@@ -39,6 +39,14 @@ final class LastChance {
         long mostSat = hasCome(htlc, FeePolicy.PATIENCE) ? Math.min(costSat, spendableSat(htlc)) : 0;
         return new Claim.Urgency(htlc instanceof Htlc.Offered ? FeePolicy.raceBlocks(context.cltvExpiryDelta())
                 : FeePolicy.SECURITY_DELAY, Math.max(0, mostSat - claim.amountSat() / 2));
+    }
+
+    /** Beyond half is not for steps: it was reckoned for each claim alone, and for more coins than most take. */
+    static long mostPerKw(ClaimBatch batch, int coins, Context context) {
+        long beyondSat = batch.claims().stream().mapToLong(claim -> claim.urgency().beyondHalfSat()).sum();
+        return beyondSat == 0 ? FeePolicy.HIGHEST_PER_KW : Math.max(
+                batch.ratePaidWith(batch.budgetSat() - beyondSat, batch.needsCoins() ? Math.max(1, coins) : 0),
+                ClaimBatch.leastStep(context.feerateWithin().applyAsInt(1)));
     }
 
     /**

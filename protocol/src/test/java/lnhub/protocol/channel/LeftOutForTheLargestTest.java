@@ -74,7 +74,7 @@ class LeftOutForTheLargestTest {
         hub.tell(new Command.ForceClose("test"));
         chained.mine(() -> hub.end.node.feeratePerKw = estimatePerKw);
         ledger.fullBelowPerKw = askedPerKw;
-        hub.end.node.claimSat = readsBlocks ? wallet.coins() * wallet.coinSat() : 0;
+        hub.end.node.walletSat = readsBlocks ? wallet.coins() * wallet.coinSat() : 0;
 
         for (int block = 0; block < blocksLeft; block++) {
             chained.mine(() -> hub.end.node.blocksAsked.addFirst(readsBlocks ? (int) askedPerKw : 0));

@@ -83,7 +83,7 @@ class TooDearApartOrWithoutABalanceTest {
 
     private void spike(ChainEnd hub) {
         hub.end.node.feeratePerKw = SPIKE_PER_KW;
-        hub.end.node.claimSat = 20_000_000;
+        hub.end.node.walletSat = 20_000_000;
         ledger.fullBelowPerKw = SPIKE_PER_KW * 19L / 20;
     }
 

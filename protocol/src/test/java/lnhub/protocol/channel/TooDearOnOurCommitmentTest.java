@@ -36,7 +36,7 @@ class TooDearOnOurCommitmentTest {
         chained.payAndPart(htlcs, htlcSat * 1000, EXPIRY);
         chained.alice.mute = true;
         hub.end.node.feeratePerKw = SPIKE_PER_KW;
-        hub.end.node.claimSat = 10_000_000;
+        hub.end.node.walletSat = 10_000_000;
         ledger.fullBelowPerKw = SPIKE_PER_KW * 19L / 20;
         for (int id = 0; id < htlcs; id++) {
             hub.tell(new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty()));
