@@ -278,7 +278,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     private CompletionStage<List<SpendSearch.Found>> spends(Effect.WatchFunding watch) {
-        return watch.place().isEmpty() ? Fundings.spendsOfMissing(missing, watch)
+        return watch.place().isEmpty() ? Fundings.spendsOfMissing(chain, missing, watch)
                 : spent.find(Set.of(watch.funding()), watch.sinceHeight(), Set.of());
     }
 

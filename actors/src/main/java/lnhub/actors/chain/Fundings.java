@@ -198,16 +198,24 @@ final class Fundings {
      * What has spent a funding output that the channel has never seen deep. One that waits longer than blocks are kept
      * is taken for missing: to be in pruned blocks with its close, both would have had to come during one stop.
      */
-    static CompletionStage<List<SpendSearch.Found>> spendsOfMissing(SpendLookups lookups, Effect.WatchFunding watch) {
-        return lookups.find(Set.of(watch.funding()), watch.sinceHeight(), Set.of()).exceptionallyCompose(failure -> {
-            if (!ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK)) {
-                return CompletableFuture.failedFuture(StageFailure.cause(failure));
-            }
-            LOG.warn("the funding output {} is taken for missing, though some blocks since {} are pruned. If the hub"
-                    + " was stopped for longer than blocks are kept, start it with a bitcoind that has them",
-                    watch.funding(), watch.sinceHeight());
-            return CompletableFuture.completedFuture(List.of());
-        });
+    static CompletionStage<List<SpendSearch.Found>> spendsOfMissing(Chain chain, SpendLookups lookups,
+            Effect.WatchFunding watch) {
+        return lookups.find(Set.of(watch.funding()), watch.sinceHeight(), Set.of()).exceptionallyCompose(failure ->
+                isPruned(chain, failure, watch.sinceHeight()).thenApply(pruned -> {
+                    if (!pruned) {
+                        throw new CompletionException(StageFailure.cause(failure));
+                    }
+                    LOG.warn("the funding output {} is taken for missing, though some blocks since {} are pruned. If"
+                            + " the hub was stopped for longer than blocks are kept, start it with a bitcoind that"
+                            + " has them", watch.funding(), watch.sinceHeight());
+                    return List.of();
+                }));
+    }
+
+    /** A block that cannot be read just now fails in the same way: but pruning takes the oldest first. */
+    private static CompletionStage<Boolean> isPruned(Chain chain, Throwable failure, int lowest) {
+        return !ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK) ? CompletableFuture.completedFuture(false)
+                : chain.block(lowest).handle((block, why) -> ChainException.is(why, ChainException.Kind.UNKNOWN_BLOCK));
     }
 
     /** Whether the block has this output, or is pruned: then it is believed. Where it is, is told before. */

@@ -54,8 +54,9 @@ final class PaidRequests {
 
     /** Its request is not paid anew: what has taken its place may pay the same payee, as one with a higher fee does. */
     void beaten(Funded entry) {
-        request(entry).map(PaymentName::id).ifPresent(id -> paid.computeIfPresent(id, (same, was) -> new Paid(
-                was.request(), was.script(), was.amountSat(), was.txid(), was.outputIndex(), was.feeSat(), true)));
+        request(entry).map(PaymentName::id).map(paid::get).filter(was -> was.txid().equals(entry.tx().txid()))
+                .ifPresent(was -> paid.put(PaymentName.id(was.request()), new Paid(was.request(), was.script(),
+                        was.amountSat(), was.txid(), was.outputIndex(), was.feeSat(), true)));
     }
 
     boolean has(Bytes32 request) {
