@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import lnhub.node.sandbox.processes.LoadBalancer;
 import lnhub.node.sandbox.processes.LocalPostgres;
 import lnhub.persistence.journal.JournalConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,40 @@ class SeveralServersInTheUrlTest {
             assertThat(portBehind(url)).isEqualTo(port("postgres"));
             promote(port("standby-"));
             assertThat(portBehind(url)).isEqualTo(port("postgres"));
+        }
+    }
+
+    /** The primary runs on and is named first; one new connection does not get through to it. */
+    @Test
+    void oneConnectionThatFailsDoesNotLeaveAProcessWritingToTwoServers() throws Exception {
+        try (LocalPostgres postgres = new LocalPostgres(folder); LoadBalancer way = new LoadBalancer()) {
+            postgres.addStandby();
+            InetAddress loopback = InetAddress.getLoopbackAddress();
+            way.behind(List.of(new InetSocketAddress(loopback, port("postgres"))));
+            String url = url(way.address().getPort(), port("standby-"));
+            try (HikariDataSource pool = open(url, "postgres")) {
+                Connection kept = pool.getConnection();
+                promote(port("standby-"));
+                assertThat(kept.isValid(0)).isTrue();
+                way.behind(List.of(new InetSocketAddress(loopback, 1)));
+                portBehind(url);
+                way.behind(List.of(new InetSocketAddress(loopback, port("postgres"))));
+
+                assertThat(portBehind(url)).as("the server of new connections").isEqualTo(port("standby-"));
+                assertThat(kept.isValid(0)).as("what leads to the other one").isFalse();
+            }
+        }
+    }
+
+    /** Somebody tries out a standby. The primary runs on, is named first, and has all that the node has written. */
+    @Test
+    @Tag("found")
+    void aProcessThatStartsDoesNotTakeAStandbyThatIsTriedOut() throws Exception {
+        try (LocalPostgres postgres = new LocalPostgres(folder)) {
+            postgres.addStandby();
+            String url = url(port("postgres"), port("standby-"));
+            promote(port("standby-"));
+            assertThat(portBehind(url)).as("the server of a process that starts").isEqualTo(port("postgres"));
         }
     }
 

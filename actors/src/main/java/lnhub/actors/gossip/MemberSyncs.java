@@ -1,7 +1,6 @@
 package lnhub.actors.gossip;
 
 import akka.actor.typed.ActorRef;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -215,8 +214,7 @@ final class MemberSyncs {
         long due = dueMs();
         comparison = all.values().stream().filter(member -> member.next > 0 && member.toCompare).findFirst()
                 .or(() -> all.values().stream()
-                        .filter(member -> member.isFollowed() && member.comparedMs < due)
-                        .min(Comparator.comparingLong(member -> member.comparedMs)))
+                        .filter(member -> member.isFollowed() && member.comparedMs < due).findFirst())
                 .map(Comparison::new);
         comparison.ifPresent(running -> {
             running.member.comparedMs = now();

@@ -94,7 +94,7 @@ record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> refused
     }
 
     Optional<InvoiceView> view() {
-        InvoiceStatus status = status();
+        InvoiceStatus status = expired && status() == InvoiceStatus.OPEN ? InvoiceStatus.CANCELED : status();
         long paidMsat = switch (status) {
             case SETTLED -> settled.stream().mapToLong(InvoiceSettled::amountMsat).sum();
             case ACCEPTED -> held.stream().mapToLong(HtlcHeld::amountMsat).sum();

@@ -41,6 +41,22 @@ class LaggingMemberTest extends GossipFixture {
         }
     }
 
+    /** Comparing with it never ends while it lags. A third one may have been told what we lack by one that has died. */
+    @Test
+    void itDoesNotKeepUsFromComparingWithAnother() {
+        TestNode node = node(US);
+        RawPeer peer = peer(node, B);
+        peer.settled();
+        RawMember well = new RawMember(kit, US);
+        well.joins(Long.MAX_VALUE);
+        tellsAfterABlock(node, RawMember.unsigned(ShortChannelId.of(21, 1, 0), B, C, NOW));
+        for (int round = 0; round < 20; round++) {
+            passes(TestNode.LIMITS.retry());
+            peer.settled();
+        }
+        well.awaitsCompare();
+    }
+
     /** Both know two channels. The block that only we see spends one; it tells an update of the other, and this. */
     private RawMember tellsAfterABlock(TestNode node, SharedGossip.Funded beside) {
         RawPeer peer = peer(node, C);

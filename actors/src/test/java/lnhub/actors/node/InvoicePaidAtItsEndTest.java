@@ -118,7 +118,7 @@ class InvoicePaidAtItsEndTest {
         StoredInvoice invoice = inItsLastSecond();
         seconds.incrementAndGet();
         assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceState.CANCELED);
-        assertThat(pay(invoice)).isEqualTo(InvoiceStatus.OPEN);
+        assertThat(pay(invoice)).isEqualTo(InvoiceStatus.CANCELED);
     }
 
     @Test
@@ -127,6 +127,14 @@ class InvoicePaidAtItsEndTest {
         Clock ahead = Clock.offset(clock, Duration.ofSeconds(1));
         InvoiceState shown = answered(api(ahead).lookup(invoice.paymentHash()));
         assertThat(List.of(shown, pay(invoice))).isNotEqualTo(List.of(InvoiceState.CANCELED, InvoiceStatus.SETTLED));
+    }
+
+    @Test
+    void whatItHasEndedIsNotShownAsOpenByAnother() throws Exception {
+        StoredInvoice invoice = inItsLastSecond();
+        answered(api(Clock.offset(clock, Duration.ofSeconds(1))).lookup(invoice.paymentHash()));
+        InvoiceState shown = answered(api(clock).lookup(invoice.paymentHash()));
+        assertThat(List.of(shown, pay(invoice))).isNotEqualTo(List.of(InvoiceState.OPEN, InvoiceStatus.OPEN));
     }
 
     private NodeInvoices api(Clock own) {

@@ -115,7 +115,7 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         add();
         clock.advance(invoice.expirySeconds() * 1000);
         for (int minute = 0; minute < 5; minute++) {
-            assertThat(poll()).isEqualTo(InvoiceStatus.OPEN);
+            assertThat(poll()).isEqualTo(minute == 0 ? InvoiceStatus.OPEN : InvoiceStatus.CANCELED);
             crash();
             assertThat(answerOf(entity, InvoiceCommand.Expire::new)).isInstanceOf(InvoiceAnswer.Found.class);
             clock.advance(MINUTE_MS);

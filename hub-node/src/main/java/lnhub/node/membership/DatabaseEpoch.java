@@ -56,7 +56,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     /**
      * What the file says.
      *
-     * @param adopted the folder was new and the database was not, and nobody has said {@code recover} here since:
+     * @param adopted the folder was new and the database was not, and nothing was recovered from here since:
      *     however long it has run with it, it cannot vouch that it was not a backup
      */
     private record Noted(Seen seen, boolean adopted) {
@@ -93,12 +93,12 @@ public final class DatabaseEpoch implements AutoCloseable {
             judge(tables, policy, finding, known.epoch());
             next = Epoch.advance(tables, known, run);
         }
-        if (policy == OlderDatabase.RECOVER && !Epoch.wasAccepted(found, next.get().epoch())) {
+        boolean recovered = policy == OlderDatabase.RECOVER && Epoch.wasAccepted(found, next.get().epoch());
+        if (policy == OlderDatabase.RECOVER && !recovered) {
             LOG.warn("hub.journal.older-database = recover has given up no channel at this start. If the database is "
                     + "an older one that was not recovered yet, stop all processes, delete {} and start again", file);
         }
-        Noted now = new Noted(next.get(),
-                policy != OlderDatabase.RECOVER && (noted.adopted() || known.epoch() == 0 && found != 0));
+        Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0));
         write(file, now);
         DatabaseEpoch epoch = new DatabaseEpoch(file, tables, now, Epoch.lost(tables), older);
         epoch.timer.scheduleWithFixedDelay(epoch::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),

@@ -118,6 +118,24 @@ class RecoverAsToldTest {
         }
     }
 
+    /** Two new machines run without the setting. With it they are started again in turn, and then both at once. */
+    @Test
+    void alsoAfterAStartWithItThatGaveUpNothing() throws Exception {
+        Path fresh = Files.createDirectory(folder.resolve("fresh"));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(Files.createDirectory(folder.resolve("lost")), tables);
+            DatabaseEpoch.open(fresh, tables, OlderDatabase.REFUSE, told::add).close();
+            Processes processes = new Processes(tables);
+            processes.start("b", "", "akka://hub@10.0.0.2:25520", Processes.DEAD);
+            processes.heard("b", Processes.Stage.MEMBER);
+            DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add).close();
+            processes.gone("b");
+            try (DatabaseEpoch epoch = DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add)) {
+                assertThat(epoch.isLost(CHANNEL)).as("nothing is signed or published").isTrue();
+            }
+        }
+    }
+
     /** A supervisor has started it again and again. Later the setting is forgotten, and there is a new channel. */
     @Test
     void howeverOftenThatWasAndOnlyOnce() throws Exception {

@@ -7,11 +7,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +39,7 @@ public final class LatestPrimary extends org.postgresql.Driver {
     /** For the server that we work with, once a later one has answered. Far less than a pool waits. */
     private static final Duration GRACE = Duration.ofSeconds(1);
     /** By URL, for all pools of the process: they must not write to different servers. */
-    private static final Map<String, Server> TAKEN = new ConcurrentHashMap<>();
+    private static final Map<String, Taken> TAKEN = new ConcurrentHashMap<>();
 
     static {
         try {
@@ -51,6 +54,29 @@ public final class LatestPrimary extends org.postgresql.Driver {
     }
 
     private record Answer(Server server, Connection connection) {
+    }
+
+    /** The server of a URL, and what is connected to it. */
+    private static final class Taken {
+        private final Set<Connection> connections = Collections.newSetFromMap(new WeakHashMap<>());
+        private volatile Optional<Server> server = Optional.empty();
+
+        /** The former server may run on: what pools have kept of it is ended, or each would get some events. */
+        synchronized Connection take(Answer best) throws SQLException {
+            if (server.filter(known -> best.server().timeline() < known.timeline()).isPresent()) {
+                throw new SQLException("the only server that can write was replaced by a standby, which does not"
+                        + " answer", PSQLState.CONNECTION_UNABLE_TO_CONNECT.getState());
+            }
+            if (!server.equals(Optional.of(best.server()))) {
+                for (Connection former : connections) {
+                    former.abort(Runnable::run);
+                }
+                connections.clear();
+                server = Optional.of(best.server());
+            }
+            connections.add(best.connection());
+            return best.connection();
+        }
     }
 
     static boolean isFor(String url) {
@@ -70,7 +96,8 @@ public final class LatestPrimary extends org.postgresql.Driver {
                 .toList();
         List<Connection> kept = new ArrayList<>();
         try {
-            kept.add(take(url, choose(asked, Optional.ofNullable(TAKEN.get(url)))));
+            Taken taken = TAKEN.computeIfAbsent(url, same -> new Taken());
+            kept.add(taken.take(choose(asked, taken.server)));
             return kept.getFirst();
         } finally {
             asked.forEach(one -> one.thenApply(Answer::connection).thenAccept(connection -> {
@@ -115,16 +142,6 @@ public final class LatestPrimary extends org.postgresql.Driver {
                 .max(Comparator.comparing((Answer answer) -> before.equals(Optional.of(answer.server())))
                         .thenComparingLong(answer -> answer.server().timeline()))
                 .orElseThrow(() -> whyNone(asked));
-    }
-
-    private static Connection take(String url, Answer best) throws SQLException {
-        Server latest = TAKEN.merge(url, best.server(),
-                (known, now) -> now.timeline() < known.timeline() ? known : now);
-        if (!latest.equals(best.server())) {
-            throw new SQLException("the only server that can write was replaced by a standby, which does not answer",
-                    PSQLState.CONNECTION_UNABLE_TO_CONNECT.getState());
-        }
-        return best.connection();
     }
 
     /** That one is away or only reads is to be expected: a refusal says more. */

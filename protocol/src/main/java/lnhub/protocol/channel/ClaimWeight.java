@@ -1,10 +1,16 @@
 package lnhub.protocol.channel;
 
-import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
 
 /** What the wallet pays for when a channel with anchors ends: its commitment, and a claim for each HTLC. */
 public final class ClaimWeight {
@@ -34,13 +40,22 @@ public final class ClaimWeight {
         return end.spend().orElseThrow() instanceof FundingSpend.Ours ? ofHtlcs(commitments, taken(end)) : 0;
     }
 
-    /** The commitment is in a block. Our balance counts as one: an HTLC more or less. */
+    /**
+     * The commitment is in a block. Outputs are known by their amounts: a balance that is like an HTLC counts as one
+     * more until it is taken, and never for one less.
+     */
     private static long taken(OnChain end) {
         Commitments commitments = end.funded().commitments();
-        List<ChainTransaction.Output> outputs =
-                ChainTransaction.parse(end.facts().spend().orElseThrow().transaction()).outputs();
-        return end.facts().taken().keySet().stream().filter(output -> end.facts().isSpentBy(output.txid())
-                && outputs.get(output.index()).amountSat() * 1_000 >= leastMsat(commitments)).count();
+        long leastMsat = leastMsat(commitments);
+        Set<Long> amounts = Stream.<Htlc>concat(commitments.offered().htlcs().stream(),
+                        commitments.received().htlcs().stream()).filter(htlc -> htlc.amountMsat() >= leastMsat)
+                .map(htlc -> htlc.amountMsat() / 1_000).collect(Collectors.toSet());
+        ChainTransaction commitment = ChainTransaction.parse(end.facts().spend().orElseThrow().transaction());
+        Bytes32 txid = commitment.txid();
+        long open = IntStream.range(0, commitment.outputs().size())
+                .filter(index -> amounts.contains(commitment.outputs().get(index).amountSat())
+                        && !end.facts().isTaken(new OutPoint(txid, index))).count();
+        return Math.max(0, count(commitments, leastMsat) - open);
     }
 
     /** Small ones are not claimed when fees are high, and cost less when they are low; dust has no output at all. */

@@ -30,7 +30,9 @@ final class LastChance {
         this.context = context;
         this.nextPerKw = ClaimBatch.leastStep(context.feerateWithin().applyAsInt(1));
         long weight = ClaimWeight.of(state);
-        this.hasPlenty = weight == 0 || context.feerates().allEndsPerKw(weight) >= PLENTY * nextPerKw;
+        // On the peer's commitment claims pay for themselves.
+        this.hasPlenty = weight == 0 ? state.spend().isPresent()
+                : context.feerates().allEndsPerKw(weight) >= PLENTY * nextPerKw;
     }
 
     Claim.Urgency urgency(Claim claim, Htlc htlc) {

@@ -41,6 +41,28 @@ class LastChanceTakesTooMuchTest {
                 .count()).as("large ones claimed, after fees of %d sat", feesSat()).isEqualTo(large);
     }
 
+    /** Their commitments have been in a block for so long that the hub has taken its balances, or not quite. */
+    @ParameterizedTest
+    @CsvSource({"4, 12, 60", "4, 12, 200", "9, 24, 200"})
+    void alsoWhereTheBalanceWasTakenBefore(int small, int large, int blocks) {
+        int expiry = TestNode.HEIGHT + blocks;
+        earn(small + 1, 370_000);
+        for (int channel = 0; channel < small; channel++) {
+            node.close(holds(20_000, 1, 200_000, expiry));
+        }
+        Pair busy = holds(large, 9_000_000 / large, expiry + 30);
+        mineUntil(expiry - 30);
+        node.blocksAsk(SPIKE_PER_KW);
+        pairs.subList(0, small).forEach(node::learnsPreimage);
+        mineUntil(expiry + 2);
+        node.close(busy);
+        node.learnsPreimage(busy);
+        mineUntil(expiry + 30);
+
+        assertThat(HubWithOneWallet.state(busy).facts().taken().values().stream().filter(ChainFacts.Taken::preimage)
+                .count()).as("large ones claimed, after fees of %d sat", feesSat()).isEqualTo(large);
+    }
+
     /** The preimages come late and one by one, and the last block but one is empty. */
     @ParameterizedTest
     @CsvSource({"1, 260000", "5, 260000", "12, 260000"})
@@ -74,7 +96,11 @@ class LastChanceTakesTooMuchTest {
     }
 
     private Pair holds(int htlcs, long htlcSat, int expiry) {
-        Pair pair = node.open(200_000);
+        return holds(200_000, htlcs, htlcSat, expiry);
+    }
+
+    private Pair holds(long balanceSat, int htlcs, long htlcSat, int expiry) {
+        Pair pair = node.open(balanceSat);
         pairs.add(pair);
         for (int payment = 0; payment < htlcs; payment++) {
             pair.pay(pair.alice, 100L * pairs.size() + payment, htlcSat * 1000, expiry);
