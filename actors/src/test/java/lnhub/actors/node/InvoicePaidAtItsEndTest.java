@@ -24,6 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import lnhub.actors.LedgerApi;
 import lnhub.actors.NodeApi;
 import lnhub.actors.NodeApi.InvoiceState;
 import lnhub.actors.api.TestStates;
@@ -44,6 +45,7 @@ import lnhub.protocol.onion.HopPayload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +137,23 @@ class InvoicePaidAtItsEndTest {
         answered(api(Clock.offset(clock, Duration.ofSeconds(1))).lookup(invoice.paymentHash()));
         InvoiceState shown = answered(api(clock).lookup(invoice.paymentHash()));
         assertThat(List.of(shown, pay(invoice))).isNotEqualTo(List.of(InvoiceState.OPEN, InvoiceStatus.OPEN));
+    }
+
+    /** All clocks are right. Its host has the payment in the journal, and not yet in the list: it may have died. */
+    @Test
+    @Tag("found")
+    void oneThatIsPaidIsNotListedAsCancelledByAnotherProcess() throws Exception {
+        StoredInvoice invoice = inItsLastSecond();
+        assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceState.OPEN);
+        assertThat(pay(invoice)).isEqualTo(InvoiceStatus.SETTLED);
+        seconds.incrementAndGet();
+
+        NodeLedger other = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run, clock);
+        NodeApi.Invoice shown = other.invoices(new LedgerApi.Pages(0, true, Optional.empty(), Optional.empty(), 1),
+                false).toCompletableFuture().get().getLast();
+
+        assertThat(shown.paymentHash()).isEqualTo(invoice.paymentHash());
+        assertThat(shown.state()).isNotEqualTo(InvoiceState.CANCELED);
     }
 
     private NodeInvoices api(Clock own) {

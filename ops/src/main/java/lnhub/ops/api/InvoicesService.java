@@ -34,8 +34,10 @@ final class InvoicesService extends InvoicesGrpc.InvoicesImplBase {
             }
             return switch (request.getInvoiceRefCase()) {
                 case PAYMENT_HASH -> node.lookupInvoice(Requests.bytes32("payment_hash", request.getPaymentHash()));
+                // The list may not have its payment yet.
                 case PAYMENT_ADDR -> node.ledger()
-                        .invoiceAt(Requests.bytes32("payment_addr", request.getPaymentAddr()));
+                        .invoiceAt(Requests.bytes32("payment_addr", request.getPaymentAddr()))
+                        .thenCompose(listed -> node.lookupInvoice(listed.paymentHash()));
                 default -> throw Requests.invalid("payment_hash or payment_addr must say which invoice is meant");
             };
         }, InvoiceMessages::invoice);
