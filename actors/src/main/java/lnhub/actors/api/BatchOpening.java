@@ -62,6 +62,9 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     private record TooLate(Phase phase) implements Message {
     }
 
+    private record GivenUp() implements Message {
+    }
+
     private record Look() implements Message {
     }
 
@@ -118,6 +121,8 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
         this.answer = answer;
         this.parts = batch.channels().stream().map(Part::new).toList();
         timers.startSingleTimer(phase, new TooLate(phase), ACCEPTED_WITHIN);
+        ActorRef<Message> self = context.getSelf();
+        errand.whenGivenUp(() -> self.tell(new GivenUp()));
         for (int i = 0; i < parts.size(); i++) {
             int part = i;
             CompletionStage<PeerCommand.Status> status = AskPattern.ask(peer(part), PeerCommand.Query::new,
@@ -156,6 +161,10 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
             case TooLate late when late.phase == phase || late.phase == Phase.NEGOTIATING && phase == Phase.FUNDING ->
                     fail("not all peers have agreed in time");
             case TooLate over -> { }
+            // No list shows it until its peer has signed. Only the channel knows whether he has.
+            case GivenUp gone when phase == Phase.PUBLISHING ->
+                    tell(parts.getLast(), new Command.GiveUpOpening(Errand.GIVEN_UP));
+            case GivenUp failed -> { }
             case Look look -> look();
             case Looked looked -> looked(looked);
         }

@@ -15,7 +15,7 @@ final class Errand<T> extends CompletableFuture<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Errand.class);
 
-    private volatile boolean givenUp;
+    private final CompletableFuture<Void> givenUp = new CompletableFuture<>();
 
     private Errand() {
     }
@@ -34,7 +34,7 @@ final class Errand<T> extends CompletableFuture<T> {
 
     @Override
     public boolean cancel(boolean interrupt) {
-        givenUp = true;
+        givenUp.complete(null);
         if (!isDone()) {
             LOG.info("a client has stopped waiting: what it asked for is given up, unless it is paid already");
         }
@@ -42,12 +42,17 @@ final class Errand<T> extends CompletableFuture<T> {
     }
 
     boolean isGivenUp() {
-        return givenUp;
+        return givenUp.isDone();
+    }
+
+    /** On the thread of whoever gives it up, or at once. */
+    void whenGivenUp(Runnable reaction) {
+        givenUp.thenRun(reaction);
     }
 
     /** Right before the wallet is told to pay. */
     void requireWanted() {
-        if (givenUp) {
+        if (isGivenUp()) {
             throw Refusals.precondition("nothing was paid: " + GIVEN_UP);
         }
     }

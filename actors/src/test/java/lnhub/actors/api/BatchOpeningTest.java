@@ -206,6 +206,34 @@ class BatchOpeningTest {
         assertNoneIsOpened("was not agreed upon");
     }
 
+    /** The peer has ten minutes to sign. Who has stopped waiting does not find that channel, and opens another. */
+    @Test
+    void theLastChannelIsGivenUpWhenNobodyWaitsForItsSignature() throws Exception {
+        List<ActorRef<Outcome>> outcomes = begin();
+        beginWithLast(outcomes);
+        lastState = hub.show(2, TestStates.awaitingSignature(2));
+        answer.cancel(true);
+        assertThat(TestHub.get(hub.api.pendingChannels())).isEmpty();
+        last.expectMessageClass(Command.GiveUpOpening.class);
+        assertThat(hub.wallet.held).as("its peer may have signed just then").hasSize(1);
+        lastState = lastState.apply(new Event.FundingAbandoned(Errand.GIVEN_UP));
+        outcomes.getLast().tell(new Outcome.Refused(Errand.GIVEN_UP));
+        first.expectMessageClass(Command.FundingWithdrawn.class);
+        assertNoneIsOpened("was not agreed upon");
+    }
+
+    @Test
+    void allOpenWhereItHasSignedJustBefore() throws Exception {
+        List<ActorRef<Outcome>> outcomes = begin();
+        Command.FundingPrepared prepared = beginWithLast(outcomes);
+        lastState = TestStates.awaitingSignature(2);
+        answer.cancel(true);
+        last.expectMessageClass(Command.GiveUpOpening.class);
+        outcomes.getLast().tell(new Outcome.FundingPublished(prepared.funding()));
+        assertThat(TestHub.get(answer)).hasSize(2);
+        first.expectNoMessage();
+    }
+
     /** Its process is taken for dead, has the transaction, and may wake up: its journal does not keep it from that. */
     @Test
     void theOthersWaitWhenTheLastChannelHasRecordedNothing() {
