@@ -335,8 +335,7 @@ final class ClaimPlan {
         int waited = draft.link().chain().waited(published, context);
         boolean untried = published.isWellBelow(wanted.estimatePerKw(context))
                 || reserved.isPresent() && !hasItsCoins(published);
-        return wanted.deadlines().raisedPerKw(published.feeratePerKw(), published.feeratePerKw(),
-                untried ? Math.min(waited, 1) : waited, highest(wanted, coins));
+        return published.raisedPerKw(wanted, untried ? Math.min(waited, 1) : waited, highest(wanted, coins), context);
     }
 
     private long highest(ClaimBatch wanted, int coins) {
