@@ -1,5 +1,7 @@
 package lnhub.actors.api;
 
+import akka.actor.typed.javadsl.AskPattern;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import lnhub.actors.NodeApi.PendingHtlc;
 import lnhub.actors.NodeApi.PendingState;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.messages.ChannelCommand;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.AwaitingSignature;
@@ -41,6 +44,7 @@ import lnhub.protocol.units.ShortChannelId;
 final class ChannelQueries {
     /** One answer holds them all: 100,000 are some tens of megabytes. */
     private static final int MAX_CLOSED = 100_000;
+    private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(3);
 
     private final ApiServices services;
 
@@ -99,9 +103,32 @@ final class ChannelQueries {
     // --- opening and closing ---
 
     CompletionStage<List<PendingChannel>> pending() {
-        return new AwakeChannels(services).soon().thenCompose(this::withoutImpostors).thenApply(all ->
-                all.stream().flatMap(seen -> seen.state() instanceof Live live
+        return new AwakeChannels(services).soon().thenCompose(this::written).thenCompose(this::withoutImpostors)
+                .thenApply(all -> all.stream().flatMap(seen -> seen.state() instanceof Live live
                         ? pending(seen.ref(), live).stream() : Stream.empty()).toList()).thenCompose(this::checked);
+    }
+
+    private CompletionStage<List<ShownChannel>> written(List<ShownChannel> all) {
+        List<CompletableFuture<ShownChannel>> each = all.stream().map(this::written).toList();
+        return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> each.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** One that is recording the peer's signature publishes its funding next, whoever has given it up meanwhile. */
+    private CompletableFuture<ShownChannel> written(ShownChannel seen) {
+        if (!(seen.state() instanceof AwaitingSignature asked) || asked.funded().fundingTx().isEmpty()) {
+            return CompletableFuture.completedFuture(seen);
+        }
+        CompletionStage<ChannelCommand.Snapshot> answer = AskPattern.ask(
+                services.channels().entities().apply(seen.ref()), ChannelCommand.Query::new, WRITTEN_WITHIN,
+                services.system().scheduler());
+        return answer.handle((now, silence) -> {
+            if (silence != null) {
+                throw Refusals.unavailable("a channel that is being opened does not answer: ask again in a moment");
+            }
+            return new ShownChannel(seen.ref(), now.state(), seen.connected(), seen.revision(), seen.seenForNanos(),
+                    seen.connectedForNanos());
+        }).toCompletableFuture();
     }
 
     /**

@@ -133,6 +133,7 @@ class ChannelQueriesTest extends HubFixture {
     void everyStateButNormalIsPendingOnceThePeerHasSigned() throws Exception {
         ChannelState normal = TestStates.normal(3);
         hub.show(1, TestStates.awaitingSignature(1));
+        hub.answerAsShown(1);
         hub.show(2, TestStates.awaitingReady(2));
         hub.show(3, normal.apply(new Event.ShutdownDecided(TestStates.CLOSE_SCRIPT)));
         hub.show(4, TestStates.normal(4).apply(TestStates.spent(TestStates.spender(4), 599,

@@ -210,6 +210,7 @@ class OutsideFundingTest {
     void norIsItListedWhereTheNodeIsToPublishIt() throws Exception {
         Psbt psbt = paying(OTHER_CHANNEL);
         ChannelState asked = show(new OutPoint(psbt.transaction().txid(), 0), false, signed(psbt));
+        hub.answerAsShown(2);
         assertThat(listed()).isEmpty();
         hub.show(2, asked.apply(new Event.DataLost("restored")));
         assertThat(listed()).isEmpty();

@@ -183,6 +183,16 @@ final class TestHub implements AutoCloseable {
         return after;
     }
 
+    /** From now on its entity says of itself what it has shown, in place of the probe. */
+    void answerAsShown(int n) {
+        ChannelRef ref = TestStates.ref(n);
+        others.put(ref, kit.spawn(Behaviors.receiveMessage(message -> {
+            ((ChannelCommand.Query) message).replyTo().tell(
+                    new ChannelCommand.Snapshot(channels.seen(ref).orElseThrow().state(), true));
+            return Behaviors.same();
+        })));
+    }
+
     /** What the channel's entity does with each record, here one that a signature is the reason for. */
     ChannelState record(int n, ChannelState before, Event event, Effect... effects) {
         return record(n, before, new Command.Sign(), event, effects);
