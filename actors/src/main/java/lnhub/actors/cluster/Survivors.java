@@ -175,9 +175,10 @@ public final class Survivors extends DowningProvider {
             });
         }
 
+        /** A firewall and a database that stalls can feign deaths: fewer do not strike off more for that. */
         private Behavior<Object> died(Dead dead) {
             probed = false;
-            if (!lost.isEmpty() && dead.members().equals(lost)) {
+            if (!lost.isEmpty() && dead.members().equals(lost) && 2 * lost.size() <= members().size()) {
                 decide();
             }
             return this;

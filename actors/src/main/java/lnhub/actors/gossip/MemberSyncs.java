@@ -66,6 +66,8 @@ final class MemberSyncs {
         boolean merging;
         long askedMs;
         int tries;
+        /** It has answered what we ask now, but too early. */
+        boolean lags;
 
         Comparison(Member member) {
             this.member = member;
@@ -153,7 +155,11 @@ final class MemberSyncs {
     void received(MemberMessage.Part m) {
         Comparison running = comparison.filter(now -> now.member.ref.equals(m.from()) && !now.merging
                 && now.at.equals(m.start()) && m.start().isBefore(m.next())).orElse(null);
-        if (running == null || isTooEarly(m.gossip())) {
+        if (running == null) {
+            return;
+        }
+        running.lags = isTooEarly(m.gossip());
+        if (running.lags) {
             return;
         }
         running.merging = true;
@@ -196,15 +202,31 @@ final class MemberSyncs {
             if (++running.tries < MAX_TRIES) {
                 compare(running);
             } else {
-                LOG.warn("{} does not tell what it knows", running.member.ref.path());
-                // Behind those that have not had their turn yet.
-                all.remove(running.member.ref);
-                all.put(running.member.ref, running.member);
-                running.member.comparedMs = 0;
-                comparison = Optional.empty();
+                putOff(running);
             }
         });
         next();
+    }
+
+    private void putOff(Comparison running) {
+        LOG.warn(running.lags ? "{} lacks blocks that this process has: look at its bitcoind"
+                : "{} does not tell what it knows", running.member.ref.path());
+        // Behind those that have not had their turn yet.
+        all.remove(running.member.ref);
+        all.put(running.member.ref, running.member);
+        running.member.comparedMs = 0;
+        comparison = Optional.empty();
+        if (running.lags) {
+            // That may last: what it accepts meanwhile does not wait, nor do comparisons with others.
+            follow(running.member);
+        }
+    }
+
+    private void follow(Member member) {
+        if (member.toCompare) {
+            member.toCompare = false;
+            ask(member);
+        }
     }
 
     private void next() {
@@ -237,10 +259,7 @@ final class MemberSyncs {
             LOG.info("took over what {} knows: now {} channels", running.member.ref.path(),
                     digests.graph().channelCount());
             comparison = Optional.empty();
-            if (running.member.toCompare) {
-                running.member.toCompare = false;
-                ask(running.member);
-            }
+            follow(running.member);
             next();
         } else {
             running.tries = 0;

@@ -57,6 +57,53 @@ class LaggingMemberTest extends GossipFixture {
         well.awaitsCompare();
     }
 
+    /** As after a start of ours: the first comparison is the one that does not end. */
+    @Test
+    void oneThatLagsFromTheStartIsFollowedAllTheSame() {
+        TestNode node = node(US);
+        RawPeer peer = peer(node, C);
+        peer.settled();
+        RawMember well = new RawMember(kit, US);
+        ActorRef<MemberMessage> to = well.joins(Long.MAX_VALUE);
+        to.tell(new MemberMessage.Accepted(well.ref(), 1, 2,
+                RawMember.tells(TestChain.HEIGHT, RawMember.unsigned(ID, A, B, NOW))));
+        well.awaitsAsk(2);
+        RawMember lagging = lagsFromTheStart(peer);
+        to.tell(new MemberMessage.Accepted(lagging.ref(), 1, 2,
+                RawMember.tells(TestChain.HEIGHT, RawMember.unsigned(ID, A, B, NOW + 1))));
+        peer.settled();
+        assertThat(timestamp(node)).as("of the update of a channel that is open").isEqualTo(NOW + 1);
+        assertThat(node.graph().channel(OTHER)).isEmpty();
+    }
+
+    @Test
+    void oneThatLagsFromTheStartDoesNotKeepUsFromComparingWithAnother() {
+        RawPeer peer = peer(node(US), C);
+        peer.settled();
+        RawMember well = new RawMember(kit, US);
+        well.joins(Long.MAX_VALUE);
+        lagsFromTheStart(peer);
+        well.awaitsCompare();
+    }
+
+    /** For twenty rounds it answers with a channel that was spent in the block which it lacks. */
+    private RawMember lagsFromTheStart(RawPeer peer) {
+        chain.block(A.funds(OTHER, C).outPoint());
+        peer.settled();
+        RawMember member = new RawMember(kit, US);
+        ActorRef<MemberMessage> to = member.awaits(MemberMessage.Ask.class).from();
+        to.tell(new MemberMessage.Position(member.ref(), Long.MAX_VALUE, 1));
+        GossipCursor start = member.awaitsCompare().start();
+        for (int round = 0; round < 20; round++) {
+            to.tell(new MemberMessage.Part(member.ref(), start, start.nextKind(),
+                    RawMember.tells(TestChain.HEIGHT, RawMember.unsigned(OTHER, A, C, NOW))));
+            peer.settled();
+            passes(TestNode.LIMITS.retry());
+            peer.settled();
+        }
+        return member;
+    }
+
     /** Both know two channels. The block that only we see spends one; it tells an update of the other, and this. */
     private RawMember tellsAfterABlock(TestNode node, SharedGossip.Funded beside) {
         RawPeer peer = peer(node, C);
