@@ -267,7 +267,8 @@ final class ClaimPlan {
     /** @param parts whether it must leave outputs to another transaction, though it need not pay more */
     private void replace(PublishedClaim published, ClaimBatch wanted, List<FeeInput> given, long rate, boolean parts) {
         boolean thrownOut = isThrownOut(published);
-        boolean raises = !wanted.isPresigned() && (raises(published, rate) || parts);
+        boolean raises = !wanted.isPresigned() && (raises(published, rate) || parts
+                || published.reachesEstimateWith(rate, wanted, context));
         boolean coinsGone = !hasItsCoins(published);
         // An old claim that was seen again waits with coins that the wallet may not give any more.
         boolean outbids = (!coinsGone || rivals().isKnown(published.outputs().getFirst(), published.txid()))

@@ -61,12 +61,19 @@ public record PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> out
         return otherPerKw * 100 >= feeratePerKw * (100 + LEAST_RAISE_PERCENT);
     }
 
+    /** In its last blocks less is worth one too, where that reaches the estimate: it may be all that it can pay. */
+    boolean reachesEstimateWith(long otherPerKw, ClaimBatch wanted, Context context) {
+        long estimatePerKw = wanted.estimatePerKw(context);
+        return wanted.payWithin() <= ClaimBatch.LAST_BLOCKS && feeratePerKw < estimatePerKw
+                && estimatePerKw <= otherPerKw;
+    }
+
     /**
      * What its steps have come to. What must be in the next block and is just below the estimate takes the least one
      * at once: those of its race may be worth a replacement only after the HTLC upstream has expired.
      */
     long raisedPerKw(ClaimBatch wanted, int blocksWaited, long highest, Context context) {
-        boolean catchesUp = wanted.payWithin() == 1 && feeratePerKw < wanted.estimatePerKw(context);
+        boolean catchesUp = wanted.payWithin() <= 1 && feeratePerKw < wanted.estimatePerKw(context);
         return Math.max(catchesUp ? Math.min(ClaimBatch.leastStep(feeratePerKw), highest) : 0,
                 wanted.deadlines().raisedPerKw(feeratePerKw, feeratePerKw, blocksWaited, highest));
     }

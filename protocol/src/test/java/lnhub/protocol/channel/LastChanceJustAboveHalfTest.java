@@ -28,6 +28,17 @@ class LastChanceJustAboveHalfTest {
     @CsvSource({"1, 130000, 2500, 8", "1, 150000, 2500, 8", "1, 140000, 125000, 8", "1, 135000, 2500, 8",
             "1, 145000, 2500, 13", "5, 100000, 2500, 8"})
     void aClaimJustBelowTheNextBlockIsRaisedInTime(int htlcs, long htlcSat, int estimatePerKw, int blocksBefore) {
+        assertTakenBack(htlcs, htlcSat, estimatePerKw, blocksBefore, 0);
+    }
+
+    /** With no block left of its race, its steps are as slow. After a restart they are counted anew. */
+    @ParameterizedTest
+    @CsvSource({"143000, 26, 0", "145000, 50, 0", "138000, 26, 8", "141000, 50, 8"})
+    void soIsOneWhoseRaceIsOver(long htlcSat, int blocksBefore, int restartBefore) {
+        assertTakenBack(1, htlcSat, 2_500, blocksBefore, restartBefore);
+    }
+
+    private void assertTakenBack(int htlcs, long htlcSat, int estimatePerKw, int blocksBefore, int restartBefore) {
         ChainedPair chained = forwarded(htlcs, htlcSat);
         TestNode hub = chained.alice.end.node;
         hub.feeratePerKw = estimatePerKw;
@@ -35,7 +46,11 @@ class LastChanceJustAboveHalfTest {
         ledger.fullBelowPerKw = ASKED_PER_KW;
         chained.mine(FAILED_UPSTREAM - blocksBefore - 1 - ledger.height());
         peerPaysForHisCommitment(chained);
-        chained.mine(FAILED_UPSTREAM - ledger.height());
+        chained.mine(FAILED_UPSTREAM - restartBefore - ledger.height());
+        if (restartBefore > 0) {
+            chained.alice.startAfterOutage();
+            chained.mine(restartBefore);
+        }
 
         assertThat(ChainClaims.of((OnChain) chained.alice.end.state(), hub.signer(chained.alice.end.ref))
                 .orElseThrow().open().stream().filter(claim -> claim.lockTime() > 0).mapToLong(Claim::amountSat).sum())
