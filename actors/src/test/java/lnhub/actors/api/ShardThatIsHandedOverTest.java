@@ -10,10 +10,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.cluster.sharding.ShardCoordinator.AbstractShardAllocationStrategy;
+import akka.cluster.sharding.ShardRegion;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import akka.dispatch.Futures;
+import akka.pattern.Patterns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +75,15 @@ class ShardThatIsHandedOverTest {
         host = process();
         heard = TestProbe.create(host);
         heard.awaitAssert(SOON, () -> assertThat(Cluster.get(oldest).state().members().size()).isEqualTo(2));
+        List.of(Entities.CHANNEL, Entities.PEER).forEach(this::awaitRegions);
+    }
+
+    /** Each registers with its coordinator some time after it has joined, and is not asked before. */
+    private void awaitRegions(EntityTypeKey<?> kind) {
+        ActorRef region = akka.cluster.sharding.ClusterSharding.get(oldest).shardRegion(kind.name());
+        heard.awaitAssert(SOON, () -> assertThat(((ShardRegion.CurrentRegions) Patterns.ask(region,
+                ShardRegion.getCurrentRegionsInstance(), Duration.ofSeconds(3)).toCompletableFuture().join())
+                .getRegions()).hasSize(2));
     }
 
     @AfterEach
