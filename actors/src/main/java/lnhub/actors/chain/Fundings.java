@@ -48,6 +48,8 @@ final class Fundings {
     private final Map<Bytes32, Set<ChannelRef>> byTxid = new HashMap<>();
     /** Whose funding was looked for since the last block. */
     private final Set<ChannelRef> sought = new HashSet<>();
+    /** Whose funding is unspent in a block that could not be had, and has not been found since. */
+    private final Set<ChannelRef> believed = new HashSet<>();
 
     Fundings(BiConsumer<ChannelRef, Command> channels) {
         this.channels = channels;
@@ -83,6 +85,7 @@ final class Fundings {
         watches.put(ref, new Watch(wanted, Optional.empty(), false));
         byTxid.computeIfAbsent(wanted.funding().txid(), txid -> new HashSet<>()).add(ref);
         sought.add(ref);
+        believed.remove(ref);
     }
 
     /** True once for each block while it is not known where the channel's funding is. */
@@ -93,6 +96,7 @@ final class Fundings {
 
     void forget(ChannelRef ref) {
         sought.remove(ref);
+        believed.remove(ref);
         Watch watch = watches.remove(ref);
         if (watch != null) {
             byTxid.computeIfPresent(watch.wanted().funding().txid(), (txid, refs) ->
@@ -117,6 +121,7 @@ final class Fundings {
                     watch.wanted().funding());
             return;
         }
+        believed.remove(ref);
         watches.put(ref, new Watch(found.reward() ? mature(watch.wanted()) : watch.wanted(),
                 Optional.of(found.place()), watch.told()));
         tellIfDeep(ref, tip);
@@ -144,9 +149,11 @@ final class Fundings {
         }
     }
 
-    /** It was deep long before its block was pruned: the channel has been told, or would have been closed since. */
+    /** It was deep long before its block was pruned. It is still sought: one that cannot be read looks the same. */
     void pruned(ChannelRef ref) {
-        watches.computeIfPresent(ref, (same, watch) -> new Watch(watch.wanted(), Optional.empty(), true));
+        if (watches.containsKey(ref)) {
+            believed.add(ref);
+        }
     }
 
     /**
@@ -156,7 +163,7 @@ final class Fundings {
      */
     void tellIfUnconfirmed(ChannelRef ref, Set<OutPoint> outputs) {
         Watch watch = watches.get(ref);
-        if (watch != null && !watch.told() && outputs.contains(watch.wanted().funding())) {
+        if (watch != null && !watch.told() && !believed.contains(ref) && outputs.contains(watch.wanted().funding())) {
             channels.accept(ref, new Command.FundingUnconfirmed());
         }
     }
