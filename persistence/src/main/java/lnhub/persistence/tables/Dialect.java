@@ -22,6 +22,9 @@ import org.h2.mvstore.MVStore;
 public enum Dialect {
     /** Embedded: one process at a time. */
     H2("H2", Duration.ofMillis(200)) {
+        /** As the time after which commits are written. */
+        private static final int NOT_BY_ITSELF = -1;
+
         @Override
         String insertIfAbsent(Table table) {
             return merge(table, "");
@@ -50,6 +53,22 @@ public enum Dialect {
         @Override
         void takeTurn(Connection connection, long lock) {
             // There is nobody else.
+        }
+
+        /**
+         * It commits after each change of a table, and within one: a table is altered by dropping it and renaming its
+         * copy. So these commits stay in memory, as far as they fit, and get into the file together.
+         */
+        @Override
+        synchronized <T> T changeTables(Connection connection, Sql.Work<T> work) throws SQLException {
+            MVStore store = store(connection);
+            int delay = store.getAutoCommitDelay();
+            store.setAutoCommitDelay(NOT_BY_ITSELF);
+            try {
+                return work.in(connection);
+            } finally {
+                store.setAutoCommitDelay(delay);
+            }
         }
 
         @Override
@@ -195,6 +214,11 @@ public enum Dialect {
 
     /** Waits for the other processes that have asked for the same lock; it is given back when the transaction ends. */
     abstract void takeTurn(Connection connection, long lock) throws SQLException;
+
+    /** Within a transaction: a process that is killed leaves all of these changes or none. */
+    <T> T changeTables(Connection connection, Sql.Work<T> work) throws SQLException {
+        return work.in(connection);
+    }
 
     /** When a statement began, perhaps long after its transaction, whose time CURRENT_TIMESTAMP is. */
     abstract String now();

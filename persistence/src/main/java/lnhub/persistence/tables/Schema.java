@@ -49,10 +49,10 @@ public final class Schema {
         if (concernsProcesses(Sql.transaction(dataSource, Schema::takeTurn), version)) {
             new Processes(dataSource).awaitSilent();
         }
-        Sql.transaction(dataSource, connection -> {
-            migrate(connection, version);
+        Sql.transaction(dataSource, connection -> Dialect.of(connection).changeTables(connection, same -> {
+            migrate(same, version);
             return null;
-        });
+        }));
     }
 
     private static boolean concernsProcesses(int current, int version) {

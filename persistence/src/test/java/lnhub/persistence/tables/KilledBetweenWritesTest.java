@@ -24,18 +24,22 @@ import org.h2.store.fs.FilePathWrapper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * A killed process leaves the embedded database's file as its last write has left it. Real kills hardly ever hit the
  * moment between two writes of one commit, so here the file is read after each of them, as the next start would.
  */
+@ResourceLock(KilledBetweenWritesTest.WRITES)
 class KilledBetweenWritesTest {
+    /** One test at a time hears of writes. */
+    static final String WRITES = "watched writes";
     private static final String URL = "akka-persistence-jdbc.shared-databases.slick.db.url";
     private static final String WATCHED = "watched";
     private static final int COMMITS = 600;
     private static final int ROWS = 40;
 
-    private static volatile Runnable afterWrite = () -> { };
+    static volatile Runnable afterWrite = () -> { };
 
     @TempDir
     private Path folder;
@@ -49,7 +53,7 @@ class KilledBetweenWritesTest {
 
     @Test
     void whatWasConfirmedIsThereAfterEachWrite() throws SQLException {
-        try (HikariDataSource database = watched(); Connection connection = database.getConnection()) {
+        try (HikariDataSource database = watched(folder); Connection connection = database.getConnection()) {
             Sql.update(connection, "CREATE TABLE events (n INT PRIMARY KEY, event VARBINARY)");
             MVStore store = Dialect.store(connection);
             // As in a quiet hub, where that time has passed before each commit.
@@ -69,7 +73,7 @@ class KilledBetweenWritesTest {
         assertThat(losses).isEmpty();
     }
 
-    private HikariDataSource watched() {
+    static HikariDataSource watched(Path folder) {
         FilePath.register(new Watched());
         Config config = JournalConfig.h2(folder);
         String url = config.getString(URL).replace(":retry:", ":" + WATCHED + ":");
