@@ -33,11 +33,21 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
         if (!wanted.isDivisible() || paysInTime(wanted, wanted, leastPerKw)) {
             return wanted;
         }
-        ClaimBatch valuable = mostValuable(wanted, replacedFeeSat, leastPerKw);
+        ClaimBatch valuable = mostValuable(wanted, replacedFeeSat,
+                Math.max(leastPerKw, Math.min(rate, leastStepPerKw(wanted, replacedFeeSat))));
         // What takes the place of all pays for all, and its next steps would take what was left for the others.
         ClaimBatch part = dueFirst(wanted, Math.max(rate, neededPerKw(wanted, wanted, leastPerKw)), valuable)
                 .filter(due -> replacedFeeSat == 0).orElse(valuable);
         return givesUpMoreThanItSaves(part, wanted, leastPerKw) ? wanted : part;
+    }
+
+    /**
+     * In its last blocks a claim is replaced for any rate that reaches the estimate. But coins that are used up pay the
+     * relay of only a few replacements: to leave out one HTLC with each block of a slow rise would soon leave none.
+     */
+    private long leastStepPerKw(ClaimBatch wanted, long replacedFeeSat) {
+        return wanted.payWithin() > ClaimBatch.LAST_BLOCKS ? 0
+                : ClaimBatch.leastStep(wanted.ratePaidWith(replacedFeeSat, coins.size()));
     }
 
     /** Whether the coins pay about this rate for a part, and no more is given up for that than it saves. */
