@@ -37,6 +37,10 @@ public record Acks(Set<Long> taken, Set<Origin> paid, Set<Long> stored, Map<Chan
         return with(assurance.atLeast(by));
     }
 
+    Acks contradicted() {
+        return with(assurance.contradicted());
+    }
+
     Acks overANewConnection() {
         return with(assurance.overANewConnection());
     }

@@ -18,6 +18,11 @@ public enum Assurance {
         return compareTo(other) >= 0 ? this : other;
     }
 
+    /** After numbers that do not fit: those that did may have stalled. */
+    Assurance contradicted() {
+        return this == SIGNATURE ? this : NONE;
+    }
+
     Assurance overANewConnection() {
         return this == NUMBERS ? EARLIER_NUMBERS : this;
     }

@@ -51,7 +51,8 @@ public final class Channel {
 
     private static Decision answer(ChannelState state, Command command, Link before, Context context,
             Violation violation) {
-        Link link = isRepeated(command) ? before.refusing(violation.getMessage(), context.nowMs()) : before;
+        Link heard = isReestablish(command) && !before.isUp() ? before.contradicted() : before;
+        Link link = isRepeated(command) ? heard.refusing(violation.getMessage(), context.nowMs()) : heard;
         boolean forEver = isRepeated(command) && isRefusedForEver(link);
         return switch (state) {
             case Unfunded unfunded -> unfunded.refuse(link, violation.getMessage());

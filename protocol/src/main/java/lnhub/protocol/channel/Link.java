@@ -150,6 +150,11 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(patience.refusing(reason, nowMs));
     }
 
+    /** The peer's channel_reestablish does not fit: it may hold HTLCs of which we know nothing. */
+    Link contradicted() {
+        return with(acks.contradicted());
+    }
+
     /** The peer has signed what we take. */
     Link accepting() {
         return new Link(Phase.UP, features, proposed, received, signing, shutdown, acks.assured(Assurance.SIGNATURE),
