@@ -23,6 +23,7 @@ import lnhub.node.sandbox.chain.RegtestServer;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,10 +89,7 @@ class WalletLossTest extends WalletFixture {
     @ParameterizedTest(name = "the recovery is interrupted: {0}")
     @ValueSource(booleans = {false, true})
     void theMnemonicAloneFindsWhatWasPaidBeforeEarlierAddressesWere(boolean interrupted) throws Exception {
-        List<TxOut> deposits = new ArrayList<>();
-        for (int customer = 0; customer < 2 * WalletKeys.GAP; customer++) {
-            deposits.add(TestMoney.pay(CLOSED_SAT, wallet.scriptOf(get(wallet.newAddress()))));
-        }
+        List<TxOut> deposits = deposits();
         confirm(deposits.subList(deposits.size() - 1, deposits.size()));
         confirm(deposits.subList(0, deposits.size() - 1));
         balance(deposits.size() * CLOSED_SAT, 0, 0);
@@ -108,6 +106,31 @@ class WalletLossTest extends WalletFixture {
         wallet = open(chain, kept);
 
         assertThat(get(wallet.balance()).confirmedSat()).as("what is found").isEqualTo(deposits.size() * CLOSED_SAT);
+    }
+
+    /** The same customers, and a database from before they came. The mnemonic alone would find all. */
+    @Test
+    @Tag("found")
+    void anOlderDatabaseFindsWhatWasPaidBeforeEarlierAddressesWere() throws Exception {
+        get(wallet.newAddress());
+        String backup = kept.text();
+        List<TxOut> deposits = deposits();
+        confirm(deposits.subList(deposits.size() - 1, deposits.size()));
+        confirm(deposits.subList(0, deposits.size() - 1));
+        balance(deposits.size() * CLOSED_SAT, 0, 0);
+        wallet.close();
+        kept.put(backup);
+        wallet = open(chain, kept);
+
+        assertThat(get(wallet.balance()).confirmedSat()).as("what is found").isEqualTo(deposits.size() * CLOSED_SAT);
+    }
+
+    private List<TxOut> deposits() throws Exception {
+        List<TxOut> deposits = new ArrayList<>();
+        for (int customer = 0; customer < 2 * WalletKeys.GAP; customer++) {
+            deposits.add(TestMoney.pay(CLOSED_SAT, wallet.scriptOf(get(wallet.newAddress()))));
+        }
+        return deposits;
     }
 
     private void confirm(List<TxOut> outputs) throws Exception {

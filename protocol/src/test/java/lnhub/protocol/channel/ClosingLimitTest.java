@@ -2,10 +2,12 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.OptionalInt;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ClosingSigned;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +53,26 @@ class ClosingLimitTest {
 
         assertThat(Pair.CAPACITY_SAT - ChainTransaction.parse(((Closing) pair.alice.state()).transaction()).outputs()
                 .stream().mapToLong(ChainTransaction.Output::amountSat).sum()).isBetween(1_500L, 2_000L);
+    }
+
+    /** Bob says the same again and again. His signature is from a twin channel. */
+    @Test
+    @Tag("found")
+    void aPeerWhoRepeatsALowFeeDoesNotUndoTheChosenRate() {
+        Pair twin = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 0);
+        twin.alice.tell(new Command.Close(OptionalInt.of(TEN_PER_VBYTE / 8)));
+        twin.exchange();
+        ClosingSigned low = twin.bob.sent(ClosingSigned.class).getLast();
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 0);
+        pair.alice.node.feeratePerKw = 10 * TEN_PER_VBYTE;
+        pair.alice.tell(new Command.Close(OptionalInt.of(10 * TEN_PER_VBYTE)));
+        pair.deliver(pair.alice);
+        pair.deliver(pair.bob);
+        for (int word = 0; word < 10; word++) {
+            pair.alice.tell(new Command.FromPeer(low));
+        }
+        List<ClosingSigned> signed = pair.alice.sent(ClosingSigned.class);
+        assertThat(signed.getLast().feeSat()).isGreaterThan(signed.getFirst().feeSat() * 9 / 10);
     }
 
     @Test
