@@ -33,8 +33,10 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
         if (!wanted.isDivisible() || paysInTime(wanted, wanted, leastPerKw)) {
             return wanted;
         }
-        ClaimBatch valuable = mostValuable(wanted, replacedFeeSat,
+        ClaimBatch stepping = mostValuable(wanted, replacedFeeSat,
                 Math.max(leastPerKw, Math.min(rate, leastStepPerKw(wanted, replacedFeeSat))));
+        // So few may stay for a whole step that their budget does not outbid the fee of all.
+        ClaimBatch valuable = stepping.equals(wanted) ? mostValuable(wanted, replacedFeeSat, leastPerKw) : stepping;
         // What takes the place of all pays for all, and its next steps would take what was left for the others.
         ClaimBatch part = dueFirst(wanted, Math.max(rate, neededPerKw(wanted, wanted, leastPerKw)), valuable)
                 .filter(due -> replacedFeeSat == 0).orElse(valuable);

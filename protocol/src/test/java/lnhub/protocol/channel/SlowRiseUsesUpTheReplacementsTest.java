@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The hub, Bob, takes back 20 forwards that have expired. His coin pays a little less for all than blocks ask for. At
@@ -26,7 +27,7 @@ class SlowRiseUsesUpTheReplacementsTest {
     @ParameterizedTest
     @CsvSource({"1.04, 75000, 18", "1.04, 100000, 14", "1.05, 100000, 14", "1.04, 115000, 12"})
     void whatTheCoinPaysForAfterTheRiseIsTakenBack(double factor, int topPerKw, int payable) {
-        ChainedPair chained = closed();
+        ChainedPair chained = closed(HTLC_SAT);
         TestNode hub = chained.bob.end.node;
         hub.feeratePerKw = ESTIMATE_PER_KW;
 
@@ -42,14 +43,32 @@ class SlowRiseUsesUpTheReplacementsTest {
                 .as("taken back when they are failed upstream").isGreaterThanOrEqualTo(payable);
     }
 
-    private ChainedPair closed() {
+    /** Half of 19 outbids the fee of all, and pays what blocks ask for. Half of 18, for a tenth more, does not. */
+    @ParameterizedTest
+    @ValueSource(longs = {98_000, 100_000})
+    void aSmallStepIsTakenWhereTooFewWouldStayForALargerOne(long htlcSat) {
+        ChainedPair chained = closed(htlcSat);
+        TestNode hub = chained.bob.end.node;
+        hub.feeratePerKw = 70_000;
+        ledger.fullBelowPerKw = 72_000;
+
+        while (ledger.height() < FAILED_UPSTREAM) {
+            hub.blocksAsked.addFirst((int) ledger.fullBelowPerKw);
+            chained.mine(1);
+        }
+
+        assertThat(((OnChain) chained.bob.end.state()).facts().taken().size())
+                .as("taken back when they are failed upstream").isGreaterThanOrEqualTo(HTLCS - 1);
+    }
+
+    private ChainedPair closed(long htlcSat) {
         ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(1, COIN_SAT, true),
                 ChannelPolicy.DEFAULT, 8_000_000);
         chained.bob.end.node.walletSat = COIN_SAT;
         chained.bob.end.node.claimSat = COIN_SAT;
         chained.pair.hold = true;
         for (int payment = 1; payment <= HTLCS; payment++) {
-            chained.pair.forward(chained.bob.end, payment, HTLC_SAT * 1000, EXPIRY);
+            chained.pair.forward(chained.bob.end, payment, htlcSat * 1000, EXPIRY);
         }
         chained.pair.exchange();
         chained.pair.disconnect();
