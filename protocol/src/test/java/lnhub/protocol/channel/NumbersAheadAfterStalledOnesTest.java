@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,45 +22,95 @@ class NumbersAheadAfterStalledOnesTest {
     private static final long AMOUNT = 100_000_000;
 
     private final Pair pair = Pair.open();
+    private ChannelReestablish stalled;
+    private ChannelReestablish ahead;
+    private End old;
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void whatThePeerMayHoldIsNotRefused(boolean stalledIsHeard) {
+    @BeforeEach
+    void loseASignature() {
         pair.reconnect();
-        ChannelReestablish stalled = pair.bob.sent(ChannelReestablish.class).getLast();
+        stalled = pair.bob.sent(ChannelReestablish.class).getLast();
         pair.reconnect();
         Journal standby = pair.alice.journal.copy(pair.alice.node);
-        Command offer = signedOffer();
-        End old = new End(pair.alice.node, standby, pair.bob.node);
-        if (stalledIsHeard) {
-            hear(old, stalled);
-        }
-        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
-        hear(old, pair.bob.sent(ChannelReestablish.class).getLast());
-
-        old.tell(offer);
-
-        assertThat(old.effects(Effect.TellRefused.class)).as("refusals of what the peer holds").isEmpty();
-    }
-
-    private Command signedOffer() {
-        long expiry = pair.alice.node.height + 200;
-        Command offer = new Command.OfferHtlc(new Offer(new Origin.Forwarded(new TestNode(5).ref(0), 0), 0, AMOUNT,
-                Onions.hash(2), expiry,
-                Onions.build(2, List.of(Onions.last(pair.bob.node, AMOUNT, expiry, 2))).onion()));
-        pair.alice.tell(offer);
+        pair.alice.tell(offer(0));
         pair.alice.sign();
         while (!pair.alice.wire.isEmpty()) {
             pair.bob.receive(End.decode(pair.alice.wire.remove()));
         }
         pair.disconnect();
         assertThat(pair.bob.commitments().received().htlcs()).as("held by the peer").hasSize(1);
-        return offer;
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        ahead = pair.bob.sent(ChannelReestablish.class).getLast();
+        old = new End(pair.alice.node, standby, pair.bob.node);
     }
 
-    private static void hear(End end, ChannelReestablish numbers) {
-        end.tell(new Command.Connected(TestNode.FEATURES));
-        end.receive(numbers);
-        end.tell(new Command.Disconnected());
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatThePeerMayHoldIsNotRefused(boolean stalledIsHeard) {
+        if (stalledIsHeard) {
+            hear(stalled);
+        }
+        hear(ahead);
+        assertNotRefused();
+    }
+
+    /** LDK says so of a channel that it has closed, with a commitment that no mempool of ours need have. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void norAfterTheZerosOfAPeerThatHasClosed(boolean stalledIsHeard) {
+        if (stalledIsHeard) {
+            hear(stalled);
+        }
+        hear(new ChannelReestablish(ahead.channelId(), 0, 0, Bytes32.fromHex("01".repeat(Bytes32.SIZE)),
+                PublicKey.fromHex("02".repeat(PublicKey.SIZE)), TlvStream.EMPTY));
+        assertNotRefused();
+    }
+
+    @Test
+    void norBelowTheFloorOfAnotherOffer() {
+        old.tell(offer(1));
+        hear(ahead);
+        assertNotRefused();
+    }
+
+    /** The incoming channel was told that the first is taken, so the floor of its next offer is above that. */
+    @Test
+    @Tag("found")
+    void norBelowAFloorThatWasRecordedOnStalledNumbers() {
+        hear(stalled);
+        old.tell(offer(1));
+        hear(ahead);
+        assertNotRefused();
+    }
+
+    @Test
+    @Tag("found")
+    void norWhereTheStalledOnesAreHeardLast() {
+        hear(ahead);
+        hear(stalled);
+        assertNotRefused();
+    }
+
+    private void assertNotRefused() {
+        old.tell(offer(0));
+        assertThat(old.effects(Effect.TellRefused.class)).as("refusals of what the peer holds")
+                .noneMatch(refused -> refused.origin().equals(origin(0)));
+    }
+
+    private static Origin origin(long htlcId) {
+        return new Origin.Forwarded(new TestNode(5).ref(0), htlcId);
+    }
+
+    private Command offer(long htlcId) {
+        long expiry = pair.alice.node.height + 200;
+        long payment = 2 + htlcId;
+        return new Command.OfferHtlc(new Offer(origin(htlcId), htlcId, AMOUNT, Onions.hash(payment), expiry,
+                Onions.build(payment, List.of(Onions.last(pair.bob.node, AMOUNT, expiry, payment))).onion()));
+    }
+
+    private void hear(ChannelReestablish numbers) {
+        old.tell(new Command.Connected(TestNode.FEATURES));
+        old.receive(numbers);
+        old.tell(new Command.Disconnected());
     }
 }
