@@ -242,6 +242,11 @@ final class SeedCoins {
                 .filter(output -> output.isSpendable(tipHeight) && !locked.contains(output.outPoint())).toList();
     }
 
+    /** Not by Set.copyOf: that takes quadratic time where hash codes are close, and who pays us chooses them. */
+    private Set<OutPoint> freeOutPoints() {
+        return new HashSet<>(free().stream().map(OwnOutput::outPoint).toList());
+    }
+
     // --- transactions ---
 
     private List<OwnOutput> payers(List<OwnOutput> free, CoinChoice choice) {
@@ -335,7 +340,7 @@ final class SeedCoins {
 
     /** @return false, and nothing is kept, when one of them is not free any more */
     synchronized boolean keep(Bytes32 purpose, List<FeeInput> coins) {
-        Set<OutPoint> free = Set.copyOf(free().stream().map(OwnOutput::outPoint).toList());
+        Set<OutPoint> free = freeOutPoints();
         if (!coins.stream().allMatch(coin -> free.contains(coin.outPoint()))) {
             return false;
         }
@@ -351,7 +356,7 @@ final class SeedCoins {
 
     /** Which of these cannot be leased by that name. */
     synchronized List<OutPoint> taken(Bytes32 name, List<OutPoint> wanted) {
-        Set<OutPoint> free = Set.copyOf(free().stream().map(OwnOutput::outPoint).toList());
+        Set<OutPoint> free = freeOutPoints();
         return wanted.stream().filter(coin -> !free.contains(coin) && !reservedCoins.leased().has(name, coin)).toList();
     }
 
