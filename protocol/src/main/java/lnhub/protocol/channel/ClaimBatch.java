@@ -261,31 +261,6 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return claims.stream().mapToLong(Claim::amountSat).sum();
     }
 
-    /**
-     * What those that stay must pay in the last blocks before the peer can take them, where blocks have passed over the
-     * same transaction: it has no more coins, and the estimate is wrong. Until then fees may fall, and all be saved.
-     * The least valuable are given up for it, after six blocks a third of the worth, and before in proportion. More
-     * than that must be due: their sender can add a small one that expires early.
-     */
-    long lastTryPerKw(PublishedClaim published, int blocksWaited, Context context) {
-        int nextHeight = context.blockHeight() + 1;
-        long dueSat = claims.stream()
-                .filter(claim -> !claim.isContested(nextHeight) && claim.isContested(nextHeight + LAST_BLOCKS))
-                .mapToLong(Claim::amountSat).sum();
-        long spareSat = sumSat() * Math.min(blocksWaited, FeePolicy.PATIENCE) / (3 * FeePolicy.PATIENCE);
-        if (dueSat <= spareSat) {
-            return 0;
-        }
-        int coins = published.coins().size();
-        long lighter = weight(coins);
-        for (Claim claim : claims.stream().skip(1).sorted(BY_WORTH.reversed()).toList()) {
-            spareSat -= claim.amountSat();
-            lighter -= spareSat >= 0 ? claim.weight() : 0;
-        }
-        return Math.max(blocksWaited >= FeePolicy.PATIENCE ? published.feeratePerKw() * 3 / 2 : 0,
-                lighter < weight(coins) ? published.feeSat() * 1000 / lighter : 0);
-    }
-
     /** Those that are worth at least half of the most valuable one. */
     List<Claim> best() {
         long mostSat = claims.stream().mapToLong(Claim::amountSat).max().orElseThrow();

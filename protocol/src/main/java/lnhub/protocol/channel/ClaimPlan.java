@@ -219,8 +219,9 @@ final class ClaimPlan {
             return;
         }
         if (reserved.isPresent() || !wanted.needsCoins()) {
-            long lastTry = wanted.lastTryPerKw(published, draft.link().chain().waited(published, context), context);
-            ClaimBatch payable = hasTime ? wanted : purse.payable(wanted, rate, replacedFeeSat, lastTry);
+            int waited = draft.link().chain().waited(published, context);
+            ClaimBatch payable = hasTime ? wanted : purse.payable(wanted, rate, replacedFeeSat,
+                    LastBlocks.lastTryPerKw(wanted, published, waited, context));
             replace(published, payable, given, purse.affordable(payable, Math.min(rate, rates.applyAsLong(payable))),
                     all.claims().size() < published.outputs().size());
         } else {

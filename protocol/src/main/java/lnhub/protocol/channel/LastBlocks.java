@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.OutPoint;
 
 /**
@@ -45,6 +46,31 @@ record LastBlocks(Set<OutPoint> outputs, long leastPerKw) {
         boolean passedOver = facts.spend().orElseThrow().height() == context.blockHeight()
                 && context.blocksWaited(chain.closing().orElse(context.blockHeight())) > 1;
         return passedOver ? new LastBlocks(outputs, 2L * context.feerateWithin().applyAsInt(1)) : this;
+    }
+
+    /**
+     * What those that stay must pay in the last blocks before the peer can take them, where blocks have passed over the
+     * same transaction: it has no more coins, and the estimate is wrong. Until then fees may fall, and all be saved.
+     * The least valuable are given up for it, after six blocks a third of the worth, and before in proportion. More
+     * than that must be due: their sender can add a small one that expires early.
+     */
+    static long lastTryPerKw(ClaimBatch batch, PublishedClaim published, int blocksWaited, Context context) {
+        int nextHeight = context.blockHeight() + 1;
+        long dueSat = batch.claims().stream().filter(claim -> !claim.isContested(nextHeight)
+                        && claim.isContested(nextHeight + ClaimBatch.LAST_BLOCKS))
+                .mapToLong(Claim::amountSat).sum();
+        long spareSat = batch.sumSat() * Math.min(blocksWaited, FeePolicy.PATIENCE) / (3 * FeePolicy.PATIENCE);
+        if (dueSat <= spareSat) {
+            return 0;
+        }
+        int coins = published.coins().size();
+        long lighter = batch.weight(coins);
+        for (Claim claim : batch.claims().stream().skip(1).sorted(ClaimBatch.BY_WORTH.reversed()).toList()) {
+            spareSat -= claim.amountSat();
+            lighter -= spareSat >= 0 ? claim.weight() : 0;
+        }
+        return Math.max(blocksWaited >= FeePolicy.PATIENCE ? published.feeratePerKw() * 3 / 2 : 0,
+                lighter < batch.weight(coins) ? published.feeSat() * 1000 / lighter : 0);
     }
 
     /** Whether none of these transactions takes one of them. */
