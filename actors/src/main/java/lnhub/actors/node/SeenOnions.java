@@ -1,5 +1,6 @@
 package lnhub.actors.node;
 
+import java.security.SecureRandom;
 import java.util.Arrays;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -13,7 +14,9 @@ final class SeenOnions {
     /** A power of two, so that a mask finds the slot. */
     private static final int SLOTS = 1 << 19;
     static final int GENERATION = SLOTS / 2;
-    private static final int SHIFT = 32;
+    private static final int SHIFT = Long.SIZE - Integer.numberOfTrailingZeros(SLOTS);
+    /** Known to nobody: senders choose their secrets, and would have them fill one long run of slots. */
+    private static final long SPREAD = new SecureRandom().nextLong() | 1;
 
     private Generation young = new Generation();
     private Generation old = new Generation();
@@ -25,7 +28,7 @@ final class SeenOnions {
         private int size;
 
         private int slot(long secret) {
-            int slot = (int) (secret >>> SHIFT) & SLOTS - 1;
+            int slot = (int) (secret * SPREAD >>> SHIFT);
             while (secrets[slot] != 0 && secrets[slot] != secret) {
                 slot = slot + 1 & SLOTS - 1;
             }

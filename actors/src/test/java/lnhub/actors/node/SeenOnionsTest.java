@@ -2,7 +2,11 @@ package lnhub.actors.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -40,5 +44,16 @@ class SeenOnionsTest {
             assertThat(seen.isReplay(secret(number), CHANNEL, number)).isFalse();
         }
         assertThat(seen.isReplay(secret(0), OTHER, 0)).as("long forgotten").isFalse();
+    }
+
+    /** Who makes an onion knows its secret, and can try again: here eight times for each. */
+    @Test
+    void secretsThatWereChosenToBeAlikeTakeNoLonger() {
+        List<Bytes32> chosen = IntStream.iterate(0, number -> number + 1).mapToObj(SeenOnionsTest::secret)
+                .filter(secret -> (secret.unsafeArray()[1] & 0x0e) == 0).limit(SeenOnions.GENERATION).toList();
+        long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        chosen.forEach(secret -> seen.isReplay(secret, CHANNEL, 0));
+        assertThat(Duration.ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before))
+                .isLessThan(Duration.ofSeconds(2));
     }
 }

@@ -51,20 +51,22 @@ public sealed interface SyncState {
      *
      * @param firstBlock of the query, then of the last reply
      * @param endBlock the block after the last one asked for
-     * @param missing channels of the replies so far that we lack
+     * @param missing channels that we lack, by the number of the reply: to sort each in would copy kilobytes for it
+     * @param count of those
      */
     record AwaitingRange(
             Bytes32 chainHash,
             long firstBlock,
             long endBlock,
             int replies,
-            PersistentMap<ShortChannelId, ShortChannelId> missing) implements SyncState {
+            PersistentMap<Integer, List<ShortChannelId>> missing,
+            int count) implements SyncState {
     }
 
-    /** Waiting for the end of a batch. @param later ids still to be asked for */
-    record AwaitingChannels(Bytes32 chainHash, List<ShortChannelId> later) implements SyncState {
+    /** Waiting for the end of a batch. @param asked how many of the missing ones were asked for */
+    record AwaitingChannels(Bytes32 chainHash, List<ShortChannelId> missing, int asked) implements SyncState {
         public AwaitingChannels {
-            later = List.copyOf(later);
+            missing = List.copyOf(missing);
         }
     }
 
@@ -79,7 +81,7 @@ public sealed interface SyncState {
                     + firstBlock + " and " + numberOfBlocks);
         }
         return new Step.Go(
-                new AwaitingRange(chainHash, firstBlock, firstBlock + numberOfBlocks, 0, PersistentMap.empty()),
+                new AwaitingRange(chainHash, firstBlock, firstBlock + numberOfBlocks, 0, PersistentMap.empty(), 0),
                 List.of(new GossipTimestampFilter(chainHash, since, 0xFFFF_FFFFL, TlvStream.EMPTY),
                         new QueryChannelRange(chainHash, firstBlock, numberOfBlocks, TlvStream.EMPTY)));
     }
@@ -97,15 +99,16 @@ public sealed interface SyncState {
             return new Step.Wrong("reply_channel_range out of order: " + reply.numberOfBlocks() + " blocks from "
                     + reply.firstBlocknum());
         }
-        PersistentMap<ShortChannelId, ShortChannelId> missing = withMissing(asked, ids.get(), graph);
+        List<ShortChannelId> more = missing(asked, ids.get(), graph);
+        PersistentMap<Integer, List<ShortChannelId>> missing = asked.missing().with(asked.replies(), more);
         // Both, because the flag once meant something else, and because the last block may take several replies.
         if (reply.syncComplete() && reply.firstBlocknum() + reply.numberOfBlocks() >= asked.endBlock()) {
-            List<ShortChannelId> all = new ArrayList<>(missing.size());
-            missing.values().forEachRemaining(all::add);
-            return nextBatch(asked.chainHash(), all);
+            List<ShortChannelId> all = new ArrayList<>();
+            missing.values().forEachRemaining(all::addAll);
+            return nextBatch(asked.chainHash(), all.stream().sorted().distinct().toList(), 0);
         }
         return new Step.Go(new AwaitingRange(asked.chainHash(), reply.firstBlocknum(), asked.endBlock(),
-                asked.replies() + 1, missing), List.of());
+                asked.replies() + 1, missing, asked.count() + more.size()), List.of());
     }
 
     /** The end of a batch. */
@@ -113,7 +116,7 @@ public sealed interface SyncState {
         if (!(this instanceof AwaitingChannels asked) || !end.chainHash().equals(asked.chainHash())) {
             return new Step.Wrong("reply_short_channel_ids_end that was not asked for");
         }
-        return nextBatch(asked.chainHash(), asked.later());
+        return nextBatch(asked.chainHash(), asked.missing(), asked.asked());
     }
 
     private static boolean isInOrder(ReplyChannelRange reply, AwaitingRange asked) {
@@ -125,24 +128,18 @@ public sealed interface SyncState {
                         && reply.firstBlocknum() + reply.numberOfBlocks() > asked.firstBlock();
     }
 
-    private static PersistentMap<ShortChannelId, ShortChannelId> withMissing(
-            AwaitingRange asked, List<ShortChannelId> ids, Graph graph) {
-        PersistentMap<ShortChannelId, ShortChannelId> missing = asked.missing();
-        for (ShortChannelId id : ids) {
-            // A reply may exceed the range (BOLT 7 allows canned ones), but may not make us ask for more than we want.
-            if (id.blockHeight() < asked.endBlock() && missing.size() < MAX_MISSING && graph.channel(id).isEmpty()) {
-                missing = missing.with(id, id);
-            }
-        }
-        return missing;
+    /** A reply may exceed the range (BOLT 7 allows canned ones), but may not make us ask for more than we want. */
+    private static List<ShortChannelId> missing(AwaitingRange asked, List<ShortChannelId> ids, Graph graph) {
+        return ids.stream().filter(id -> id.blockHeight() < asked.endBlock() && graph.channel(id).isEmpty())
+                .limit(MAX_MISSING - asked.count()).toList();
     }
 
-    private static Step nextBatch(Bytes32 chainHash, List<ShortChannelId> missing) {
-        if (missing.isEmpty()) {
+    private static Step nextBatch(Bytes32 chainHash, List<ShortChannelId> missing, int asked) {
+        if (asked == missing.size()) {
             return new Step.Go(new Idle(), List.of());
         }
-        List<ShortChannelId> now = missing.subList(0, Math.min(BATCH, missing.size()));
-        return new Step.Go(new AwaitingChannels(chainHash, missing.subList(now.size(), missing.size())),
+        List<ShortChannelId> now = missing.subList(asked, Math.min(asked + BATCH, missing.size()));
+        return new Step.Go(new AwaitingChannels(chainHash, missing, asked + now.size()),
                 List.of(new QueryShortChannelIds(chainHash, EncodedShortIds.encode(now), TlvStream.EMPTY)));
     }
 }
