@@ -146,13 +146,11 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      * What a cheater takes of an HTLC can be taken from him again, so that pays as if it had no deadline, or for a day.
      * With a spike, or one transaction that no block takes, he would have each penalty cost all that it is worth.
      * What a full mempool asks for says nothing of the day, nor does a day matter while he cannot take it within one.
-     * So does any penalty while half a day is left: the usual delay is a day, and less of it from the first block on.
      */
     long highest(int coins, Bytes script, Context context) {
         long budgetPerKw = Math.min(budgetPerKw(coins, script), LastChance.mostPerKw(this, coins, context));
         long dayPerKw = blocksLeft < FeePolicy.RELAXED_TARGET ? FeePolicy.lowestPerKw(context.feerateWithin()) : 0;
-        return claims.stream().allMatch(claim -> claim.kind() == Claim.Kind.PENALTY_HTLC
-                || claim.kind() == Claim.Kind.PENALTY_DELAYED && blocksLeft >= FeePolicy.RELAXED_TARGET / 2)
+        return claims.stream().allMatch(claim -> claim.kind() == Claim.Kind.PENALTY_HTLC)
                 ? Math.max(FeePolicy.highestPerKw(FeePolicy.RELAXED_TARGET, context.feerateWithin(), budgetPerKw),
                         dayPerKw > context.feerates().mempoolMinimum() ? Math.min(budgetPerKw, dayPerKw) : 0)
                 : FeePolicy.highestPerKw(blocksLeft, context.feerateWithin(), budgetPerKw);

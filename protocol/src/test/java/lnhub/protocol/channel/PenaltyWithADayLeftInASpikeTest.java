@@ -3,9 +3,11 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +28,8 @@ class PenaltyWithADayLeftInASpikeTest {
             ChannelPolicy.DEFAULT);
     private final TestNode hub = chained.alice.end.node;
 
+    /** To sit it out would halve the outage that a breach survives, see below. */
+    @Tag("found")
     @ParameterizedTest
     @CsvSource({"20000", "35000", "45000"})
     void whatHeCannotTouchForHoursIsNotBurnt(long htlcSat) {
@@ -51,6 +55,27 @@ class PenaltyWithADayLeftInASpikeTest {
 
         assertThat(ChainClaims.of((OnChain) chained.alice.end.state(), hub.signer(chained.alice.end.ref))
                 .orElseThrow().open()).noneMatch(claim -> claim.kind() == Claim.Kind.PENALTY_DELAYED);
+    }
+
+    /** In the second case fees are the same all day, and so is what a full mempool asks for: that is no spike. */
+    @ParameterizedTest
+    @CsvSource({"2500, 253", "40000, 40000"})
+    void anOutageOfLittleMoreThanHalfADayLeavesHimNothing(int dayPerKw, int minimumPerKw) {
+        hub.laterFrom = FeePolicy.RELAXED_TARGET;
+        hub.laterPerKw = dayPerKw;
+        breach(100_000);
+        hub.mempoolMinimum = minimumPerKw;
+        ledger.spike(minimumPerKw);
+        blocksAsk(50_000);
+        chained.mine(70);
+        List<Claim> open = !(chained.alice.end.state() instanceof OnChain state) ? List.of()
+                : ChainClaims.of(state, hub.signer(chained.alice.end.ref)).orElseThrow().open();
+        chained.alice.asleepUntil = ledger.height() + 76;
+        chained.mine(75);
+
+        assertThat(open.stream().filter(claim -> claim.isContested(ledger.height()))
+                .filter(claim -> chained.book.spends(Set.of(claim.outPoint())).isEmpty())
+                .mapToLong(Claim::amountSat).sum()).as("what the cheater can take before the hub is back").isZero();
     }
 
     private void blocksAsk(int perKw) {
