@@ -56,11 +56,12 @@ final class Limits {
 
     /**
      * A peer may raise the rate before there are HTLCs. What their transactions pay beyond what the day asks for is
-     * lost for nothing, so no more of them are taken on then.
+     * lost for nothing, so no more of them are taken on then. The same rate makes dust of others: both share the limit.
      */
     static boolean areClaimsOverpaid(Tally next, Context context) {
         double needless = 1 - (double) context.feeratePerKw() / next.feeratePerKw();
-        return next.claimFeesMsat() * needless > crossingMsat(context.policy());
+        double overpaidMsat = next.claimFeesMsat() * needless;
+        return overpaidMsat > 0 && overpaidMsat + next.dustMsat() > crossingMsat(context.policy());
     }
 
     /** A rate that stays or falls is taken whatever it costs. */
