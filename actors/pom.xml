@@ -11,11 +11,6 @@
   <artifactId>actors</artifactId>
   <description>Peers, channels, payments and gossip as actors</description>
 
-  <properties>
-    <!-- Most of their time they wait for a cluster: two classes use a quarter of two cores. -->
-    <test.classes>4</test.classes>
-  </properties>
-
   <dependencies>
     <dependency><groupId>lnhub</groupId><artifactId>routing</artifactId></dependency>
     <dependency><groupId>lnhub</groupId><artifactId>persistence</artifactId></dependency>
