@@ -262,19 +262,22 @@ final class Limits {
         }
         return next.dustMsat() > Math.max(before.dustMsat(), context.policy().maxDustExposureMsat())
                 || crossesTooMuch(commitments, link.proposed(), next.feeratePerKw(), context)
-                || areClaimsTooDear(next, context.policy())
+                || areClaimsTooDear(next, context.policy()) || areClaimsOverpaid(next, context)
                 ? Optional.of(rate + " turns too much value into dust and fees") : Optional.empty();
     }
 
     /**
      * Our HTLCs that are on their way to the peer are in no commitment of ours yet, and it need not have known of them;
-     * but it may as well have waited for them.
+     * but it may as well have waited for them. What we have fulfilled since then can stay in ours beside them.
      */
     private static boolean crossesTooMuch(Commitments commitments, List<Update> proposed, int feerate,
             Context context) {
-        Tally crossed = raised(commitments, proposed, feerate);
+        List<Update> kept = proposed.stream()
+                .filter(update -> !(update instanceof Update.Remove remove && remove.settlement().isFulfilled()))
+                .toList();
+        Tally crossed = raised(commitments, kept, feerate);
         return areClaimsOverpaid(crossed, context) || crossed.dustMsat() > Math.max(
-                Tally.of(commitments, View.REMOTE_NEXT, proposed).dustMsat(), crossingMsat(context.policy()));
+                Tally.of(commitments, View.REMOTE_NEXT, kept).dustMsat(), crossingMsat(context.policy()));
     }
 
     /** No more is on its way than an honest peer may cross; a tenth is left for HTLCs of its own. */
