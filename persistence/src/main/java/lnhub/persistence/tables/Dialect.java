@@ -57,17 +57,21 @@ public enum Dialect {
 
         /**
          * It commits after each change of a table, and within one: a table is altered by dropping it and renaming its
-         * copy. So these commits stay in memory, as far as they fit, and get into the file together.
+         * copy. So these commits stay in memory, as far as they fit, and get into the file together. No
+         * connection is opened meanwhile: each sets the delay anew, from the URL.
          */
         @Override
         synchronized <T> T changeTables(Connection connection, Sql.Work<T> work) throws SQLException {
+            SessionLocal session = session(connection);
             MVStore store = store(connection);
+            session.getDatabase().setExclusiveSession(session, false);
             int delay = store.getAutoCommitDelay();
             store.setAutoCommitDelay(NOT_BY_ITSELF);
             try {
                 return work.in(connection);
             } finally {
                 store.setAutoCommitDelay(delay);
+                session.getDatabase().unsetExclusiveSession(session);
             }
         }
 
@@ -237,8 +241,11 @@ public enum Dialect {
     }
 
     static MVStore store(Connection connection) throws SQLException {
-        SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-        return session.getDatabase().getStore().getMvStore();
+        return session(connection).getDatabase().getStore().getMvStore();
+    }
+
+    private static SessionLocal session(Connection connection) throws SQLException {
+        return (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
     }
 
     /** See {@link Durability}. */

@@ -46,7 +46,11 @@ public final class Schema {
 
     /** To a certain version, so that tests can start from an older one. */
     static void migrate(DataSource dataSource, int version) throws SQLException {
-        if (concernsProcesses(Sql.transaction(dataSource, Schema::takeTurn), version)) {
+        int current = Sql.transaction(dataSource, Schema::takeTurn);
+        if (current >= version) {
+            return;
+        }
+        if (concernsProcesses(current, version)) {
             new Processes(dataSource).awaitSilent();
         }
         Sql.transaction(dataSource, connection -> Dialect.of(connection).changeTables(connection, same -> {

@@ -1,17 +1,23 @@
 package lnhub.persistence.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
+import javax.sql.DataSource;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.journal.OneWriterH2;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +63,34 @@ class KilledAmidMigrationTest {
         }
     }
 
-    private List<String> failuresAfterKills(HikariDataSource database) throws SQLException {
+    /** The hub's pool wants one to spare, and opens it a tenth of a second after its first: amid the migration. */
+    @Test
+    void aConnectionThatIsOpenedMeanwhileChangesNothing() throws SQLException {
+        try (HikariDataSource database = KilledBetweenWritesTest.watched(folder)) {
+            Schema.migrate(database, BEFORE_THE_FIRST_ALTER);
+            assertThat(failuresAfterKills(growing(database))).isEmpty();
+        }
+    }
+
+    /** Tries to open another connection each time that a file has been applied, and like a pool may fail to. */
+    private static DataSource growing(HikariDataSource pool) {
+        return proxy(DataSource.class, (_, _, _) -> {
+            Connection connection = pool.getConnection();
+            return proxy(Connection.class, (_, method, arguments) -> {
+                if (arguments != null && String.valueOf(arguments[0]).startsWith("INSERT INTO hub_schema")) {
+                    catchThrowable(() -> new OneWriterH2().connect(pool.getJdbcUrl() + ";USER=sa;PASSWORD=",
+                            new Properties()).close());
+                }
+                return method.invoke(connection, arguments);
+            });
+        });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(Schema.class.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private List<String> failuresAfterKills(DataSource database) throws SQLException {
         KilledBetweenWritesTest.afterWrite = this::keepFile;
         Schema.migrate(database);
         stopWatching();
@@ -89,7 +122,7 @@ class KilledAmidMigrationTest {
     }
 
     /** Each table with the number of its rows; a copy that was left over does no harm. */
-    private static List<String> contents(HikariDataSource database) throws SQLException {
+    private static List<String> contents(DataSource database) throws SQLException {
         List<String> contents = new ArrayList<>();
         for (String table : Sql.query(database, "SELECT table_name FROM information_schema.tables WHERE table_schema "
                 + "= CURRENT_SCHEMA AND table_name NOT LIKE '%_COPY_%' ORDER BY 1", row -> row.getString(1))) {
