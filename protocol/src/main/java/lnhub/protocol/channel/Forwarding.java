@@ -166,9 +166,11 @@ final class Forwarding {
         Funded funded = state.funded();
         // What a channel brings in whose funding may never confirm again is not paid on.
         boolean busy = funded.debts().revoked().isFull() || draft.link().chain().unfunded();
-        Tally ours = Limits.atHighestFeerate(funded.commitments(), draft.link());
-        boolean tooMuchDust = ours.dustMsat() > context.policy().maxDustExposureMsat();
-        boolean overpaid = Limits.areClaimsOverpaid(ours, context);
+        Tally ours = Limits.atHighestFeerate(funded.commitments(), View.LOCAL, draft.link());
+        // HTLCs of ours that have crossed these are in the peer's commitment only, and enter ours when it likes.
+        Tally peers = Limits.atHighestFeerate(funded.commitments(), View.REMOTE_SIGNED, draft.link());
+        boolean tooMuchDust = Math.max(ours.dustMsat(), peers.dustMsat()) > context.policy().maxDustExposureMsat();
+        boolean overpaid = Limits.areClaimsOverpaid(ours, context) || Limits.areClaimsOverpaid(peers, context);
         SmallHtlcs small = new SmallHtlcs(funded.commitments(), draft.link(), htlcs, context);
         for (Htlc.Received htlc : htlcs) {
             boolean refused = busy || overpaid || tooMuchDust && ours.isDust(htlc.amountMsat())

@@ -70,11 +70,11 @@ final class Limits {
     }
 
     /**
-     * The HTLCs of our commitment at the highest rate that any has or will have. A peer that has lowered the rate in
+     * The HTLCs of a commitment at the highest rate that any has or will have. A peer that has lowered the rate in
      * ours need never revoke its own at the higher one.
      */
-    static Tally atHighestFeerate(Commitments commitments, Link link) {
-        return Tally.of(commitments, View.LOCAL,
+    static Tally atHighestFeerate(Commitments commitments, View view, Link link) {
+        return Tally.of(commitments, view,
                 List.of(new Update.Fee(FeeExposure.highestFeerate(commitments, link.proposed()))));
     }
 
@@ -268,16 +268,22 @@ final class Limits {
 
     /**
      * Our HTLCs that are on their way to the peer are in no commitment of ours yet, and it need not have known of them;
-     * but it may as well have waited for them. What we have fulfilled since then can stay in ours beside them.
+     * but it may as well have waited for them. What we have fulfilled since we signed them can stay in ours beside
+     * them; not beside those that are signed together with the fulfilments.
      */
     private static boolean crossesTooMuch(Commitments commitments, List<Update> proposed, int feerate,
             Context context) {
-        List<Update> kept = proposed.stream()
-                .filter(update -> !(update instanceof Update.Remove remove && remove.settlement().isFulfilled()))
+        List<Update> failed = proposed.stream()
+                .filter(update -> update instanceof Update.Remove remove && !remove.settlement().isFulfilled())
                 .toList();
-        Tally crossed = raised(commitments, kept, feerate);
+        return takesTooMuch(commitments, failed, feerate, context)
+                || takesTooMuch(commitments, proposed, feerate, context);
+    }
+
+    private static boolean takesTooMuch(Commitments commitments, List<Update> proposed, int feerate, Context context) {
+        Tally crossed = raised(commitments, proposed, feerate);
         return areClaimsOverpaid(crossed, context) || crossed.dustMsat() > Math.max(
-                Tally.of(commitments, View.REMOTE_NEXT, kept).dustMsat(), crossingMsat(context.policy()));
+                Tally.of(commitments, View.REMOTE_NEXT, proposed).dustMsat(), crossingMsat(context.policy()));
     }
 
     /** No more is on its way than an honest peer may cross; a tenth is left for HTLCs of its own. */

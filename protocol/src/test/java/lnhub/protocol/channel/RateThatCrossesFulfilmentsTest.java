@@ -64,6 +64,23 @@ class RateThatCrossesFulfilmentsTest {
         assertNoMoreIsLostThanMayBeDust();
     }
 
+    /** What he signs together with the fulfilments is in no commitment with her HTLCs. */
+    @Test
+    void anHonestRateMayCrossHtlcsThatTakeThePlaceOfFulfilledOnes() {
+        pair.bob.node.feeratePerKw = RATE_PER_KW;
+        bobFulfils();
+        pair.forward(pair.bob, HTLCS + 1, SMALL_SAT * 1000, TestNode.HEIGHT + 60);
+        pair.forward(pair.bob, HTLCS + 2, SMALL_SAT * 1000, TestNode.HEIGHT + 60);
+        pair.alice.tell(new Command.ChangeFeerate(RATE_PER_KW));
+        pair.alice.sign();
+        bobReads();
+
+        assertThat(pair.bob.state().getClass()).isEqualTo(Normal.class);
+        pair.exchange();
+        assertThat(pair.bob.commitments().feeratePerKw()).isEqualTo(RATE_PER_KW);
+        assertThat(pair.bob.commitments().offered().size()).isEqualTo(2);
+    }
+
     private void bobPaysAndSigns() {
         for (int i = 1; i <= HTLCS; i++) {
             pair.pay(pair.bob, HTLCS + i, 150_000_000, TestNode.HEIGHT + 60);
