@@ -1,7 +1,6 @@
 package lnhub.actors.node;
 
 import akka.actor.typed.ActorSystem;
-import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.BriefFailure;
@@ -87,9 +86,9 @@ public record NodeFeeds(Feed<Tip> blocks, Feed<PeerPresence> peers, Feed<Channel
         }
     }
 
-    public ApiServices.News forApi(Clock clock) {
-        return new ApiServices.News(blocks, peers, channels, invoices.map(listed -> NodeInvoices.invoice(
-                new LedgerList.Listed<>(listed.view(), listed.number(), listed.settled()), clock)),
+    public ApiServices.News forApi() {
+        return new ApiServices.News(blocks, peers, channels, invoices.map(listed -> NodeInvoices.asRecorded(
+                new LedgerList.Listed<>(listed.view(), listed.number(), listed.settled()))),
                 payments.map(NodePayments::payment), htlcs, transactions,
                 new ApiServices.Plugins(held, held::isWanted,
                         () -> held.wasWantedWithin(HoldingRelay.BACK_WITHIN), heard, said::tell));

@@ -113,6 +113,15 @@ record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Clock clock
     }
 
     static NodeApi.Invoice invoice(LedgerList.Listed<InvoiceView> listed, Clock clock) {
+        return invoice(listed, state(listed.view(), clock));
+    }
+
+    /** For news, whose age says nothing: what was open when it was told may have been paid since. */
+    static NodeApi.Invoice asRecorded(LedgerList.Listed<InvoiceView> listed) {
+        return invoice(listed, state(listed.view().status()));
+    }
+
+    private static NodeApi.Invoice invoice(LedgerList.Listed<InvoiceView> listed, NodeApi.InvoiceState state) {
         InvoiceView view = listed.view();
         StoredInvoice stored = view.invoice();
         Optional<Invoice> written = stored.isKeysend() ? Optional.empty()
@@ -121,7 +130,7 @@ record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Clock clock
                 stored.amountMsat().orElse(0), written.flatMap(Invoice::description).orElse(""),
                 written.flatMap(Invoice::descriptionHash),
                 stored.paymentRequest(), Instant.ofEpochSecond(stored.createdAt()),
-                Duration.ofSeconds(stored.expirySeconds()), stored.minFinalCltvExpiryDelta(), state(view, clock),
+                Duration.ofSeconds(stored.expirySeconds()), stored.minFinalCltvExpiryDelta(), state,
                 view.paidMsat(), view.settledAtMs().map(Instant::ofEpochMilli), listed.number(), listed.success(),
                 written.map(Invoice::features).orElse(Features.EMPTY),
                 view.htlcs().stream().map(NodeInvoices::htlc).toList());

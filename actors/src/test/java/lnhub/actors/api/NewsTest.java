@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.NodeApi.Invoice;
 import lnhub.actors.NodeApi.InvoiceState;
@@ -12,6 +13,9 @@ import lnhub.actors.NodeApi.Refused.Code;
 import lnhub.actors.NodeApi.Subscription;
 import lnhub.actors.NodeNews.BestBlock;
 import lnhub.actors.NodeNews.ChannelEvent;
+import lnhub.actors.payment.InvoiceView;
+import lnhub.actors.payment.ListedInvoice;
+import lnhub.actors.payment.StoredInvoice;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.claims.FundingSpend;
@@ -104,5 +108,21 @@ class NewsTest extends HubFixture {
         hub.api.news().invoice(TestStates.HASH, late);
         late.expect(invoice(InvoiceState.SETTLED), RecordedUpdates.END);
         assertThat(List.of(updates.isQuiet(), late.isQuiet())).containsOnly(true);
+    }
+
+    /** The news is late, or this process's clock is ahead. Cancelled is final: only the invoice's host can say so. */
+    @Test
+    void anInvoiceThatSeemsTooOldWhenItIsHeardOfIsFollowedUntilItIsPaid() throws Exception {
+        StoredInvoice stored = new StoredInvoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE),
+                TestStates.PREIMAGE, OptionalLong.of(1_000), TestHub.NOW.getEpochSecond(), 60, 18, "");
+        RecordedUpdates<Invoice> updates = new RecordedUpdates<>();
+        hub.api.news().invoice(TestStates.HASH, updates);
+
+        hub.feeds.invoices().tell(new ListedInvoice(new InvoiceView(stored, 0, Optional.empty()), 1, 0));
+        hub.feeds.invoices().tell(new ListedInvoice(
+                new InvoiceView(stored, 1_000, Optional.of(TestHub.NOW.toEpochMilli())), 1, 1));
+
+        assertThat(updates.next(Invoice.class).state()).isEqualTo(InvoiceState.OPEN);
+        assertThat(updates.next(Invoice.class).state()).isEqualTo(InvoiceState.SETTLED);
     }
 }
