@@ -99,14 +99,12 @@ final class ChannelEffects {
 
     void recovered(ChannelState state) {
         recoveredAt = services.chain().view().height();
-        ChannelEntity.channelId(state).ifPresent(id -> {
-            if (state instanceof Live live) {
-                register(live, id);
-                // What was told to an incarnation that could not record it must be told again.
-                services.chain().watcher().tell(new ChainWatcher.Forget(ref));
-                services.chain().watcher().tell(new ChainWatcher.Blocks(ref));
-            }
-        });
+        if (state instanceof Live live) {
+            register(live, live.funded().params().channelId());
+            // What was told to an incarnation that could not record it must be told again.
+            services.chain().watcher().tell(new ChainWatcher.Forget(ref));
+            services.chain().watcher().tell(new ChainWatcher.Blocks(ref));
+        }
     }
 
     void stateChanged(ChannelState before, ChannelState after) {

@@ -41,7 +41,6 @@ import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
 /**
@@ -51,8 +50,6 @@ import lnhub.protocol.units.ChannelRef;
 public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Event.Recorded, ChannelState> {
     /** Rounds of the commitment dance between two snapshots; older journal rows go with the snapshot before. */
     private static final int EVENTS_PER_SNAPSHOT = 100;
-    /** Whoever makes the funding may have to ask a person. An lnd at the other end forgets the channel then, too. */
-    private static final Duration FUNDED_WITHIN = Duration.ofMinutes(10);
 
     private final ChannelRef ref;
     private final ChannelServices services;
@@ -70,8 +67,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private boolean caughtUp = true;
     /** Until then: that the peer is connected, and what it has said since. Its connection's credit bounds it. */
     private final List<ChannelCommand> early = new ArrayList<>();
-    /** With whom the channel is being opened. */
-    private Optional<PublicKey> opener = Optional.empty();
+    private final OpeningDeadline opening;
 
     public static String persistenceId(ChannelRef ref) {
         return PersistenceId.of(Entities.CHANNEL.name(), ref.toHex()).id();
@@ -104,6 +100,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.signer = services.identity().signers().apply(ref);
         this.peer = new PeerLink(ref, context.getSelf(), services.settings().clock());
         this.attempts = new EndedAttempts(services.settings().clock());
+        this.opening = new OpeningDeadline(timers, services.settings().openWithin());
         this.effects = new ChannelEffects(ref, services, entities, context, timers, peer);
     }
 
@@ -248,7 +245,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     /** Effects run only after the events are durable; while they are written other messages wait. */
     private Effect<Event.Recorded, ChannelState> decide(ChannelState state, Command command) {
-        notice(command);
+        opening.notice(command);
         return switch (Channel.decide(state, attempts.checked(command), link, world())) {
             case Decision.Recorded recorded -> Effect().persist(new Event.Recorded(recorded.events()))
                     .thenRun(after -> {
@@ -276,22 +273,6 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         };
     }
 
-    private void notice(Command command) {
-        switch (command) {
-            case Command.Open open -> giveUpAfter(services.settings().openWithin(), open);
-            case Command.OpenFrom chosen -> giveUpAfter(services.settings().openWithin(), chosen.open());
-            case Command.OpenUnfunded(Command.Open open) -> giveUpAfter(FUNDED_WITHIN, open);
-            case Command.Accept accept -> opener = Optional.of(accept.remoteNodeId());
-            default -> { }
-        }
-    }
-
-    private void giveUpAfter(Duration within, Command.Open open) {
-        opener = Optional.of(open.remoteNodeId());
-        timers.startSingleTimer("opening", new ChannelCommand.Tell(new Command.GiveUpOpening(
-                "the peer has not agreed within " + within.toSeconds() + " seconds")), within);
-    }
-
     /** A channel that was never funded and is not being opened any more, or has ended and owes nobody anything. */
     private boolean isGarbage(ChannelState state) {
         return switch (state) {
@@ -303,7 +284,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     /** It was woken by what came late for a channel that came to nothing, and would be remembered for ever. */
     private void leaveUnlessOpened(ChannelState state) {
-        if (opener.isEmpty()) {
+        if (opening.peer().isEmpty()) {
             vanish(state);
         }
     }
@@ -341,7 +322,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return switch (state) {
             case Live live -> Optional.of(live.funded().params().remoteNodeId());
             case Closed closed -> Optional.of(closed.params().remoteNodeId());
-            case Unfunded unfunded -> opener;
+            case Unfunded unfunded -> opening.peer();
         };
     }
 
@@ -385,14 +366,5 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         effects.recovered(state);
         context.getSelf().tell(new ChannelCommand.Tick());
         services.node().channels().stateChanges().tell(ref, Optional.empty(), state, lastSequenceNumber(context));
-    }
-
-    /** The ids that name this channel to the peer; empty before its funding is known. */
-    static Optional<Bytes32> channelId(ChannelState state) {
-        return switch (state) {
-            case Live live -> Optional.of(live.funded().params().channelId());
-            case Closed closed -> Optional.of(closed.params().channelId());
-            case Unfunded unfunded -> Optional.empty();
-        };
     }
 }
