@@ -17,7 +17,6 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -65,8 +64,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private final EndedAttempts attempts;
     /** Until the chain was searched for what happened while we were away nothing is said to the peer. */
     private boolean caughtUp = true;
-    /** Until then: that the peer is connected, and what it has said since. Its connection's credit bounds it. */
-    private final List<ChannelCommand> early = new ArrayList<>();
+    /** Nor until it has shown that it is still there. */
+    private Optional<EarlyConnection> early = Optional.empty();
     private final OpeningDeadline opening;
 
     public static String persistenceId(ChannelRef ref) {
@@ -133,17 +132,18 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return switch (message) {
             case ChannelCommand.Tell tell -> told(state, tell.command());
             case ChannelCommand.FromPeer from when peer.isCurrent(from.connection()) -> fromPeer(state, from);
-            case ChannelCommand.FromPeer from when isEarly(from.connection()) -> heard(() -> early.add(from));
+            case ChannelCommand.FromPeer from when isEarly(from.connection()) -> heard(() -> early.get().keep(from));
             case ChannelCommand.FromPeer stale -> heard(() -> refuse(state, stale.connection()));
             case ChannelCommand.Ask ask ->
                 effects.expect(ask) ? decide(state, ask.command()) : Effect().none();
             case ChannelCommand.PeerConnected connected -> connected(state, connected);
             case ChannelCommand.PeerDisconnected gone when peer.isCurrent(gone.connection()) -> disconnected(state);
-            case ChannelCommand.PeerDisconnected gone when isEarly(gone.connection()) -> heard(early::clear);
+            case ChannelCommand.PeerDisconnected gone when isEarly(gone.connection()) -> heard(this::forgetEarly);
             case ChannelCommand.PeerDisconnected stale -> Effect().none();
-            case ChannelCommand.Count count when isEarly(count.connection()) -> heard(() -> early.add(count));
+            case ChannelCommand.Count count when isEarly(count.connection()) -> heard(() -> early.get().keep(count));
             case ChannelCommand.Count count when peer.isCurrent(count.connection()) -> heard(() -> peer.count(count));
             case ChannelCommand.Count stale -> heard(() -> refuse(state, stale.connection()));
+            case ChannelCommand.PeerIsThere there when isEarly(there.connection()) -> answered(state, early.get());
             case ChannelCommand.PeerIsThere there -> peerIsThere(state, there.connection());
             case ChannelCommand.Query query -> heard(() ->
                     query.replyTo().tell(new ChannelCommand.Snapshot(state, link.isUp())));
@@ -153,24 +153,25 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                     services.node().channels().get(ref).ifPresent(effects::tellGossip));
             case ChannelCommand.Registered known -> heard(effects::registered);
             case ChannelCommand.Tick tick when state instanceof Unfunded -> heard(() -> leaveUnlessOpened(state));
-            case ChannelCommand.Tick tick -> {
-                effects.registerAgain(state);
-                pulse.looked(isIdle(state));
-                yield decide(state, new Command.PayDebts());
-            }
+            case ChannelCommand.Tick tick -> look(state);
             case ChannelCommand.Next stale -> Effect().none();
             case ChannelCommand.Vanish vanish -> Effect().stop();
         };
+    }
+
+    private Effect<Event.Recorded, ChannelState> look(ChannelState state) {
+        effects.registerAgain(state);
+        early.ifPresent(EarlyConnection::askAgain);
+        pulse.looked(isIdle(state));
+        return decide(state, new Command.PayDebts());
     }
 
     private Effect<Event.Recorded, ChannelState> told(ChannelState state, Command command) {
         if (command instanceof Command.Sign && peer.isSilent(link.lowersFee())) {
             return heard(effects::askPeer);
         }
-        if (command instanceof Command.PeerError && !early.isEmpty()) {
-            // It is believed only behind the peer's numbers. No credit bounds errors, so one of them waits.
-            early.removeIf(ChannelCommand.Tell.class::isInstance);
-            return heard(() -> early.add(new ChannelCommand.Tell(command)));
+        if (command instanceof Command.PeerError && early.isPresent()) {
+            return heard(() -> early.get().keepError(new ChannelCommand.Tell(command)));
         }
         caughtUpBy(command);
         if (command instanceof Command.NewBlock) {
@@ -196,13 +197,35 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     }
 
     private Effect<Event.Recorded, ChannelState> connected(ChannelState state, ChannelCommand.PeerConnected connected) {
+        forgetEarly();
+        context.watchWith(connected.connection(), new ChannelCommand.PeerDisconnected(connected.connection()));
+        if (!(state instanceof Live) || peer.isCurrent(connected.connection())) {
+            return use(state, connected);
+        }
+        early = Optional.of(new EarlyConnection(ref, context.getSelf(), connected, services.settings().clock()));
+        return heard(() -> pulse.happened(() -> false));
+    }
+
+    private Effect<Event.Recorded, ChannelState> answered(ChannelState state, EarlyConnection waiting) {
+        waiting.answered();
         if (!caughtUp) {
-            early.clear();
-            early.add(connected);
             return Effect().none();
         }
-        peer.connection().ifPresent(context::unwatch);
-        context.watchWith(connected.connection(), new ChannelCommand.PeerDisconnected(connected.connection()));
+        early = Optional.empty();
+        backlog.first(waiting.said());
+        return use(state, waiting.connected());
+    }
+
+    private void forgetEarly() {
+        early.ifPresent(waiting -> {
+            context.unwatch(waiting.connection());
+            backlog.first(waiting.error());
+        });
+        early = Optional.empty();
+    }
+
+    private Effect<Event.Recorded, ChannelState> use(ChannelState state, ChannelCommand.PeerConnected connected) {
+        peer.connection().filter(old -> !old.equals(connected.connection())).ifPresent(context::unwatch);
         peer.connected(connected.connection());
         return decide(state, new Command.Connected(connected.features()));
     }
@@ -226,21 +249,18 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         if (command instanceof Command.CaughtUp && !caughtUp) {
             caughtUp = true;
             services.node().localEntities().waking().done(ref);
-            backlog.first(early);
-            early.clear();
+            early.filter(EarlyConnection::isAnswered).ifPresent(waiting ->
+                    backlog.first(List.of(new ChannelCommand.PeerIsThere(waiting.connection()))));
         }
     }
 
     private boolean isEarly(ActorRef<ConnectionCommand> from) {
-        return !early.isEmpty() && early.getFirst() instanceof ChannelCommand.PeerConnected connected
-                && connected.connection().equals(from);
+        return early.isPresent() && early.get().connection().equals(from);
     }
 
     private void dropConnection() {
         peer.drop();
-        if (!early.isEmpty() && early.getFirst() instanceof ChannelCommand.PeerConnected connected) {
-            connected.connection().tell(new ConnectionCommand.Close("a channel restarts"));
-        }
+        early.ifPresent(waiting -> waiting.connection().tell(new ConnectionCommand.Close("a channel restarts")));
     }
 
     /** Effects run only after the events are durable; while they are written other messages wait. */
@@ -290,7 +310,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     }
 
     private boolean isIdle(ChannelState state) {
-        return caughtUp && effects.isRegistered() && state instanceof Normal open
+        return caughtUp && early.isEmpty() && effects.isRegistered() && state instanceof Normal open
                 && open.isIdle(link, services.chain().view().height(), services.settings().policy());
     }
 

@@ -42,7 +42,7 @@ public sealed interface ChannelCommand {
     record PeerDisconnected(ActorRef<ConnectionCommand> connection) implements ChannelCommand {
     }
 
-    /** It has said something since it was asked for. */
+    /** It has answered a ping that was sent after it was asked for. */
     record PeerIsThere(ActorRef<ConnectionCommand> connection) implements ChannelCommand {
     }
 

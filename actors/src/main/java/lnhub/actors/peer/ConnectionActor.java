@@ -160,13 +160,14 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void received(Message message, int bytes) {
         peer.queued(-bytes);
-        presence.heard(channel -> channel.tell(new ChannelCommand.PeerIsThere(getContext().getSelf())));
+        presence.heard();
         switch (message) {
             case Message any when !initialised -> first(any);
             case Init again -> refuse("init was sent twice");
             case Ping ping when ping.numPongBytes() < NO_PONG -> answer(new Pong(ping.numPongBytes()));
             case Ping silent -> { }
-            case Pong pong -> presence.pong();
+            case Pong pong -> presence.pong(channel ->
+                    channel.tell(new ChannelCommand.PeerIsThere(getContext().getSelf())));
             case Warning warning -> warned(warning);
             case ErrorMessage error -> passOn(
                     new PeerCommand.Failed(getContext().getSelf(), error.channelId(), PeerText.of(error.data())));
@@ -329,7 +330,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void readOn() {
         if (!paused && answers.isEmpty()) {
-            presence.listening();
+            presence.heard();
             peer.resumeReading();
         }
     }
@@ -380,7 +381,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         }
     }
 
-    /** A channel has something to sign. That puts off the heartbeat, with many channels each time. */
+    /** A channel has something to sign, or is new here. That puts off the heartbeat, with many channels each time. */
     private void ask(ActorRef<ChannelCommand> channel) {
         if (presence.ask(channel)) {
             timers.startTimerWithFixedDelay(HEARTBEAT, new ConnectionCommand.Heartbeat(), services.heartbeat());

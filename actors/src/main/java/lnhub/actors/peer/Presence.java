@@ -16,12 +16,18 @@ final class Presence {
      * is long out of date, and to say something meanwhile costs the peer nothing.
      */
     private static final int UNREAD_AT_MOST = 10;
+    /** A pong may come behind much gossip. */
+    private static final int UNANSWERED_AT_MOST = 10;
 
     private final PeerConnection peer;
     private final Connections connections;
-    /** Channels that wait for a word of the peer's. */
+    /** Channels that wait for the answer to the one ping that is under way. */
     private final Set<ActorRef<ChannelCommand>> asking = new HashSet<>();
+    /** Those that have asked since it was sent: its answer may have stalled for any time, and tells them nothing. */
+    private final Set<ActorRef<ChannelCommand>> askingNext = new HashSet<>();
     private boolean awaitingPong;
+    /** For how many heartbeats channels have waited for it. */
+    private int unanswered;
     private long pingedAt;
     private boolean heard;
     private int unread;
@@ -33,25 +39,23 @@ final class Presence {
         this.connections = connections;
     }
 
-    /** The peer has said something. @param answer told each channel that waits for that */
-    void heard(Consumer<ActorRef<ChannelCommand>> answer) {
-        heard = true;
-        if (!asking.isEmpty()) {
-            asking.forEach(answer);
-            asking.clear();
-        }
-    }
-
-    /** What the peer has said while nobody listened, its pong perhaps, is only heard now. */
-    void listening() {
+    /** The peer has said something; or what it has said while nobody listened, its pong perhaps, is only heard now. */
+    void heard() {
         heard = true;
     }
 
-    void pong() {
+    /** @param answer told each channel that has asked before the ping was sent */
+    void pong(Consumer<ActorRef<ChannelCommand>> answer) {
         if (awaitingPong) {
             connections.pinged(peer, Duration.ofNanos(System.nanoTime() - pingedAt));
         }
         awaitingPong = false;
+        unanswered = 0;
+        asking.forEach(answer);
+        asking.clear();
+        if (!askingNext.isEmpty()) {
+            ping();
+        }
     }
 
     /** At each heartbeat: asks a peer that has said nothing since the last one. @return why it is given up, if it is */
@@ -61,10 +65,11 @@ final class Presence {
         sentBefore = sent;
         boolean silent = !heard;
         heard = false;
-        if (silent && awaitingPong && listening) {
+        unanswered += asking.isEmpty() && askingNext.isEmpty() ? 0 : 1;
+        if (silent && awaitingPong && listening || unanswered > UNANSWERED_AT_MOST) {
             return Optional.of("the peer does not answer pings");
         }
-        if (silent) {
+        if (silent && !awaitingPong) {
             ping();
         }
         return unread > UNREAD_AT_MOST ? Optional.of("the peer reads nothing") : Optional.empty();
@@ -72,8 +77,10 @@ final class Presence {
 
     /** @return whether the peer is asked now, and has time until the next heartbeat */
     boolean ask(ActorRef<ChannelCommand> channel) {
-        boolean first = asking.isEmpty();
-        asking.add(channel);
+        boolean first = !awaitingPong;
+        if (!asking.contains(channel)) {
+            askingNext.add(channel);
+        }
         if (first) {
             heard = false;
             ping();
@@ -82,6 +89,8 @@ final class Presence {
     }
 
     private void ping() {
+        asking.addAll(askingNext);
+        askingNext.clear();
         awaitingPong = true;
         pingedAt = System.nanoTime();
         peer.send(new Ping(1, 0));

@@ -89,6 +89,7 @@ class ChannelsInAnOutageTest {
         takeAway(tables, "event_journal");
         node.entities().channel(REF).tell(new ChannelCommand.PeerConnected(connection.ref(),
                 new Command.PeerFeatures(true, true, true, true)));
+        node.entities().channel(REF).tell(new ChannelCommand.PeerIsThere(connection.ref()));
         connection.awaitAssert(MINUTE, () -> assertThat(node.directory().missesOne()).isTrue());
 
         assertThat(listed(api)).as("how many channels are listed").isEmpty();

@@ -31,10 +31,12 @@ import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.node.OnionKey;
 import lnhub.protocol.channel.ChannelPolicy;
+import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Relay;
@@ -125,6 +127,14 @@ abstract class ChannelEntityFixture {
     ActorRef<ChannelCommand> recovered(List<Event> events) {
         journal(events);
         return spawned(REF);
+    }
+
+    /** A connection begins, and the peer answers the ping that the channel asks for. */
+    static void connect(ActorRef<ChannelCommand> channel, TestProbe<ConnectionCommand> connection) {
+        channel.tell(new ChannelCommand.PeerConnected(connection.ref(),
+                new Command.PeerFeatures(true, true, true, true)));
+        channel.tell(new ChannelCommand.PeerIsThere(connection.ref()));
+        connection.expectMessage(Duration.ofMinutes(1), new ConnectionCommand.AskPeer(channel));
     }
 
     ActorRef<ChannelCommand> spawned(ChannelRef ref) {

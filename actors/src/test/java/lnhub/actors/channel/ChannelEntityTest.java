@@ -49,8 +49,7 @@ class ChannelEntityTest extends ChannelEntityFixture {
     }
 
     private void connect(TestProbe<ConnectionCommand> connection) {
-        channel.tell(new ChannelCommand.PeerConnected(connection.ref(),
-                new Command.PeerFeatures(true, true, true, true)));
+        connect(channel, connection);
     }
 
     private void reestablish(TestProbe<ConnectionCommand> connection) {

@@ -11,7 +11,6 @@ import lnhub.actors.chain.ChainWatcher;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
-import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Live;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,8 +25,7 @@ class DepartureTest extends ChannelEntityFixture {
         ActorRef<ChannelCommand> channel = recovered(TestStates.normalEvents(1));
         TestProbe<ConnectionCommand> connection = kit.createTestProbe();
         TestProbe<ChannelCommand.Snapshot> answered = kit.createTestProbe();
-        channel.tell(new ChannelCommand.PeerConnected(connection.ref(),
-                new Command.PeerFeatures(true, true, true, true)));
+        connect(channel, connection);
         channel.tell(new ChannelCommand.Query(answered.ref()));
         answered.receiveMessage(PATIENCE);
         assertThat(directory.isHosted(REF)).isTrue();

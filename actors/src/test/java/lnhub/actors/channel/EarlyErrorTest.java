@@ -54,9 +54,9 @@ class EarlyErrorTest extends ChannelEntityFixture {
     }
 
     private void failedByThePeer() {
-        ActorRef<ConnectionCommand> connection = kit.<ConnectionCommand>createTestProbe().ref();
-        channel.tell(new ChannelCommand.PeerConnected(connection, new Command.PeerFeatures(true, true, true, true)));
-        channel.tell(new ChannelCommand.FromPeer(connection, 1, new ChannelReestablish(
+        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
+        connect(channel, connection);
+        channel.tell(new ChannelCommand.FromPeer(connection.ref(), 1, new ChannelReestablish(
                 TestStates.params(1).channelId(), 1, 0, Bytes32.ZEROES, TestStates.key(3), TlvStream.EMPTY)));
         channel.tell(new ChannelCommand.Tell(new Command.PeerError("please close")));
     }

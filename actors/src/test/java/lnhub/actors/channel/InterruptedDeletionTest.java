@@ -83,8 +83,7 @@ class InterruptedDeletionTest extends ChannelEntityFixture {
     /** Each connection begins with an event. */
     private TestProbe<ConnectionCommand> append(ActorRef<ChannelCommand> channel) {
         TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        channel.tell(new ChannelCommand.PeerConnected(connection.ref(),
-                new Command.PeerFeatures(true, true, true, true)));
+        connect(channel, connection);
         return connection;
     }
 

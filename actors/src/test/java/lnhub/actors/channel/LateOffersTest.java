@@ -33,8 +33,7 @@ class LateOffersTest extends ChannelEntityFixture {
 
     private TestProbe<ConnectionCommand> connect() {
         TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        channel.tell(new ChannelCommand.PeerConnected(connection.ref(),
-                new Command.PeerFeatures(true, true, true, true)));
+        connect(channel, connection);
         channel.tell(new ChannelCommand.FromPeer(connection.ref(), 1, new ChannelReestablish(
                 TestStates.params(1).channelId(), 1, 0, Bytes32.ZEROES, TestStates.key(3), TlvStream.EMPTY)));
         return connection;

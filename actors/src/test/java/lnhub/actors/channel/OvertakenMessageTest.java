@@ -101,8 +101,7 @@ class OvertakenMessageTest extends ChannelEntityFixture {
 
     private void connect(long nextCommitment) {
         connection = kit.createTestProbe();
-        channel.tell(new ChannelCommand.PeerConnected(connection.ref(),
-                new Command.PeerFeatures(true, true, true, true)));
+        connect(channel, connection);
         fromPeer(1, new ChannelReestablish(ID, nextCommitment, 0, Bytes32.ZEROES, TestStates.key(3), TlvStream.EMPTY));
     }
 

@@ -25,8 +25,7 @@ class RegisteredAgainTest extends ChannelEntityFixture {
         ActorRef<ChannelCommand> channel = recovered(TestStates.normalEvents(1));
         TestProbe<ConnectionCommand> connection = kit.createTestProbe();
         channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(600)));
-        channel.tell(new ChannelCommand.PeerConnected(connection.ref(),
-                new Command.PeerFeatures(true, true, true, true)));
+        connect(channel, connection);
         channel.tell(new ChannelCommand.Registered());
         TestProbe<ChannelCommand.Snapshot> answered = kit.createTestProbe();
         channel.tell(new ChannelCommand.Query(answered.ref()));

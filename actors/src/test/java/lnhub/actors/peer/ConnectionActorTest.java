@@ -229,7 +229,7 @@ class ConnectionActorTest {
     }
 
     @Test
-    void aChannelThatAsksForThePeerHearsOfItsNextWord() throws Exception {
+    void aChannelThatAsksForThePeerHearsOfItsPong() throws Exception {
         TestProbe<ChannelCommand> asking = kit.createTestProbe();
         attach();
         connection.tell(new ConnectionCommand.AskPeer(asking.ref()));

@@ -9,7 +9,6 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * A standby lacks only the signature that gave the peer an HTLC. No secret proves that: the peer's numbers are merely
  * ahead, over each connection. Who hears of a refusal pays over another channel, and the peer claims both.
+ * This is the second guard: the first, that stalled numbers are not heard at all, is the entity's
+ * (StalledConnectionTest).
  */
 class NumbersAheadAfterStalledOnesTest {
     private static final long AMOUNT = 100_000_000;
@@ -70,24 +71,6 @@ class NumbersAheadAfterStalledOnesTest {
     void norBelowTheFloorOfAnotherOffer() {
         old.tell(offer(1));
         hear(ahead);
-        assertNotRefused();
-    }
-
-    /** The incoming channel was told that the first is taken, so the floor of its next offer is above that. */
-    @Test
-    @Tag("found")
-    void norBelowAFloorThatWasRecordedOnStalledNumbers() {
-        hear(stalled);
-        old.tell(offer(1));
-        hear(ahead);
-        assertNotRefused();
-    }
-
-    @Test
-    @Tag("found")
-    void norWhereTheStalledOnesAreHeardLast() {
-        hear(ahead);
-        hear(stalled);
         assertNotRefused();
     }
 

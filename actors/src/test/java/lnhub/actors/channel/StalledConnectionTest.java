@@ -1,0 +1,108 @@
+package lnhub.actors.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.FishingOutcomes;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Publisher;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * The peer has given up a connection long ago, and gone on over another one; a standby lacks all that. The numbers that
+ * had stalled on the first one fit the standby's state. Nobody answers a ping over it any more.
+ */
+@Timeout(60)
+class StalledConnectionTest extends ChannelEntityFixture {
+    private static final Bytes32 CHANNEL_ID = TestStates.params(1).channelId();
+    private static final ChannelReestablish NUMBERS = new ChannelReestablish(CHANNEL_ID, 1, 0, Bytes32.ZEROES,
+            TestStates.key(3), TlvStream.EMPTY);
+    private static final ChannelCommand ERROR = new ChannelCommand.Tell(new Command.PeerError("go"));
+
+    private ActorRef<ChannelCommand> channel;
+    private TestProbe<ConnectionCommand> connection;
+
+    @BeforeEach
+    void hearNumbers() {
+        Chain silent = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> new CompletableFuture<>());
+        publisher = new Publisher(silent, null);
+        channel = recovered(TestStates.normalEvents(1));
+        channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(600)));
+        connection = begin();
+        channel.tell(new ChannelCommand.FromPeer(connection.ref(), 1, NUMBERS));
+    }
+
+    private TestProbe<ConnectionCommand> begin() {
+        TestProbe<ConnectionCommand> fresh = kit.createTestProbe();
+        channel.tell(new ChannelCommand.PeerConnected(fresh.ref(), new Command.PeerFeatures(true, true, true, true)));
+        return fresh;
+    }
+
+    /** Were they heard, offers would be refused that the peer holds, and an HTLC that is due would be enforced. */
+    @Test
+    void itsNumbersAreNotHeard() {
+        assertThat(snapshot().connected()).isFalse();
+        channel.tell(new ChannelCommand.PeerIsThere(connection.ref()));
+        assertThat(snapshot().connected()).as("those of a peer that is there").isTrue();
+    }
+
+    @Test
+    void theyVouchForNoError() {
+        channel.tell(ERROR);
+        channel.tell(new ChannelCommand.PeerDisconnected(connection.ref()));
+        assertThat(snapshot().state()).isInstanceOf(Normal.class);
+    }
+
+    @Test
+    void theAnswerOverAnotherConnectionSaysNothingOfIt() {
+        channel.tell(new ChannelCommand.PeerIsThere(kit.<ConnectionCommand>createTestProbe().ref()));
+        assertThat(snapshot().connected()).isFalse();
+    }
+
+    @Test
+    void aQuestionThatWasLostIsRepeated() {
+        connection.expectMessage(SOON, new ConnectionCommand.AskPeer(channel));
+        connection.expectMessage(SOON, new ConnectionCommand.AskPeer(channel));
+    }
+
+    /** The pong comes behind the numbers of all the peer's channels, which may be more than the connection's credit. */
+    @Test
+    void theConnectionMayReadOnForThePongAndNoFurther() {
+        channel.tell(new ChannelCommand.Count(connection.ref(), 30));
+        assertThat(connection.fishForMessage(SOON, told -> told instanceof ConnectionCommand.AskPeer
+                ? FishingOutcomes.continueAndIgnore() : FishingOutcomes.complete()))
+                .containsExactly(new ConnectionCommand.Counted(REF, 0, 2));
+    }
+
+    /** Its numbers have fitted before, so the state is the latest. */
+    @Test
+    void thePeerThatHangsUpBehindItsErrorIsHeard() {
+        channel.tell(new ChannelCommand.PeerIsThere(connection.ref()));
+        channel.tell(new ChannelCommand.Count(connection.ref(), 1));
+        TestProbe<ConnectionCommand> next = begin();
+        channel.tell(ERROR);
+        channel.tell(new ChannelCommand.PeerDisconnected(next.ref()));
+        assertThat(snapshot().state()).isInstanceOf(OnChain.class);
+    }
+
+    private ChannelCommand.Snapshot snapshot() {
+        TestProbe<ChannelCommand.Snapshot> asked = kit.createTestProbe();
+        channel.tell(new ChannelCommand.Query(asked.ref()));
+        return asked.receiveMessage(SOON);
+    }
+}
