@@ -89,9 +89,8 @@ final class UnilateralClose {
      * compete with a close that a peer has published and our chain has not seen yet.
      */
     private static boolean isTooEarly(Live state, Link refusing, Context context, String text) {
-        // Once its funding is deep the channel may have been used, whatever we remember of either channel_ready.
-        boolean mayBeRevoked = state.maySignLater() && !refusing.acks().vouchForPeersWord() && (state.funded()
-                .shortChannelId().isPresent() || !refusing.knowsAllBlocks(context.blockHeight(), context));
+        // Also where the funding does not seem deep: this bitcoind may lack blocks without knowing it.
+        boolean mayBeRevoked = state.maySignLater() && !refusing.acks().vouchForPeersWord();
         return (mayBeRevoked || TemporaryErrors.tellOfSpend(text)) && refusing.patience().refusal()
                 .filter(refusal -> context.nowMs() - refusal.sinceMs() >= BELIEVED_AFTER_MS).isEmpty();
     }

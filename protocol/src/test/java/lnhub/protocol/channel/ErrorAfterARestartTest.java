@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ChannelReestablish;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,7 +47,6 @@ class ErrorAfterARestartTest {
     }
 
     /** It has not even the header: to the channel that is a funding which never was deep. */
-    @Tag("found")
     @Test
     void itIsNotBelievedWhileTheChainLacksABlockWithoutKnowingIt() {
         expectPatienceOfAUsedChannel(true, 0);
@@ -105,22 +103,13 @@ class ErrorAfterARestartTest {
     }
 
     @Test
-    void itIsBelievedAtOnceWhereTheFundingIsNotDeep() {
+    void whereTheFundingIsNotDeepItIsBelievedAfterADayToo() {
         End waiting = older(pair.alice, state -> state.funded().shortChannelId().isEmpty());
-        waiting.tell(new Command.CaughtUp(waiting.node.height));
-        assertThat(waiting.tell(new Command.PeerError("go")).effects()).anyMatch(Effect.PublishTx.class::isInstance);
-    }
-
-    @Test
-    void oneThatCameWhileTheChainLaggedIsBelievedWhenThePeerIsAskedAgain() {
-        End waiting = older(pair.alice, state -> state.funded().shortChannelId().isEmpty());
-        waiting.node.silentBlocks = 1;
         waiting.tell(new Command.CaughtUp(waiting.node.height));
         waiting.tell(new Command.Connected(TestNode.FEATURES));
         assertThat(waiting.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);
-        waiting.node.silentBlocks = 0;
         waiting.wire.clear();
-        waiting.node.nowMs += HOUR_MS;
+        waiting.node.nowMs += 24 * HOUR_MS;
         waiting.tell(new Command.PayDebts());
         assertThat(waiting.wire.stream().map(End::decode)).anyMatch(ChannelReestablish.class::isInstance);
         assertThat(waiting.tell(new Command.PeerError("go")).effects()).anyMatch(Effect.PublishTx.class::isInstance);
