@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 import lnhub.node.sandbox.processes.LoadBalancer;
 import lnhub.node.sandbox.processes.LocalPostgres;
 import lnhub.persistence.journal.JournalConfig;
-import org.junit.jupiter.api.Tag;
+import lnhub.persistence.tables.Epoch;
+import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,13 +94,26 @@ class SeveralServersInTheUrlTest {
 
     /** Somebody tries out a standby. The primary runs on, is named first, and has all that the node has written. */
     @Test
-    @Tag("found")
     void aProcessThatStartsDoesNotTakeAStandbyThatIsTriedOut() throws Exception {
         try (LocalPostgres postgres = new LocalPostgres(folder)) {
             postgres.addStandby();
             String url = url(port("postgres"), port("standby-"));
             promote(port("standby-"));
+            assertThatThrownBy(() -> portBehind(url)).as("it may as well have taken over")
+                    .hasMessageContaining("shut one off");
+            goOnWith(port("postgres"));
             assertThat(portBehind(url)).as("the server of a process that starts").isEqualTo(port("postgres"));
+        }
+    }
+
+    /** It was cut off and not shut off, and can be reached again. The node has gone on with the standby. */
+    @Test
+    void aProcessThatStartsDoesNotTakeAnOldPrimaryThatHasNeverStopped() throws Exception {
+        try (LocalPostgres postgres = new LocalPostgres(folder)) {
+            postgres.addStandby();
+            promote(port("standby-"));
+            goOnWith(port("standby-"));
+            assertThat(portBehind(url(port("postgres"), port("standby-")))).isEqualTo(port("standby-"));
         }
     }
 
@@ -125,6 +139,13 @@ class SeveralServersInTheUrlTest {
     void aRefusalIsToldThoughAnotherServerIsAway() throws Exception {
         try (LocalPostgres _ = new LocalPostgres(folder)) {
             assertThatThrownBy(() -> open(url(1, port("postgres")), "nobody")).hasMessageContaining("nobody");
+        }
+    }
+
+    private void goOnWith(int port) throws Exception {
+        try (HikariDataSource tables = open("jdbc:postgresql://127.0.0.1:" + port + "/postgres", "postgres")) {
+            Schema.migrate(tables);
+            Epoch.advance(tables, new Epoch.Seen(0), 7);
         }
     }
 

@@ -182,7 +182,7 @@ public final class NodeActors {
         this.portrait = new OwnPortrait(settings.portrait(), feeds.portraits());
         this.gossip = system.systemActorOf(GossipActor.create(gossipServices()), "gossip", GossipMailbox.PROPS);
         ChannelGateway gateway = this::tell;
-        this.ledger = NodeLedger.of(outside.database(), codec, system.dispatchers().lookup(ASKING), settings.clock());
+        this.ledger = ledger(codec);
         this.invoices = Invoices.start(system, new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets), gateway,
                 settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
         this.experience = LearnedPairs.open(outside.database(), system.dispatchers().lookup(ASKING), settings.clock());
@@ -199,6 +199,11 @@ public final class NodeActors {
         startDirectoryLog();
         InterruptedOpenings.release(system, tables, outside.wallet(), OPEN_WITHIN);
         shareWallet();
+    }
+
+    private NodeLedger ledger(KryoCodec codec) {
+        return NodeLedger.of(outside.database(), codec, system.dispatchers().lookup(ASKING), settings.clock(),
+                hash -> invoices.expire(hash));
     }
 
     private void shareWallet() {

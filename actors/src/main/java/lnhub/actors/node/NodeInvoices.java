@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import lnhub.actors.LedgerApi;
@@ -69,11 +70,11 @@ record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Clock clock
     /** Listed before anybody is told of it. */
     private CompletionStage<NodeApi.Invoice> found(InvoiceAnswer answer, Clock asked) {
         return switch (answer) {
-            case InvoiceAnswer.Found found -> certain(found.view(), asked).thenCompose(list::find)
+            case InvoiceAnswer.Found found -> certain(found.view(), asked, invoices::expire).thenCompose(list::find)
                     .thenApply(listed -> invoice(listed, asked));
             case InvoiceAnswer.AlreadyExists exists -> throw new NodeApi.Refused(
                     NodeApi.Refused.Code.ALREADY_EXISTS, "invoice with payment hash already exists");
-            case InvoiceAnswer.Refused refused -> certain(refused.view(), asked).thenApply(view -> {
+            case InvoiceAnswer.Refused refused -> certain(refused.view(), asked, invoices::expire).thenApply(view -> {
                 throw refusal(state(view, asked));
             });
             case InvoiceAnswer.Unknown unknown -> throw new NodeApi.Refused(NodeApi.Refused.Code.NOT_FOUND, NONE);
@@ -81,10 +82,15 @@ record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Clock clock
     }
 
     /** Cancelled is final, and its host may have a slower clock: so it is recorded before anybody is told. */
-    private CompletionStage<InvoiceView> certain(InvoiceView view, Clock asked) {
-        return state(view, asked) == state(view.status()) ? CompletableFuture.completedStage(view)
-                : invoices.expire(view.invoice().paymentHash())
+    static CompletionStage<InvoiceView> certain(InvoiceView view, Clock asked,
+            Function<Bytes32, CompletionStage<InvoiceAnswer>> expire) {
+        return isCertain(view, asked) ? CompletableFuture.completedStage(view)
+                : expire.apply(view.invoice().paymentHash())
                         .thenApply(answer -> answer instanceof InvoiceAnswer.Found found ? found.view() : view);
+    }
+
+    static boolean isCertain(InvoiceView view, Clock asked) {
+        return state(view, asked) == state(view.status());
     }
 
     /**

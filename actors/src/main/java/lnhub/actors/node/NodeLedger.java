@@ -2,16 +2,23 @@ package lnhub.actors.node;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import lnhub.actors.LedgerApi;
 import lnhub.actors.NodeApi;
+import lnhub.actors.node.LedgerList.Listed;
+import lnhub.actors.payment.InvoiceAnswer;
 import lnhub.actors.payment.InvoiceStatus;
 import lnhub.actors.payment.InvoiceView;
 import lnhub.actors.payment.PaymentView;
@@ -21,18 +28,21 @@ import lnhub.persistence.tables.Ledger;
 import lnhub.persistence.tables.Ledger.State;
 import lnhub.protocol.units.Bytes32;
 
-/** The lists of payments and invoices in the words of the API. */
-record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> invoiced, PaymentCuts cuts, Clock clock)
-        implements LedgerApi {
+/** The lists of payments and invoices in the words of the API. @param expire as {@code Invoices.expire} */
+record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> invoiced, PaymentCuts cuts, Clock clock,
+        Function<Bytes32, CompletionStage<InvoiceAnswer>> expire) implements LedgerApi {
+    /** Anybody may leave a shop with thousands of unpaid invoices, and the channels write to the same journal. */
+    private static final int ASKED_AT_ONCE = 16;
     private static final Set<State> ALL = Set.of(State.OPEN, State.SUCCEEDED, State.FAILED);
 
-    static NodeLedger of(DataSource database, KryoCodec codec, Executor blocking, Clock clock) {
+    static NodeLedger of(DataSource database, KryoCodec codec, Executor blocking, Clock clock,
+            Function<Bytes32, CompletionStage<InvoiceAnswer>> expire) {
         Ledger payments = new Ledger(database, Ledger.Kind.PAYMENT);
         return new NodeLedger(
                 new LedgerList<>(payments, PaymentView.class, view -> entry(view, codec), codec, blocking),
                 new LedgerList<>(new Ledger(database, Ledger.Kind.INVOICE), InvoiceView.class,
                         view -> entry(view, codec), codec, blocking),
-                new PaymentCuts(payments, codec, blocking), clock);
+                new PaymentCuts(payments, codec, blocking), clock, expire);
     }
 
     private static Ledger.Entry entry(PaymentView view, KryoCodec codec) {
@@ -86,8 +96,28 @@ record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> invoiced
     @Override
     public CompletionStage<List<NodeApi.Invoice>> invoices(Pages pages, boolean pending) {
         Set<State> states = pending ? Set.of(State.OPEN) : ALL;
-        return invoiced.page(query(pages, states), pending ? OptionalLong.of(clock.millis()) : OptionalLong.empty())
-                .thenApply(page -> page.stream().map(each -> NodeInvoices.invoice(each, clock)).toList());
+        Clock asked = Clock.fixed(clock.instant(), clock.getZone());
+        return invoiced.page(query(pages, states), pending ? OptionalLong.of(asked.millis()) : OptionalLong.empty())
+                .thenCompose(page -> certain(page, asked))
+                .thenApply(page -> page.stream().map(each -> NodeInvoices.invoice(each, asked)).toList());
+    }
+
+    /** One that is open here and too old may be paid in the journal. It is asked once: its answer is listed. */
+    private CompletionStage<List<Listed<InvoiceView>>> certain(List<Listed<InvoiceView>> page, Clock asked) {
+        List<CompletableFuture<Listed<InvoiceView>>> all = new ArrayList<>();
+        Queue<CompletableFuture<?>> turns = new ArrayDeque<>(
+                Collections.nCopies(ASKED_AT_ONCE, CompletableFuture.completedFuture(null)));
+        for (Listed<InvoiceView> each : page) {
+            if (NodeInvoices.isCertain(each.view(), asked)) {
+                all.add(CompletableFuture.completedFuture(each));
+            } else {
+                all.add(turns.remove().thenCompose(turn -> NodeInvoices.certain(each.view(), asked, expire))
+                        .thenCompose(invoiced::find));
+                turns.add(all.getLast());
+            }
+        }
+        return CompletableFuture.allOf(turns.toArray(CompletableFuture[]::new))
+                .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
     }
 
     @Override

@@ -45,7 +45,6 @@ import lnhub.protocol.onion.HopPayload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,7 +78,8 @@ class InvoicePaidAtItsEndTest {
     void start(@TempDir Path folder) throws Exception {
         database = JournalConfig.dataSource(JournalConfig.h2(folder), 4);
         Schema.migrate(database);
-        ledger = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), questions::add, clock);
+        ledger = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), questions::add, clock,
+                hash -> invoices.expire(hash));
         Cluster cluster = Cluster.get(kit.system());
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
         invoices = Invoices.start(kit.system(), new InvoiceIssuer(InvoiceNetwork.REGTEST,
@@ -141,19 +141,31 @@ class InvoicePaidAtItsEndTest {
 
     /** All clocks are right. Its host has the payment in the journal, and not yet in the list: it may have died. */
     @Test
-    @Tag("found")
     void oneThatIsPaidIsNotListedAsCancelledByAnotherProcess() throws Exception {
         StoredInvoice invoice = inItsLastSecond();
         assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceState.OPEN);
         assertThat(pay(invoice)).isEqualTo(InvoiceStatus.SETTLED);
         seconds.incrementAndGet();
 
-        NodeLedger other = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run, clock);
+        NodeLedger other = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run, clock,
+                invoices::expire);
         NodeApi.Invoice shown = other.invoices(new LedgerApi.Pages(0, true, Optional.empty(), Optional.empty(), 1),
                 false).toCompletableFuture().get().getLast();
 
         assertThat(shown.paymentHash()).isEqualTo(invoice.paymentHash());
         assertThat(shown.state()).isNotEqualTo(InvoiceState.CANCELED);
+    }
+
+    @Test
+    void whatAProcessWhoseClockIsAheadListsAsCancelledIsNotPaid() throws Exception {
+        StoredInvoice invoice = inItsLastSecond();
+        answered(api(clock).lookup(invoice.paymentHash()));
+        NodeLedger ahead = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run,
+                Clock.offset(clock, Duration.ofSeconds(1)), invoices::expire);
+        NodeApi.Invoice shown = ahead.invoices(new LedgerApi.Pages(0, true, Optional.empty(), Optional.empty(), 1),
+                false).toCompletableFuture().get().getLast();
+
+        assertThat(List.of(shown.state(), pay(invoice))).containsExactly(InvoiceState.CANCELED, InvoiceStatus.CANCELED);
     }
 
     private NodeInvoices api(Clock own) {

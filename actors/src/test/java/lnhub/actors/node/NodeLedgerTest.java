@@ -9,10 +9,12 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +24,7 @@ import lnhub.actors.LedgerApi.PaymentPage;
 import lnhub.actors.NodeApi;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.payment.Attempt;
+import lnhub.actors.payment.InvoiceAnswer;
 import lnhub.actors.payment.InvoiceStatus;
 import lnhub.actors.payment.InvoiceView;
 import lnhub.actors.payment.PaymentEvent.AttemptEnd;
@@ -64,7 +67,8 @@ class NodeLedgerTest {
         database = JournalConfig.dataSource(JournalConfig.h2(folder), 4);
         Schema.migrate(database);
         ledger = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), ForkJoinPool.commonPool(),
-                Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC));
+                Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC),
+                hash -> CompletableFuture.completedStage(new InvoiceAnswer.Unknown()));
     }
 
     @AfterEach
@@ -116,7 +120,8 @@ class NodeLedgerTest {
     @Test
     void aPaymentIsListedAsSoonAsAnybodyCanHaveHeardOfIt() throws Exception {
         Deque<Runnable> tasks = new ArrayDeque<>();
-        NodeLedger slow = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), tasks::push, ledger.clock());
+        NodeLedger slow = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), tasks::push, ledger.clock(),
+                ledger.expire());
         slow.paid().put(payment(1, 2, PaymentStatus.SUCCEEDED));
 
         CompletionStage<PaymentPage> page = slow.payments(latest(9), false, true);
@@ -219,6 +224,30 @@ class NodeLedgerTest {
                 .containsExactly("n 3");
         assertThat(get(ledger.invoiceAt(TestStates.bytes32(52))).description()).isEqualTo("n 2");
         assertThatThrownBy(() -> get(ledger.invoiceAt(TestStates.bytes32(99)))).hasMessageContaining("no invoice");
+    }
+
+    /** Strangers have left them unpaid. */
+    @Test
+    void ofManyOldInvoicesFewAreAskedAtOnceAndNoneTwice() throws Exception {
+        List<StoredInvoice> old = new ArrayList<>();
+        for (int n = 1; n <= 40; n++) {
+            old.add(invoice(n, NOW - 3_600));
+            get(ledger.invoiced().put(new InvoiceView(old.getLast(), 0, Optional.empty())));
+        }
+        Deque<Runnable> asked = new ArrayDeque<>();
+        NodeLedger own = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run, ledger.clock(),
+                hash -> CompletableFuture.supplyAsync(() -> new InvoiceAnswer.Found(new InvoiceView(
+                        old.stream().filter(one -> one.paymentHash().equals(hash)).findAny().orElseThrow(), 2,
+                        InvoiceStatus.CANCELED, 0, Optional.empty())), asked::add));
+
+        CompletionStage<List<NodeApi.Invoice>> page = own.invoices(latest(40), false);
+        while (!asked.isEmpty()) {
+            assertThat(asked).hasSizeLessThanOrEqualTo(16);
+            asked.removeLast().run();
+        }
+
+        assertThat(get(page)).extracting(NodeApi.Invoice::addIndex).hasSize(40).isSorted();
+        assertThat(own.invoices(latest(40), false)).isCompleted();
     }
 
     @Test

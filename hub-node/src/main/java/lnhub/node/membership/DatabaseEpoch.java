@@ -42,14 +42,18 @@ public final class DatabaseEpoch implements AutoCloseable {
     private static final Duration HEARD_WITHIN = Duration.ofSeconds(20);
     /** Epochs by which processes differ that were stopped one after the other: ten minutes of a single one. */
     private static final long STOPPED_TOGETHER = 60;
+    /** Advances after which a run is no part of a crash loop, and a backup of the folder may well name it: an hour. */
+    private static final int LASTING = 360;
     private static final String FILE = "epoch";
     private static final String ADOPTED = "adopted";
+    private static final String BRIEF = "brief";
 
     private final Path file;
     private final DataSource tables;
     private final Set<String> lost;
     private final Consumer<String> older;
     private volatile Noted last;
+    private long advances;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("epoch").unstarted(task));
 
@@ -58,8 +62,9 @@ public final class DatabaseEpoch implements AutoCloseable {
      *
      * @param adopted the folder was new and the database was not, and nothing was recovered from here since:
      *     however long it has run with it, it cannot vouch that it was not a backup
+     * @param brief   the run has not been {@link #LASTING}: the next start retires its row
      */
-    private record Noted(Seen seen, boolean adopted) {
+    private record Noted(Seen seen, boolean adopted, boolean brief) {
     }
 
     private DatabaseEpoch(Path file, DataSource tables, Noted last, Set<String> lost, Consumer<String> older) {
@@ -98,12 +103,26 @@ public final class DatabaseEpoch implements AutoCloseable {
             LOG.warn("hub.journal.older-database = recover has given up no channel at this start. If the database is "
                     + "an older one that was not recovered yet, stop all processes, delete {} and start again", file);
         }
-        Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0));
-        write(file, now);
+        Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0), true);
+        replace(file, tables, noted, now);
         DatabaseEpoch epoch = new DatabaseEpoch(file, tables, now, Epoch.lost(tables), older);
         epoch.timer.scheduleWithFixedDelay(epoch::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
         return epoch;
+    }
+
+    /** A row is retired only when it is certain that the file does not name it. */
+    private static void replace(Path file, DataSource tables, Noted before, Noted now)
+            throws IOException, SQLException {
+        try {
+            write(file, now);
+        } catch (IOException asItWas) {
+            Epoch.retire(tables, now.seen());
+            throw asItWas;
+        }
+        if (before.brief()) {
+            Epoch.retire(tables, before.seen());
+        }
     }
 
     /** @param known the epoch up to which the data folder can vouch for the database */
@@ -164,14 +183,14 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     private static Noted read(Path file) throws IOException {
         if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-            return new Noted(new Seen(0), false);
+            return new Noted(new Seen(0), false, false);
         }
         List<String> words = List.of(Files.readString(file, StandardCharsets.US_ASCII).strip().split(" "));
         try {
             long epoch = Long.parseLong(words.getFirst());
             // Builds before named no run.
             return new Noted(words.size() == 1 ? new Seen(epoch) : new Seen(epoch, Long.parseLong(words.get(1))),
-                    words.contains(ADOPTED));
+                    words.contains(ADOPTED), words.contains(BRIEF));
         } catch (NumberFormatException damaged) {
             throw new IOException(file + " is damaged: expected a number. Without it an older database would not be"
                     + " recognised; delete it only if the database is the latest one");
@@ -179,7 +198,8 @@ public final class DatabaseEpoch implements AutoCloseable {
     }
 
     private static void write(Path file, Noted noted) throws IOException {
-        String text = noted.seen().epoch() + " " + noted.seen().run() + (noted.adopted() ? " " + ADOPTED : "");
+        String text = noted.seen().epoch() + " " + noted.seen().run() + (noted.adopted() ? " " + ADOPTED : "")
+                + (noted.brief() ? " " + BRIEF : "");
         DataFiles.write(file, text.getBytes(StandardCharsets.US_ASCII), false);
     }
 
@@ -200,7 +220,7 @@ public final class DatabaseEpoch implements AutoCloseable {
                         + "is read at the start");
                 return;
             }
-            last = new Noted(next.get(), last.adopted());
+            last = new Noted(next.get(), last.adopted(), ++advances < LASTING);
             write(file, last);
         } catch (SQLException away) {
             // Membership asks more often, and tells of it.

@@ -22,11 +22,14 @@ final class ReadBlocks {
     /** Blocks read since the wallet was last up to date, over restarts too: a recovery takes hours. */
     private int behind;
     private Optional<Pass> pass;
+    /** What was stored at the start, until the tip is reached for good. */
+    private List<WalletState.Coin> storedCoins;
 
     ReadBlocks(WalletKeys keys, WalletState.Own stored) {
         this.keys = keys;
         this.behind = stored.further();
         this.pass = stored.read().flatMap(WalletState.Read::pass);
+        this.storedCoins = stored.read().map(WalletState.Read::coins).orElse(List.of());
         stored.read().ifPresent(read -> recent.add(read.upTo()));
     }
 
@@ -45,8 +48,8 @@ final class ReadBlocks {
     void begin(Block block, boolean caughtUp) {
         behind = caughtUp ? 0 : behind + 1;
         int further = keys.lookFurther(behind);
-        if (recent.isEmpty() && !caughtUp) {
-            pass = Optional.of(new Pass(block.height(), keys.next(Branch.EXTERNAL) + further));
+        if (pass.isEmpty() && !caughtUp) {
+            pass = Optional.of(new Pass(block.height(), keys.next(Branch.EXTERNAL) + further, last()));
         }
     }
 
@@ -67,14 +70,24 @@ final class ReadBlocks {
 
     /**
      * The tip is reached. Addresses are not paid in their order: where more turn out to be used than a pass began with,
-     * its first blocks may have paid some that it did not look for yet.
+     * its first blocks may have paid some that it did not look for yet. So it is with the mnemonic alone, and with a
+     * database from before they were handed out.
      *
-     * @return the height from which all is to be read once more; then no block counts as read
+     * @return the height from which all is to be read once more; then only what is before counts as read
      */
     OptionalInt end() {
         Optional<Pass> tooNarrow = pass.filter(ended -> keys.next(Branch.EXTERNAL) > ended.addresses());
         pass = Optional.empty();
-        tooNarrow.ifPresent(ended -> recent.clear());
+        tooNarrow.ifPresentOrElse(ended -> {
+            recent.clear();
+            ended.after().ifPresent(recent::add);
+        }, () -> storedCoins = List.of());
         return tooNarrow.stream().mapToInt(Pass::fromHeight).findAny();
+    }
+
+    /** What a pass begins with: the last block that counts as read, and the stored coins up to there. */
+    Optional<WalletState.Read> beginning() {
+        return last().map(tip -> new WalletState.Read(tip,
+                storedCoins.stream().filter(coin -> coin.height() <= tip.height()).toList(), pass));
     }
 }

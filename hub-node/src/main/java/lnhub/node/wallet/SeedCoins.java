@@ -68,7 +68,7 @@ final class SeedCoins {
         keys.changeFrom(content.own().nextInternal());
         keys.advance(Branch.CLOSING, content.own().nextClosing());
         this.blocks = new ReadBlocks(keys, content.own());
-        content.own().read().ifPresent(this::restore);
+        blocks.beginning().ifPresent(this::restore);
         this.reservedCoins = new ReservedCoins(state, content, this::own);
     }
 
@@ -120,6 +120,7 @@ final class SeedCoins {
         OptionalInt again = blocks.end();
         if (again.isPresent()) {
             ledger = new WalletLedger(keys, listener);
+            blocks.beginning().ifPresent(this::restore);
         }
         return again;
     }

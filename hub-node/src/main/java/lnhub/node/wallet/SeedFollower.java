@@ -43,7 +43,7 @@ final class SeedFollower implements BlockListener {
             LOG.info("the wallet has found addresses in use, and reads the chain once more from block {}: for what"
                     + " was paid to later ones before", fromHeight);
             subscription.close();
-            subscription = chain.subscribe(fromHeight, this);
+            start(() -> fromHeight);
         }
     }
 

@@ -72,11 +72,12 @@ final class WalletState {
     }
 
     /**
-     * A reading of the chain from the wallet's first block.
+     * A reading of the chain up to its tip, after a start.
      *
      * @param addresses if no more than so many were ever used, it has looked for all coins from its beginning
+     * @param after     the block before; nothing when it began with the wallet's first one
      */
-    record Pass(int fromHeight, int addresses) {
+    record Pass(int fromHeight, int addresses, Optional<Tip> after) {
     }
 
     /** @param coins all that there were when this block was the last @param pass while one is not finished */
@@ -223,11 +224,14 @@ final class WalletState {
                     Bytes.fromHex(coin.path("script").asText())), index(coin, "height"),
                     coin.path("coinbase").asBoolean()));
         }
-        JsonNode pass = json.path("pass");
-        return new Read(
-                new Tip(index(json, "height"), Bytes32.fromHex(json.path("block").asText()).reversed()), coins,
-                pass.isMissingNode() ? Optional.empty()
-                        : Optional.of(new Pass(index(pass, "fromHeight"), index(pass, "addresses"))));
+        JsonNode pass = json.path(json.has("resumed") ? "resumed" : "pass");
+        return new Read(tip(json), coins, pass.isMissingNode() ? Optional.empty()
+                : Optional.of(new Pass(index(pass, "fromHeight"), index(pass, "addresses"),
+                        pass.has("block") ? Optional.of(tip(pass)) : Optional.empty())));
+    }
+
+    private static Tip tip(JsonNode json) throws IOException {
+        return new Tip(index(json, "height"), Bytes32.fromHex(json.path("block").asText()).reversed());
     }
 
     private static OutPoint outPoint(JsonNode coin) throws IOException {
@@ -301,13 +305,18 @@ final class WalletState {
     }
 
     private static void write(Read read, ObjectNode json) {
-        ArrayNode coins = json.put("height", read.upTo.height()).put("block", read.upTo.hash().reversed().toHex())
-                .putArray("coins");
+        ArrayNode coins = tip(json, read.upTo).putArray("coins");
         read.coins.forEach(coin -> coin(coins, coin.outPoint, coin.output.amountSat())
                 .put("script", coin.output.scriptPubkey().toHex()).put("height", coin.height)
                 .put("coinbase", coin.coinbase));
-        read.pass.ifPresent(pass ->
-                json.putObject("pass").put("fromHeight", pass.fromHeight).put("addresses", pass.addresses));
+        // Under another name: a release before would take it for one from the first block, and drop all older coins.
+        read.pass.ifPresent(pass -> pass.after.map(after -> tip(json.putObject("resumed"), after))
+                .orElseGet(() -> json.putObject("pass"))
+                .put("fromHeight", pass.fromHeight).put("addresses", pass.addresses));
+    }
+
+    private static ObjectNode tip(ObjectNode json, Tip tip) {
+        return json.put("height", tip.height()).put("block", tip.hash().reversed().toHex());
     }
 
     private static ObjectNode coin(ArrayNode coins, OutPoint outPoint, long amountSat) {

@@ -23,7 +23,6 @@ import lnhub.node.sandbox.chain.RegtestServer;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,7 +109,6 @@ class WalletLossTest extends WalletFixture {
 
     /** The same customers, and a database from before they came. The mnemonic alone would find all. */
     @Test
-    @Tag("found")
     void anOlderDatabaseFindsWhatWasPaidBeforeEarlierAddressesWere() throws Exception {
         get(wallet.newAddress());
         String backup = kept.text();
@@ -123,6 +121,52 @@ class WalletLossTest extends WalletFixture {
         wallet = open(chain, kept);
 
         assertThat(get(wallet.balance()).confirmedSat()).as("what is found").isEqualTo(deposits.size() * CLOSED_SAT);
+    }
+
+    /** Of the coins that such a database has, in blocks that are not read again, one was spent since. */
+    @ParameterizedTest(name = "interrupted in pass {0}")
+    @ValueSource(ints = {0, 1, 2})
+    void anOlderDatabaseKeepsItsOwnCoinsMeanwhile(int interrupted) throws Exception {
+        deposit(1_000_000, 1_000_000);
+        mine(110, TestMoney.ADDRESS);
+        balance(2_000_000, 0, 0);
+        String backup = kept.text();
+        List<TxOut> deposits = deposits();
+        long spentSat = 250_000 + get(wallet.send(PURPOSE, FUNDING, 250_000, 253)).feeSat();
+        confirm(deposits.subList(deposits.size() - 1, deposits.size()));
+        confirm(deposits.subList(0, deposits.size() - 1));
+        mine(110, TestMoney.ADDRESS);
+        wallet.close();
+        kept.put(backup);
+        if (interrupted > 0) {
+            SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), WalletLedger.Listener.NOBODY);
+            int tip = get(chain.tip()).height();
+            for (int height = first.lastRead().orElseThrow().height() + 1; height <= tip; height++) {
+                first.connect(get(chain.block(height)).orElseThrow(), false);
+            }
+            if (interrupted == 2) {
+                assertThat(first.caughtUp()).isPresent();
+                first.takeScript(WalletKeys.Branch.CLOSING);
+            }
+        }
+        wallet = open(chain, kept);
+
+        assertThat(get(wallet.balance()).confirmedSat()).isEqualTo(2_000_000 - spentSat + deposits.size() * CLOSED_SAT);
+    }
+
+    /** Claims wait for the wallet, and a bitcoind may have pruned the blocks by then. */
+    @Test
+    void theLatestDatabaseReadsNothingTwice() throws Exception {
+        List<TxOut> deposits = deposits();
+        wallet.close();
+        confirm(deposits.reversed());
+        SeedCoins coins = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), WalletLedger.Listener.NOBODY);
+        int tip = get(chain.tip()).height();
+        for (int height = coins.lastRead().orElseThrow().height() + 1; height <= tip; height++) {
+            coins.connect(get(chain.block(height)).orElseThrow(), false);
+        }
+        assertThat(coins.unspent()).hasSameSizeAs(deposits);
+        assertThat(coins.caughtUp()).isEmpty();
     }
 
     private List<TxOut> deposits() throws Exception {

@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import lnhub.persistence.tables.Epoch;
 import org.postgresql.util.PSQLState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,13 +31,15 @@ import org.slf4j.LoggerFactory;
 /**
  * PostgreSQL's driver for a URL with several servers. By itself it asks them in turn and takes the first that can
  * write: it waits for each that is silent, and takes an old primary that has started again. This one asks all at once,
- * and takes the one that was promoted last, which has the highest timeline.
+ * and takes the one that was promoted last, which has the highest timeline; but not a copy that is only tried out.
  */
 public final class LatestPrimary extends org.postgresql.Driver {
     private static final Logger LOG = LoggerFactory.getLogger(LatestPrimary.class);
     private static final Pattern SEVERAL = Pattern.compile("(jdbc:postgresql://)([^/?]*,[^/?]*)(.*)");
-    private static final String WHO =
-            "SELECT LEFT(pg_walfile_name(pg_current_wal_lsn()), 8), EXTRACT(EPOCH FROM pg_postmaster_start_time())";
+    private static final String WHO = """
+            SELECT LEFT(pg_walfile_name(pg_current_wal_lsn()), 8), current_setting('server_version_num')::int / 10000,
+                pg_postmaster_start_time(), GREATEST(pg_postmaster_start_time(), pg_last_xact_replay_timestamp()),
+                to_regclass('hub_epoch') IS NOT NULL""";
     /** For the server that we work with, once a later one has answered. Far less than a pool waits. */
     private static final Duration GRACE = Duration.ofSeconds(1);
     /** By URL, for all pools of the process: they must not write to different servers. */
@@ -49,11 +53,23 @@ public final class LatestPrimary extends org.postgresql.Driver {
         }
     }
 
-    /** One that has started again is another. */
-    private record Server(long timeline, String started) {
+    /** One that has started again is another. @param release counts before the timeline, which pg_upgrade resets */
+    record Server(int release, long timeline, Instant started) {
+        static final Comparator<Server> SUCCESSION =
+                Comparator.comparingInt(Server::release).thenComparingLong(Server::timeline);
+
+        boolean succeeds(Server other) {
+            return SUCCESSION.compare(this, other) > 0;
+        }
     }
 
-    private record Answer(Server server, Connection connection) {
+    /** @param writableAfter it has become a primary no earlier @param epoch how far the node has come on it */
+    record Answer(Server server, Instant writableAfter, long epoch, Connection connection) {
+        /** The other has not stopped for it, and the node has not gone on here: so it has not taken over. */
+        boolean isCopyOf(Answer other) {
+            return server.succeeds(other.server) && other.server.started().isBefore(writableAfter)
+                    && epoch <= other.epoch;
+        }
     }
 
     /** The server of a URL, and what is connected to it. */
@@ -63,7 +79,7 @@ public final class LatestPrimary extends org.postgresql.Driver {
 
         /** The former server may run on: what pools have kept of it is ended, or each would get some events. */
         synchronized Connection take(Answer best) throws SQLException {
-            if (server.filter(known -> best.server().timeline() < known.timeline()).isPresent()) {
+            if (server.filter(known -> known.succeeds(best.server())).isPresent()) {
                 throw new SQLException("the only server that can write was replaced by a standby, which does not"
                         + " answer", PSQLState.CONNECTION_UNABLE_TO_CONNECT.getState());
             }
@@ -114,7 +130,10 @@ public final class LatestPrimary extends org.postgresql.Driver {
             connection = super.connect(url, properties);
             try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(WHO)) {
                 row.next();
-                return new Answer(new Server(Long.parseLong(row.getString(1), 16), row.getString(2)), connection);
+                Server server = new Server(row.getInt(2), Long.parseLong(row.getString(1), 16),
+                        row.getTimestamp(3).toInstant());
+                return new Answer(server, row.getTimestamp(4).toInstant(),
+                        row.getBoolean(5) ? Epoch.current(connection) : 0, connection);
             }
         } catch (SQLException failed) {
             Optional.ofNullable(connection).ifPresent(LatestPrimary::close);
@@ -132,16 +151,26 @@ public final class LatestPrimary extends org.postgresql.Driver {
         before.ifPresent(known -> asked.forEach(one -> one.thenAccept(answer -> {
             if (answer.server().equals(known)) {
                 enough.complete(null);
-            } else if (answer.server().timeline() > known.timeline()) {
+            } else if (answer.server().succeeds(known)) {
                 enough.completeOnTimeout(null, GRACE.toMillis(), TimeUnit.MILLISECONDS);
             }
         })));
         enough.join();
-        return asked.stream().filter(one -> one.isDone() && !one.isCompletedExceptionally())
-                .map(CompletableFuture::join)
-                .max(Comparator.comparing((Answer answer) -> before.equals(Optional.of(answer.server())))
-                        .thenComparingLong(answer -> answer.server().timeline()))
-                .orElseThrow(() -> whyNone(asked));
+        return best(asked.stream().filter(one -> one.isDone() && !one.isCompletedExceptionally())
+                .map(CompletableFuture::join).toList(), before).orElseThrow(() -> whyNone(asked));
+    }
+
+    /** Two standbys that were promoted can have the same timeline: the node goes on where it has come further. */
+    static Optional<Answer> best(List<Answer> answers, Optional<Server> before) throws SQLException {
+        if (answers.stream().noneMatch(answer -> before.equals(Optional.of(answer.server()))) && answers.stream()
+                .anyMatch(one -> answers.stream().anyMatch(other -> one.isCopyOf(other) && one.epoch == other.epoch))) {
+            throw new SQLException("two servers of the URL can write, and nothing tells whether the later one has taken"
+                    + " over or is a copy: shut one off, or take it out of the URL",
+                    PSQLState.CONNECTION_UNABLE_TO_CONNECT.getState());
+        }
+        return answers.stream().max(Comparator.comparing((Answer answer) -> before.equals(Optional.of(answer.server())))
+                .thenComparing(answer -> answers.stream().noneMatch(answer::isCopyOf))
+                .thenComparing(Answer::server, Server.SUCCESSION).thenComparingLong(Answer::epoch));
     }
 
     /** That one is away or only reads is to be expected: a refusal says more. */

@@ -14,12 +14,13 @@ import javax.sql.DataSource;
  */
 public final class Epoch {
     private static final Table TABLE = Table.of("hub_epoch", "id BIGINT, epoch BIGINT", "id");
-    /** The row of the epoch itself. The others are of runs. */
+    /** The row of the epoch itself. The others are of runs; under the negative number, of those that are retired. */
     private static final long NODE = 1;
     /** Below what anybody has seen, be it nothing; and lower by what was seen, which a new data folder must pass. */
     private static final long OLDER = -1;
     /** More than the processes of a node can differ by, however long one of them was off. */
     private static final long YEARS = 1_000_000_000;
+    private static final int RETIRED_KEPT = 1_000;
 
     /** What the epoch has been, and the run of a process that has made it so. */
     public record Seen(long epoch, long run) {
@@ -44,13 +45,13 @@ public final class Epoch {
         }
     }
 
-    private static long current(Connection connection) throws SQLException {
+    public static long current(Connection connection) throws SQLException {
         return of(connection, NODE);
     }
 
     private static long of(Connection connection, long id) throws SQLException {
-        return Sql.query(connection, "SELECT epoch FROM hub_epoch WHERE id = ?", row -> row.getLong(1), id).stream()
-                .findFirst().orElse(0L);
+        return Sql.query(connection, "SELECT COALESCE(MAX(epoch), 0) FROM hub_epoch WHERE id IN (?, ?)",
+                row -> row.getLong(1), id, -id).getFirst();
     }
 
     /**
@@ -82,15 +83,39 @@ public final class Epoch {
     }
 
     private static Optional<Seen> advance(Connection connection, Seen seen, long run) throws SQLException {
-        Sql.insertIfAbsent(connection, TABLE, NODE, 0L);
-        long now = Sql.query(connection, "SELECT epoch FROM hub_epoch WHERE id = 1 FOR UPDATE", row -> row.getLong(1))
-                .getFirst();
+        long now = locked(connection);
         if (!has(connection, now, seen) && !wasAccepted(seen.epoch(), now)) {
             return Optional.empty();
         }
         Sql.put(connection, TABLE, NODE, now + 1);
         Sql.put(connection, TABLE, run, now + 1);
         return Optional.of(new Seen(now + 1, run));
+    }
+
+    private static long locked(Connection connection) throws SQLException {
+        Sql.insertIfAbsent(connection, TABLE, NODE, 0L);
+        return Sql.query(connection, "SELECT epoch FROM hub_epoch WHERE id = 1 FOR UPDATE", row -> row.getLong(1))
+                .getFirst();
+    }
+
+    /**
+     * The caller will not ask for this again. A copy of its folder may, so the latest of such rows are kept; and a run
+     * that has come further is another folder's. A row that is gone makes no database pass: it is missed.
+     */
+    public static void retire(DataSource dataSource, Seen seen) throws SQLException {
+        Sql.transaction(dataSource, connection -> {
+            locked(connection);
+            if (Sql.update(connection, "DELETE FROM hub_epoch WHERE id = ? AND id > 1 AND epoch = ?", seen.run(),
+                    seen.epoch()) == 1) {
+                Sql.put(connection, TABLE, -seen.run(), seen.epoch());
+            }
+            // Not in one statement: H2 would sort the table again for each of its rows.
+            for (long id : Sql.query(connection, "SELECT id FROM hub_epoch WHERE id < 0 ORDER BY epoch DESC"
+                    + " OFFSET ? ROWS", row -> row.getLong(1), RETIRED_KEPT)) {
+                Sql.update(connection, "DELETE FROM hub_epoch WHERE id = ?", id);
+            }
+            return null;
+        });
     }
 
     private static boolean has(Connection connection, long now, Seen seen) throws SQLException {

@@ -85,6 +85,23 @@ class EpochTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void ofRetiredRunsTheLatestThousandAreKept(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource();
+                Connection connection = tables.getConnection()) {
+            Schema.migrate(tables);
+            Seen absent = Epoch.advance(tables, new Seen(0), RUN).orElseThrow();
+            Epoch.retire(tables, new Seen(1));
+            for (long run = 10; run < 1_011; run++) {
+                Epoch.retire(tables, Epoch.advance(tables, new Seen(0), run).orElseThrow());
+            }
+            assertThat(Epoch.follows(connection, absent)).isTrue();
+            assertThat(Epoch.follows(connection, new Seen(2, 10))).isFalse();
+            assertThat(Epoch.follows(connection, new Seen(3, 11))).isTrue();
+        }
+    }
+
     private static Optional<Long> advance(HikariDataSource tables, long seen) throws SQLException {
         return Epoch.advance(tables, new Seen(seen), RUN).map(Seen::epoch);
     }
