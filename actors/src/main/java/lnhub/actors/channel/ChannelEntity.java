@@ -132,7 +132,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return switch (message) {
             case ChannelCommand.Tell tell -> told(state, tell.command());
             case ChannelCommand.FromPeer from when peer.isCurrent(from.connection()) -> fromPeer(state, from);
-            case ChannelCommand.FromPeer from when isEarly(from.connection()) -> heard(() -> early.get().keep(from));
+            case ChannelCommand.FromPeer from when isEarly(from.connection()) -> fromEarly(state, from);
             case ChannelCommand.FromPeer stale -> heard(() -> refuse(state, stale.connection()));
             case ChannelCommand.Ask ask ->
                 effects.expect(ask) ? decide(state, ask.command()) : Effect().none();
@@ -204,6 +204,11 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         }
         early = Optional.of(new EarlyConnection(ref, context.getSelf(), connected, services.settings().clock()));
         return heard(() -> pulse.happened(() -> false));
+    }
+
+    private Effect<Event.Recorded, ChannelState> fromEarly(ChannelState state, ChannelCommand.FromPeer from) {
+        early.get().keep(from);
+        return EarlyConnection.needsNoAnswer(state, from) ? answered(state, early.get()) : Effect().none();
     }
 
     private Effect<Event.Recorded, ChannelState> answered(ChannelState state, EarlyConnection waiting) {

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Live;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelReestablish;
 
 /**
  * A connection that a channel does not use yet, and what the peer has said over it. A peer sends channel_reestablish
@@ -47,6 +50,16 @@ final class EarlyConnection {
         if (!answered && Math.abs(clock.millis() - askedAtMs) >= ASK_AGAIN_MS) {
             ask();
         }
+    }
+
+    /**
+     * Zeros, and numbers that are ahead of ours, vouch for nothing and mean the same however long they have stalled.
+     * Core Lightning hangs up behind them, and answers no ping, while it has an error for one of its channels.
+     */
+    static boolean needsNoAnswer(ChannelState state, ChannelCommand.FromPeer from) {
+        return from.number() == 1 && from.message() instanceof ChannelReestablish theirs && state instanceof Live live
+                && (theirs.nextCommitmentNumber() == 0
+                        || theirs.nextRevocationNumber() > live.funded().commitments().local().number());
     }
 
     void answered() {

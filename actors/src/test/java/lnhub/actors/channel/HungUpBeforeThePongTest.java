@@ -1,0 +1,87 @@
+package lnhub.actors.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Publisher;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.DataLost;
+import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.transactions.ChannelKeys;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Core Lightning ends each connection right after init while it has an error for one of its channels, and discards
+ * what it is told meanwhile, pings too. Nothing was signed since the channel woke up.
+ */
+@Timeout(120)
+class HungUpBeforeThePongTest extends ChannelEntityFixture {
+    private static final ChannelCommand ERROR =
+            new ChannelCommand.Tell(new Command.PeerError("We can't be together anymore."));
+
+    private ActorRef<ChannelCommand> channel;
+    private ActorRef<ConnectionCommand> connection;
+
+    @BeforeEach
+    void begin() {
+        Chain silent = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> new CompletableFuture<>());
+        publisher = new Publisher(silent, null);
+        channel = recovered(TestStates.normalEvents(1));
+        channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(600)));
+        connection = kit.<ConnectionCommand>createTestProbe().ref();
+        channel.tell(new ChannelCommand.PeerConnected(connection, new Command.PeerFeatures(true, true, true, true)));
+    }
+
+    /** After emergencyrecover: it gets its money only from us. */
+    @Test
+    void zerosCloseTheChannel() {
+        says(0, 0, TestStates.bytes32(1), TestStates.key(3));
+        channel.tell(ERROR);
+        assertThat(afterItHasHungUp()).isInstanceOf(OnChain.class);
+    }
+
+    /** The error is for another channel. Unheard, an HTLC that is due would have a revoked commitment published. */
+    @Test
+    void aProofThatWeAreBehindIsHeard() {
+        LocalSigner ours =
+                new LocalSigner(ChannelKeys.derive(SEED, REF.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
+        says(3, 2, ours.commitmentSecret(1), TestStates.key(3));
+        assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
+    }
+
+    @Test
+    void theZerosOfLdkStillVouchForNoError() {
+        says(0, 0, TestStates.bytes32(1), PublicKey.fromHex("02".repeat(PublicKey.SIZE)));
+        channel.tell(ERROR);
+        assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
+    }
+
+    private void says(long nextCommitment, long nextRevocation, Bytes32 secret, PublicKey point) {
+        channel.tell(new ChannelCommand.FromPeer(connection, 1, new ChannelReestablish(
+                TestStates.params(1).channelId(), nextCommitment, nextRevocation, secret, point, TlvStream.EMPTY)));
+    }
+
+    private ChannelState afterItHasHungUp() {
+        channel.tell(new ChannelCommand.PeerDisconnected(connection));
+        TestProbe<ChannelCommand.Snapshot> asked = kit.createTestProbe();
+        channel.tell(new ChannelCommand.Query(asked.ref()));
+        return asked.receiveMessage(SOON).state();
+    }
+}
