@@ -142,8 +142,13 @@ class SeveralServersInTheUrlTest {
         }
     }
 
+    /** Without waiting for a standby. */
     private void goOnWith(int port) throws Exception {
-        try (HikariDataSource tables = open("jdbc:postgresql://127.0.0.1:" + port + "/postgres", "postgres")) {
+        try (HikariDataSource tables = open("jdbc:postgresql://127.0.0.1:" + port + "/postgres", "postgres");
+                Connection connection = DriverManager.getConnection(tables.getJdbcUrl(), "postgres", "postgres");
+                Statement statement = connection.createStatement()) {
+            statement.execute("ALTER SYSTEM SET synchronous_standby_names = ''");
+            statement.execute("SELECT pg_reload_conf()");
             Schema.migrate(tables);
             Epoch.advance(tables, new Epoch.Seen(0), 7);
         }

@@ -20,12 +20,13 @@ import lnhub.protocol.wire.ChannelReestablish;
 final class EarlyConnection {
     /** An honest peer says no more before it hears ours: channel_reestablish and channel_ready. */
     private static final int UNASKED = 2;
+    /** Who withholds his pong would else have all his credit kept for minutes, as often as he likes. */
+    private static final int MOST_SAID = 16;
     private static final long ASK_AGAIN_MS = 3_000;
 
     private final ChannelRef ref;
     private final ActorRef<ChannelCommand> self;
     private final ChannelCommand.PeerConnected connected;
-    /** The connection's credit bounds it. */
     private final List<ChannelCommand> said = new ArrayList<>();
     private final InstantSource clock;
     private long askedAtMs;
@@ -79,7 +80,11 @@ final class EarlyConnection {
     }
 
     void keep(ChannelCommand.FromPeer message) {
-        said.add(message);
+        if (said.size() < MOST_SAID) {
+            said.add(message);
+        } else {
+            connection().tell(new ConnectionCommand.Close("the peer says too much before channel_reestablish"));
+        }
     }
 
     /** It is believed only behind the peer's numbers. No credit bounds errors, so one of them waits. */
@@ -93,7 +98,7 @@ final class EarlyConnection {
         said.removeIf(ChannelCommand.Count.class::isInstance);
         said.add(count);
         if (!answered) {
-            connection().tell(new ConnectionCommand.Counted(ref, 0, Math.min(count.sent(), UNASKED)));
+            connection().tell(new ConnectionCommand.Consumed(ref, Math.min(count.sent(), UNASKED)));
         }
     }
 

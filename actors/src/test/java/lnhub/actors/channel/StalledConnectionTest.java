@@ -86,7 +86,16 @@ class StalledConnectionTest extends ChannelEntityFixture {
         channel.tell(new ChannelCommand.Count(connection.ref(), 30));
         assertThat(connection.fishForMessage(SOON, told -> told instanceof ConnectionCommand.AskPeer
                 ? FishingOutcomes.continueAndIgnore() : FishingOutcomes.complete()))
-                .containsExactly(new ConnectionCommand.Counted(REF, 0, 2));
+                .containsExactly(new ConnectionCommand.Consumed(REF, 2));
+    }
+
+    @Test
+    void whoSaysMuchAndWithholdsHisPongIsHungUpOn() {
+        for (int number = 2; number < 30; number++) {
+            channel.tell(new ChannelCommand.FromPeer(connection.ref(), number, NUMBERS));
+        }
+        connection.fishForMessage(SOON, told -> told instanceof ConnectionCommand.Close
+                ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
     }
 
     /** Its numbers have fitted before, so the state is the latest. */
