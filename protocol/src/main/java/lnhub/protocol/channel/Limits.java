@@ -96,7 +96,8 @@ final class Limits {
             return Optional.of("max_htlc_value_in_flight_msat reached");
         }
         long reserveMsat = remote.channelReserveSat() * 1000;
-        long feesMsat = params.funder() ? dearest(commitments, proposing, next).feesMsat(FEE_SPIKE_FACTOR, 1) : 0;
+        Tally dearest = params.funder() ? dearest(commitments, proposing, next) : next;
+        long feesMsat = params.funder() ? dearest.feesMsat(FEE_SPIKE_FACTOR, 1) : 0;
         if (next.toOtherMsat() - feesMsat < reserveMsat || spendsUnsignedClaims(commitments, proposing, reserveMsat)) {
             return Optional.of("not enough balance above the reserve and the commitment fee");
         }
@@ -104,7 +105,7 @@ final class Limits {
                 && next.toHolderMsat() < next.feesMsat(1, 0) + params.local().channelReserveSat() * 1000) {
             return Optional.of("the funder could not pay the commitment fee any more");
         }
-        return imprudence(add, next, commitments, proposing, context);
+        return imprudence(add, dearest, commitments, proposing, context);
     }
 
     /** LDK before 0.2.7 credits what we claim only once that is signed, and closes for an HTLC that needs it sooner. */
@@ -120,7 +121,10 @@ final class Limits {
                 < reserveMsat;
     }
 
-    /** LDK and Core Lightning judge an HTLC by the rate that is signed, though a lower one was proposed before it. */
+    /**
+     * LDK and Core Lightning judge an HTLC by the rate that is signed, though a lower one was proposed before it. And
+     * any peer can make us take that one back, see {@link CommitmentDance}: the HTLC is signed at the old rate then.
+     */
     private static Tally dearest(Commitments commitments, Link proposing, Tally next) {
         int highest = FeeExposure.highestFeerate(commitments, proposing.unsigned());
         return highest == next.feeratePerKw() ? next : raised(commitments, proposing.proposed(), highest);
