@@ -132,8 +132,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return switch (message) {
             case ChannelCommand.Tell tell -> told(state, tell.command());
             case ChannelCommand.FromPeer from when peer.isCurrent(from.connection()) -> fromPeer(state, from);
-            case ChannelCommand.FromPeer from when isEarly(from.connection()) -> fromEarly(state, from);
-            case ChannelCommand.FromPeer stale -> heard(() -> refuse(state, stale.connection()));
+            case ChannelCommand.FromPeer from -> fromUnused(state, from);
             case ChannelCommand.Ask ask ->
                 effects.expect(ask) ? decide(state, ask.command()) : Effect().none();
             case ChannelCommand.PeerConnected connected -> connected(state, connected);
@@ -206,9 +205,14 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return heard(() -> pulse.happened(() -> false));
     }
 
-    private Effect<Event.Recorded, ChannelState> fromEarly(ChannelState state, ChannelCommand.FromPeer from) {
-        early.get().keep(from);
-        return EarlyConnection.needsNoAnswer(state, from) ? answered(state, early.get()) : Effect().none();
+    private Effect<Event.Recorded, ChannelState> fromUnused(ChannelState state, ChannelCommand.FromPeer from) {
+        if (!isEarly(from.connection())) {
+            refuse(state, from.connection());
+        } else if (early.get().keep(from, state) && caughtUp) {
+            return answered(state, early.get());
+        }
+        return state instanceof Live live ? live.lossProvedBy(from.message(), signer).map(lost -> decide(state, lost))
+                .orElse(Effect().none()) : Effect().none();
     }
 
     private Effect<Event.Recorded, ChannelState> answered(ChannelState state, EarlyConnection waiting) {

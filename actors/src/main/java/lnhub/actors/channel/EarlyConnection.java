@@ -57,7 +57,7 @@ final class EarlyConnection {
      * Zeros, and numbers that are ahead of ours, vouch for nothing and mean the same however long they have stalled.
      * Core Lightning hangs up behind them, and answers no ping, while it has an error for one of its channels.
      */
-    static boolean needsNoAnswer(ChannelState state, ChannelCommand.FromPeer from) {
+    private static boolean needsNoAnswer(ChannelState state, ChannelCommand.FromPeer from) {
         return from.number() == 1 && from.message() instanceof ChannelReestablish theirs && state instanceof Live live
                 && (theirs.nextCommitmentNumber() == 0
                         || theirs.nextRevocationNumber() > live.funded().commitments().local().number());
@@ -79,12 +79,15 @@ final class EarlyConnection {
         return connected.connection();
     }
 
-    void keep(ChannelCommand.FromPeer message) {
+    /** @return whether no answer is waited for any more */
+    boolean keep(ChannelCommand.FromPeer message, ChannelState state) {
         if (said.size() < MOST_SAID) {
             said.add(message);
         } else {
             connection().tell(new ConnectionCommand.Close("the peer says too much before channel_reestablish"));
         }
+        answered |= needsNoAnswer(state, message);
+        return answered;
     }
 
     /** It is believed only behind the peer's numbers. No credit bounds errors, so one of them waits. */

@@ -2,6 +2,7 @@ package lnhub.actors.peer;
 
 import akka.actor.typed.ActorRef;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,6 +11,8 @@ import java.util.function.BooleanSupplier;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.ChannelReestablish;
 
 /**
  * What goes between one connection and each channel that uses it, counted: between processes messages may be lost, and
@@ -103,6 +106,12 @@ final class ChannelTraffic {
      */
     boolean mayPassOn() {
         return !isStranger() || own.take() || ofStrangers.take();
+    }
+
+    /** What goes on of a connection that has ended before any channel heard it: numbers may prove us behind. */
+    List<ChannelReestablish> lastWords(List<ChannelMessage> unheard) {
+        return unheard.stream().filter(ChannelReestablish.class::isInstance).takeWhile(numbers -> mayPassOn())
+                .map(numbers -> ((ChannelReestablish) numbers).bare()).toList();
     }
 
     int kilobytes() {

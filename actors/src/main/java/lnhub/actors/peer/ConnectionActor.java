@@ -152,6 +152,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         introduced.run();
         services.connections().closed(peer, traffic);
         if (initialised) {
+            traffic.lastWords(early).forEach(numbers ->
+                    entities.peer(peer.nodeId()).tell(new PeerCommand.Unrouted(getContext().getSelf(), numbers)));
             entities.peer(peer.nodeId()).tell(new PeerCommand.Disconnected(getContext().getSelf(), why));
             services.connections().left(peer.nodeId(), entities, unanswered > 0);
         }
@@ -166,8 +168,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case Init again -> refuse("init was sent twice");
             case Ping ping when ping.numPongBytes() < NO_PONG -> answer(new Pong(ping.numPongBytes()));
             case Ping silent -> { }
-            case Pong pong -> presence.pong(channel ->
-                    channel.tell(new ChannelCommand.PeerIsThere(getContext().getSelf())));
+            case Pong pong -> presence.pong(it -> it.tell(new ChannelCommand.PeerIsThere(getContext().getSelf())));
             case Warning warning -> warned(warning);
             case ErrorMessage error -> passOn(
                     new PeerCommand.Failed(getContext().getSelf(), error.channelId(), PeerText.of(error.data())));
@@ -381,7 +382,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         }
     }
 
-    /** A channel has something to sign, or is new here. That puts off the heartbeat, with many channels each time. */
+    /** That puts off the heartbeat, with many channels each time. */
     private void ask(ActorRef<ChannelCommand> channel) {
         if (presence.ask(channel)) {
             timers.startTimerWithFixedDelay(HEARTBEAT, new ConnectionCommand.Heartbeat(), services.heartbeat());

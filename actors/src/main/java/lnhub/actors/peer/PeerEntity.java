@@ -35,6 +35,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.OpenChannel;
 
@@ -344,14 +345,12 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
 
     /** A channel we never had, or that has ended: the peer should know (BOLT 1, "The error and warning Messages"). */
     private void unrouted(PeerState state, PeerCommand.Unrouted unrouted) {
-        if (!isCurrent(unrouted.connection())) {
-            return;
-        }
+        boolean heard = isCurrent(unrouted.connection());
         Bytes32 id = unrouted.message().channelId();
         Optional<ChannelRef> ref = state.channel(id).or(() -> Optional.ofNullable(opening.get(id)));
-        if (ref.isPresent()) {
+        if (ref.isPresent() && (heard || unrouted.message() instanceof ChannelReestablish)) {
             channel(ref.get(), unrouted.forChannel());
-        } else if (!missed.mayCome(unrouted) && unrouted.message().type() <= LAST_CHANNEL_MESSAGE) {
+        } else if (heard && !missed.mayCome(unrouted) && unrouted.message().type() <= LAST_CHANNEL_MESSAGE) {
             unknown(id);
         }
     }

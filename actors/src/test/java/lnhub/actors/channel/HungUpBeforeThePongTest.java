@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 class HungUpBeforeThePongTest extends ChannelEntityFixture {
     private static final ChannelCommand ERROR =
             new ChannelCommand.Tell(new Command.PeerError("We can't be together anymore."));
+    private static final ChannelCommand CAUGHT_UP = new ChannelCommand.Tell(new Command.CaughtUp(600));
 
     private ActorRef<ChannelCommand> channel;
     private ActorRef<ConnectionCommand> connection;
@@ -44,7 +45,6 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
                 (proxy, method, arguments) -> new CompletableFuture<>());
         publisher = new Publisher(silent, null);
         channel = recovered(TestStates.normalEvents(1));
-        channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(600)));
         connection = kit.<ConnectionCommand>createTestProbe().ref();
         channel.tell(new ChannelCommand.PeerConnected(connection, new Command.PeerFeatures(true, true, true, true)));
     }
@@ -52,6 +52,7 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
     /** After emergencyrecover: it gets its money only from us. */
     @Test
     void zerosCloseTheChannel() {
+        channel.tell(CAUGHT_UP);
         says(0, 0, TestStates.bytes32(1), TestStates.key(3));
         channel.tell(ERROR);
         assertThat(afterItHasHungUp()).isInstanceOf(OnChain.class);
@@ -60,17 +61,51 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
     /** The error is for another channel. Unheard, an HTLC that is due would have a revoked commitment published. */
     @Test
     void aProofThatWeAreBehindIsHeard() {
-        LocalSigner ours =
-                new LocalSigner(ChannelKeys.derive(SEED, REF.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
-        says(3, 2, ours.commitmentSecret(1), TestStates.key(3));
+        channel.tell(CAUGHT_UP);
+        provesThatWeAreBehind();
+        assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
+    }
+
+    /** The peer is dialled at the start, while the blocks of the outage are still searched. */
+    @Test
+    void aProofThatComesBeforeTheChainIsSearchedKeepsUsFromPublishing() {
+        provesThatWeAreBehind();
+        channel.tell(new ChannelCommand.PeerDisconnected(connection));
+        channel.tell(CAUGHT_UP);
+        channel.tell(new ChannelCommand.Tell(new Command.ForceClose("the peer stays away")));
+        assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
+    }
+
+    /** The proof goes through the shard; the end of the connection is told directly, and by the peer's entity. */
+    @Test
+    void soDoesOneThatTheEndOfItsConnectionHasOvertaken() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(new ChannelCommand.PeerDisconnected(connection));
+        provesThatWeAreBehind();
+        channel.tell(new ChannelCommand.Tell(new Command.ForceClose("the peer stays away")));
         assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
     }
 
     @Test
+    void numbersWithoutOurSecretProveNothingOverAConnectionThatIsGone() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(new ChannelCommand.PeerDisconnected(connection));
+        says(3, 2, TestStates.bytes32(1), TestStates.key(3));
+        assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
+    }
+
+    @Test
     void theZerosOfLdkStillVouchForNoError() {
+        channel.tell(CAUGHT_UP);
         says(0, 0, TestStates.bytes32(1), PublicKey.fromHex("02".repeat(PublicKey.SIZE)));
         channel.tell(ERROR);
         assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
+    }
+
+    private void provesThatWeAreBehind() {
+        LocalSigner ours =
+                new LocalSigner(ChannelKeys.derive(SEED, REF.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
+        says(3, 2, ours.commitmentSecret(1), TestStates.key(3));
     }
 
     private void says(long nextCommitment, long nextRevocation, Bytes32 secret, PublicKey point) {

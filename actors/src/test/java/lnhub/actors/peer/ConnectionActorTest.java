@@ -36,6 +36,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Message;
@@ -138,6 +139,15 @@ class ConnectionActorTest {
 
     private ChannelCommand.FromPeer heard() {
         return channel.expectMessageClass(ChannelCommand.FromPeer.class);
+    }
+
+    @Test
+    void numbersArePassedOnThoughThePeerHangsUpBeforeItsEntityAnswers() {
+        Message numbers = new ChannelReestablish(CHANNEL_ID, 3, 2, CHAIN, nodeId, TlvStream.EMPTY);
+        connection.tell(new ConnectionCommand.Received(numbers, 0));
+        connection.tell(new ConnectionCommand.Closed("the peer has hung up"));
+        peer.fishForMessage(Duration.ofSeconds(5), told -> told instanceof PeerCommand.Unrouted
+                ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
     }
 
     @Test

@@ -55,6 +55,16 @@ class PeerEntityTest extends PeerFixture {
         channel.expectNoMessage(Duration.ofMillis(200));
     }
 
+    /** They may prove that the channel has lost data, and the peer may hang up behind them each time. */
+    @Test
+    void numbersReachTheirChannelThoughTheirConnectionIsGone() {
+        peer.tell(new PeerCommand.Register(CHANNEL, CHANNEL_ID));
+        channel.expectMessageClass(ChannelCommand.Registered.class);
+        peer.tell(new PeerCommand.Unrouted(connection.ref(), reestablish(CHANNEL_ID)));
+        assertThat(channel.expectMessageClass(ChannelCommand.FromPeer.class).message())
+                .isEqualTo(reestablish(CHANNEL_ID));
+    }
+
     /** A process died between the channel's first event and the peer's. Another one may have run for long. */
     @Test
     void aChannelThatThePeerMissedIsWaitedForAfterARestart() {
