@@ -21,6 +21,8 @@ final class SeedFollower implements BlockListener {
     private final SeedMempool mempool;
     private final StuckCoins stuck;
     private final CompletableFuture<Void> ready;
+    /** Not asked of {@link #ready}, which another thread completes: a block in between would begin an endless pass. */
+    private volatile boolean caughtUp;
     private Subscription subscription;
     private boolean closed;
 
@@ -49,8 +51,8 @@ final class SeedFollower implements BlockListener {
 
     @Override
     public CompletionStage<?> connected(Block block) {
-        coins.connect(block, ready.isDone());
-        if (ready.isDone()) {
+        coins.connect(block, caughtUp);
+        if (caughtUp) {
             stuck.newBlock();
             mempool.publishAgain();
             mempool.look();
@@ -60,12 +62,13 @@ final class SeedFollower implements BlockListener {
 
     @Override
     public void upToDate(boolean recent) {
-        if (!ready.isDone()) {
-            coins.caughtUp().ifPresentOrElse(this::readAgain, () -> {
-                mempool.publishAgain();
-                mempool.look();
-                ready.completeAsync(() -> null);
-            });
+        if (!caughtUp) {
+            coins.caughtUp().ifPresentOrElse(this::readAgain, () -> caughtUp = true);
+        }
+        if (caughtUp && !ready.isDone()) {
+            mempool.publishAgain();
+            mempool.look();
+            ready.completeAsync(() -> null);
         }
     }
 
