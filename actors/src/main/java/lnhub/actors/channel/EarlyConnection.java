@@ -10,6 +10,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.MessageCodec;
 
 /**
  * A connection that a channel does not use yet, and what the peer has said over it. A peer sends channel_reestablish
@@ -22,6 +23,8 @@ final class EarlyConnection {
     private static final int UNASKED = 2;
     /** Who withholds his pong would else have all his credit kept for minutes, as often as he likes. */
     private static final int MOST_SAID = 16;
+    /** Of all that together, on the wire: the first messages count against no credit, however long they are. */
+    private static final int MOST_BYTES = 4_096;
     private static final long ASK_AGAIN_MS = 3_000;
 
     private final ChannelRef ref;
@@ -30,6 +33,7 @@ final class EarlyConnection {
     private final List<ChannelCommand> said = new ArrayList<>();
     private final InstantSource clock;
     private long askedAtMs;
+    private long bytes;
     private boolean answered;
 
     EarlyConnection(ChannelRef ref, ActorRef<ChannelCommand> self, ChannelCommand.PeerConnected connected,
@@ -81,7 +85,8 @@ final class EarlyConnection {
 
     /** @return whether no answer is waited for any more */
     boolean keep(ChannelCommand.FromPeer message, ChannelState state) {
-        if (said.size() < MOST_SAID) {
+        bytes += MessageCodec.encode(message.message()).length;
+        if (said.size() < MOST_SAID && bytes <= MOST_BYTES) {
             said.add(message);
         } else {
             connection().tell(new ConnectionCommand.Close("the peer says too much before channel_reestablish"));

@@ -57,9 +57,10 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private final Consumer<ActorRef<PeerCommand>> passivate;
     private final MissedChannels missed;
     private final BegunChannels unrecorded;
-    /** Channels hear of both under no connection's credit, and write for each connection: they must keep up. */
+    /** Channels hear of these under no connection's credit, and write for each connection: they must keep up. */
     private final Allowance comings = new Allowance(30);
     private final Allowance errors = new Allowance(1_000);
+    private final Allowance lastWords = new Allowance(1_000);
     private Optional<PeerCommand.Connected> current = Optional.empty();
     /** The connection before: what it says while it is being closed may come late. */
     private Optional<ActorRef<ConnectionCommand>> replaced = Optional.empty();
@@ -348,7 +349,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         boolean heard = isCurrent(unrouted.connection());
         Bytes32 id = unrouted.message().channelId();
         Optional<ChannelRef> ref = state.channel(id).or(() -> Optional.ofNullable(opening.get(id)));
-        if (ref.isPresent() && (heard || unrouted.message() instanceof ChannelReestablish)) {
+        if (ref.isPresent() && (heard || unrouted.message() instanceof ChannelReestablish && lastWords.take())) {
             channel(ref.get(), unrouted.forChannel());
         } else if (heard && !missed.mayCome(unrouted) && unrouted.message().type() <= LAST_CHANNEL_MESSAGE) {
             unknown(id);

@@ -15,7 +15,9 @@ import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +98,17 @@ class StalledConnectionTest extends ChannelEntityFixture {
         }
         connection.fishForMessage(SOON, told -> told instanceof ConnectionCommand.Close
                 ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
+    }
+
+    /** The connection counts it as dealt with, and the channel's funding may be made up: strangers have a thousand. */
+    @Test
+    void aLongMessageIsNotKeptForThePong() {
+        channel.tell(new ChannelCommand.FromPeer(connection.ref(), 2,
+                new ChannelReady(CHANNEL_ID, TestStates.key(3), TlvStream.of(101, Bytes.wrap(new byte[65_000])))));
+        channel.tell(new ChannelCommand.Count(connection.ref(), 2));
+        assertThat(connection.fishForMessage(SOON, told -> told instanceof ConnectionCommand.AskPeer
+                ? FishingOutcomes.continueAndIgnore() : FishingOutcomes.complete()))
+                .singleElement().isInstanceOf(ConnectionCommand.Close.class);
     }
 
     /** Its numbers have fitted before, so the state is the latest. */

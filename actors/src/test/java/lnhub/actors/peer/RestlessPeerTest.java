@@ -4,11 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.Init;
+import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +49,33 @@ class RestlessPeerTest extends PeerFixture {
             connected(some.get(i % some.size()));
         }
         assertThat(told().stream().filter(ChannelCommand.PeerConnected.class::isInstance).count()).isBetween(10L, 100L);
+    }
+
+    /** They wait in memory while the channel waits for the database. */
+    @Test
+    void aChannelHearsFewOfTheNumbersThatManyConnectionsLeaveBehind() {
+        ClusterSharding sharding = ClusterSharding.get(kit.system());
+        sharding.init(Entity.of(Entities.PEER, entity -> Behaviors.receiveMessage(message -> {
+            peer.tell(message);
+            return Behaviors.same();
+        })));
+        Entities entities = new Entities(sharding);
+        ConnectionServices services = new ConnectionServices(InitMessages.OURS, UNKNOWN, kit.spawn(Behaviors.ignore()),
+                Duration.ofHours(1), new Connections(anybody -> true), (socket, introduce) -> () -> { });
+        TestProbe<PeerCommand.Status> status = kit.createTestProbe();
+        for (int i = 0; i < 200; i++) {
+            ActorRef<ConnectionCommand> brief = kit.spawn(ConnectionActor.create(
+                    new FakeSocket(PEER, new ConcurrentLinkedQueue<>(), () -> 0), services, entities));
+            brief.tell(new ConnectionCommand.Received(
+                    new Init(InitMessages.OURS, List.of(UNKNOWN), TlvStream.EMPTY), 0));
+            Collections.nCopies(64, new ChannelReestablish(CHANNEL_ID, 1, 0, Bytes32.ZEROES, PEER, TlvStream.EMPTY))
+                    .forEach(numbers -> brief.tell(new ConnectionCommand.Received(numbers, 0)));
+            brief.tell(new ConnectionCommand.Closed("the peer has hung up"));
+            status.expectTerminated(brief, SOON);
+            entities.peer(PEER).tell(new PeerCommand.Query(status.ref()));
+            status.receiveMessage(SOON);
+        }
+        assertThat(told().stream().filter(ChannelCommand.FromPeer.class::isInstance).count()).isBetween(100L, 1_300L);
     }
 
     @Test
