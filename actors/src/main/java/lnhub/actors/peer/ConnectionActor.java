@@ -35,16 +35,12 @@ import lnhub.protocol.wire.Pong;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.UnknownMessage;
 import lnhub.protocol.wire.Warning;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * One connection, from init to its end (BOLT 1). Lives where the TCP connection is. It lets only so many messages of
  * the peer wait in the node: past that it stops reading, which slows the peer and nobody else.
  */
 public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionActor.class);
     /** Kilobytes that may wait for the peer's entity before we stop reading: strangers do so by the thousand. */
     private static final int MAX_EARLY = 64;
     /** No pong is owed for a ping that asks for so much (BOLT 1, "The ping and pong Messages"). */
@@ -54,8 +50,6 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** How often the peer's entity is told of the connection until it answers. */
     private static final Duration INTRODUCE_AGAIN = Duration.ofSeconds(1);
     private static final int MAX_INTRODUCTIONS = 30;
-    /** Warnings and refusals that are logged between two heartbeats: nobody may fill our disk with them. */
-    private static final int MAX_LOGGED = 10;
     private static final String HEARTBEAT = "heartbeat";
     private static final String STOCK = "stock";
     /** A channel that has woken up may be on its way to hear of the connection. */
@@ -81,7 +75,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** What the peer's entity was told of the peer's words since it answered last, or is still to be told. */
     private int unanswered;
     private final Presence presence;
-    private int warnings;
+    private final PeerLog log = new PeerLog();
     private final PendingAnswers answers;
     private boolean paused;
     private String why = "the node is stopping";
@@ -288,7 +282,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** The channel that it is about may have a better proposal. */
     private void warned(Warning warning) {
         String text = PeerText.of(warning.data());
-        LOG.atLevel(warnings++ < MAX_LOGGED ? Level.INFO : Level.DEBUG).log("peer {} warns: {}", peer.nodeId(), text);
+        log.log("peer {} warns: {}", peer.nodeId(), text);
         ChannelRef ref = routes.get(warning.channelId());
         if (ref != null && traffic.warn(ref)) {
             entities.channel(ref).tell(new ChannelCommand.Tell(new Command.PeerWarning(text)));
@@ -351,7 +345,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         } else {
             presence.gone(!paused && answers.isEmpty()).ifPresent(peer::close);
         }
-        warnings = 0;
+        log.heartbeat();
         takeStock();
     }
 
@@ -386,14 +380,13 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private void ask(ActorRef<ChannelCommand> channel) {
         if (presence.ask(channel)) {
             timers.startTimerWithFixedDelay(HEARTBEAT, new ConnectionCommand.Heartbeat(), services.heartbeat());
-            warnings = 0;
+            log.heartbeat();
             takeStock();
         }
     }
 
     private void refuse(String reason) {
-        LOG.atLevel(warnings++ < MAX_LOGGED ? Level.INFO : Level.DEBUG)
-                .log("closing the connection to {}: {}", peer.nodeId(), reason);
+        log.log("closing the connection to {}: {}", peer.nodeId(), reason);
         peer.send(new Warning(Bytes32.ZEROES, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII))));
         peer.close(reason);
     }
