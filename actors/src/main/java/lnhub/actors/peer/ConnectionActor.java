@@ -242,10 +242,15 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** A channel is awake. If it could not be read when it was told of the connection, it knows nothing of it. */
     private void route(ConnectionCommand.Route route) {
         routes.put(route.channelId(), route.ref());
+        takeStockSoon();
+        resumeIfRoom();
+    }
+
+    /** Once for all channels that give reason meanwhile: each is asked. */
+    private void takeStockSoon() {
         if (!timers.isTimerActive(STOCK)) {
             timers.startSingleTimer(STOCK, new ConnectionCommand.TakeStock(), HEARD_WITHIN);
         }
-        resumeIfRoom();
     }
 
     private void route(ChannelMessage message) {
@@ -381,7 +386,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         if (presence.ask(channel)) {
             timers.startTimerWithFixedDelay(HEARTBEAT, new ConnectionCommand.Heartbeat(), services.heartbeat());
             log.heartbeat();
-            takeStock();
+            takeStockSoon();
         }
     }
 

@@ -208,7 +208,7 @@ class ConnectionActorTest {
         hear(2);
         assertThat(List.of(heard().number(), heard().number())).containsExactly(1L, 2L);
         connection.tell(new ConnectionCommand.AskPeer(kit.<ChannelCommand>createTestProbe().ref()));
-        channel.expectMessage(new ChannelCommand.Count(connection, 2));
+        channel.expectMessage(Duration.ofSeconds(60), new ChannelCommand.Count(connection, 2));
     }
 
     /** It may not have been readable when it was told of the connection, and know nothing of what the peer has said. */
