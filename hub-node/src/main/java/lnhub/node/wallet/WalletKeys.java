@@ -133,17 +133,21 @@ final class WalletKeys {
 
     /**
      * The keys of a transaction that came to nothing are taken again: with a hundred outputs each, ten of those would
-     * leave a gap that no rescan looks past.
+     * leave a gap that no rescan looks past. Blocks take what waits in any order: so where all keys within the gap
+     * are promised, one is used twice.
      *
      * @param promised what transactions pay to that may still get into a block
      */
     List<Bytes> takeChange(int count, Stream<Bytes> promised) {
         Set<Path> taken = promised.map(this::path).flatMap(Optional::stream).collect(Collectors.toSet());
-        List<Path> paths = IntStream.iterate(unpaidChange, index -> index + 1)
-                .mapToObj(index -> new Path(Branch.INTERNAL, index)).filter(path -> !taken.contains(path))
+        List<Path> paths = Stream.concat(changeWithinGap().filter(path -> !taken.contains(path)), changeWithinGap())
                 .limit(count).toList();
         paths.forEach(path -> advance(Branch.INTERNAL, path.index + 1));
         return paths.stream().map(path -> script(privateKey(path))).toList();
+    }
+
+    private Stream<Path> changeWithinGap() {
+        return IntStream.range(unpaidChange, unpaidChange + GAP).mapToObj(index -> new Path(Branch.INTERNAL, index));
     }
 
     /** Change is not paid to any key before this one again. */
