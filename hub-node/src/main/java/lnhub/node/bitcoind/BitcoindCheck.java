@@ -11,8 +11,8 @@ import org.bitcoinj.core.NetworkParameters;
 
 /** Whether the bitcoind that answers is one that a hub can rely on. Asked at first, and whenever it was away. */
 public final class BitcoindCheck {
-    /** Version 25.0, in bitcoind's own numbering: older ones get no fixes any more and are not tested here. */
-    public static final int MIN_VERSION = 250_000;
+    /** Version 26.0, in bitcoind's own numbering: before it no child brings a cheap commitment into a full mempool. */
+    public static final int MIN_VERSION = 260_000;
 
     /**
      * The chain has not waited so long for a block since its first years. Within it no HTLC expires that looks safe to

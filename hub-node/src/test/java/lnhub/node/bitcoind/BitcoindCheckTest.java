@@ -45,7 +45,7 @@ class BitcoindCheckTest {
         server.createContext("/", this::answer);
         server.start();
         answers.put("getblockhash", '"' + GENESIS + '"');
-        answers.put("getnetworkinfo", "{\"version\":250000,\"subversion\":\"/Satoshi:25.0.0/\"}");
+        answers.put("getnetworkinfo", "{\"version\":260000,\"subversion\":\"/Satoshi:26.0.0/\"}");
         answers.put("getblockchaininfo", SYNCED);
         chain = new BitcoindChain(BitcoindConfig.of(URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                 BitcoindConfig.Credentials.of("user", "secret"), BitcoinNetwork.SIGNET));
@@ -166,8 +166,8 @@ class BitcoindCheckTest {
 
     @Test
     void anOldOneIsRefused() {
-        answers.put("getnetworkinfo", "{\"version\":240200,\"subversion\":\"/Satoshi:24.2.0/\"}");
-        failsWith(Kind.REFUSED, "/Satoshi:24.2.0/ has version number 240200, at least 250000 (25.0) is needed");
+        answers.put("getnetworkinfo", "{\"version\":250200,\"subversion\":\"/Satoshi:25.2.0/\"}");
+        failsWith(Kind.REFUSED, "/Satoshi:25.2.0/ has version number 250200, at least 260000 (26.0) is needed");
     }
 
     @Test

@@ -17,7 +17,7 @@ import lnhub.node.bitcoind.BitcoindCheck;
 public final class BitcoindBinary {
     /** What is said when there is none. */
     public static final String HOW_TO_GET_ONE = "no bitcoind found: run ops/bin/install-bitcoind, or name one with"
-            + " -Dbitcoind=FILE or HUB_BITCOIND=FILE, or put one of version 25 or newer on PATH";
+            + " -Dbitcoind=FILE or HUB_BITCOIND=FILE, or put one of version 26 or newer on PATH";
     private static final Pattern VERSION = Pattern.compile("v(\\d+)\\.");
     private static final int VERSION_SECONDS = 30;
     private static final int MAX_TEXT = 10_000;
