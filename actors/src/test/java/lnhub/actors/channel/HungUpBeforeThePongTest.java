@@ -86,6 +86,19 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
         assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
     }
 
+    /** Our commitment is revoked and in no block yet: with each block it would be published again, and paid for. */
+    @Test
+    void aChannelThatWeHaveClosedByForceTakesSuchAProofToo() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(new ChannelCommand.Tell(new Command.ForceClose("the peer stays away")));
+        channel.tell(new ChannelCommand.PeerDisconnected(connection));
+        provesThatWeAreBehind();
+        assertThat(afterItHasHungUp()).isInstanceOfSatisfying(OnChain.class, closing -> {
+            assertThat(closing.transaction()).as("what it goes on publishing").isEmpty();
+            assertThat(closing.isLost()).isTrue();
+        });
+    }
+
     @Test
     void numbersWithoutOurSecretProveNothingOverAConnectionThatIsGone() {
         channel.tell(CAUGHT_UP);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
@@ -12,6 +13,7 @@ import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.UpdateFulfillHtlc;
 
@@ -118,6 +120,14 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     @Override
     public boolean mayForwardLater() {
         return false;
+    }
+
+    /** Nothing is signed from here on, but what was closed may have been an old state: see {@link #answer}. */
+    @Override
+    public Optional<Command> lossProvedBy(ChannelMessage message, Signer signer) {
+        return !lost && message instanceof ChannelReestablish theirs
+                && ReestablishNumbers.provesLoss(funded.commitments(), theirs, signer)
+                ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();
     }
 
     @Override
