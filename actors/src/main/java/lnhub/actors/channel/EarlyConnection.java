@@ -87,7 +87,8 @@ final class EarlyConnection {
     boolean keep(ChannelCommand.FromPeer message, ChannelState state) {
         bytes += MessageCodec.encode(message.message()).length;
         if (said.size() < MOST_SAID && bytes <= MOST_BYTES) {
-            said.add(message);
+            // An error that has overtaken them must not publish what they show to be revoked.
+            said.add(needsNoAnswer(state, message) ? 0 : said.size(), message);
         } else {
             connection().tell(new ConnectionCommand.Close("the peer says too much before channel_reestablish"));
         }

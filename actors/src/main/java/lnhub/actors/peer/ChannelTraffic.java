@@ -10,9 +10,11 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.ErrorMessage;
+import lnhub.protocol.wire.Message;
 
 /**
  * What goes between one connection and each channel that uses it, counted: between processes messages may be lost, and
@@ -109,9 +111,18 @@ final class ChannelTraffic {
     }
 
     /** What goes on of a connection that has ended before any channel heard it: numbers may prove us behind. */
-    List<ChannelReestablish> lastWords(List<ChannelMessage> unheard) {
-        return unheard.stream().filter(ChannelReestablish.class::isInstance).takeWhile(numbers -> mayPassOn())
-                .map(numbers -> ((ChannelReestablish) numbers).bare()).toList();
+    List<PeerCommand> lastWords(List<Message> unheard, ActorRef<ConnectionCommand> over) {
+        return unheard.stream().<PeerCommand>mapMulti((said, goesOn) -> {
+            if (said instanceof ChannelReestablish numbers) {
+                goesOn.accept(new PeerCommand.Unrouted(over, numbers.bare()));
+            } else if (said instanceof ErrorMessage error) {
+                goesOn.accept(failed(over, error));
+            }
+        }).takeWhile(word -> mayPassOn()).toList();
+    }
+
+    static PeerCommand failed(ActorRef<ConnectionCommand> over, ErrorMessage error) {
+        return new PeerCommand.Failed(over, error.channelId(), PeerText.of(error.data()));
     }
 
     int kilobytes() {

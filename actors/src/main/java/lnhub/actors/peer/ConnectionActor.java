@@ -66,7 +66,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private final TimerScheduler<ConnectionCommand> timers;
     private final Map<Bytes32, ChannelRef> routes = new HashMap<>();
     private final ChannelTraffic traffic;
-    private final List<ChannelMessage> early = new ArrayList<>();
+    private final List<Message> early = new ArrayList<>();
     private boolean initialised;
     private boolean attached;
     private PeerCommand.Connected connected;
@@ -146,8 +146,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         introduced.run();
         services.connections().closed(peer, traffic);
         if (initialised) {
-            traffic.lastWords(early).forEach(numbers ->
-                    entities.peer(peer.nodeId()).tell(new PeerCommand.Unrouted(getContext().getSelf(), numbers)));
+            traffic.lastWords(early, getContext().getSelf()).forEach(entities.peer(peer.nodeId())::tell);
             entities.peer(peer.nodeId()).tell(new PeerCommand.Disconnected(getContext().getSelf(), why));
             services.connections().left(peer.nodeId(), entities, unanswered > 0);
         }
@@ -164,11 +163,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case Ping silent -> { }
             case Pong pong -> presence.pong(it -> it.tell(new ChannelCommand.PeerIsThere(getContext().getSelf())));
             case Warning warning -> warned(warning);
-            case ErrorMessage error -> passOn(
-                    new PeerCommand.Failed(getContext().getSelf(), error.channelId(), PeerText.of(error.data())));
+            case ErrorMessage error -> forChannels(error);
             case GossipMessage gossip -> services.gossip().tell(
                     new GossipCommand.FromPeer(getContext().getSelf(), peer.nodeId(), gossip));
-            case ChannelMessage channel -> channelMessage(channel);
+            case ChannelMessage channel -> forChannels(channel);
             case UnknownMessage unknown -> services.connections().heard(peer, unknown);
         }
     }
@@ -209,7 +207,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         }
     }
 
-    private void channelMessage(ChannelMessage message) {
+    private void forChannels(Message message) {
         if (attached) {
             route(message);
         } else {
@@ -253,7 +251,11 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         }
     }
 
-    private void route(ChannelMessage message) {
+    private void route(Message said) {
+        if (!(said instanceof ChannelMessage message)) {
+            passOn(ChannelTraffic.failed(getContext().getSelf(), (ErrorMessage) said));
+            return;
+        }
         ChannelRef ref = routes.get(message.channelId());
         if (ref != null && traffic.isFull() && !traffic.mayPassOn()) {
             traffic.send(ref); // its number is missing, so the channel hears nothing that comes behind it

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.chain.Chain;
@@ -97,6 +98,20 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
             assertThat(closing.transaction()).as("what it goes on publishing").isEmpty();
             assertThat(closing.isLost()).isTrue();
         });
+    }
+
+    /** The error goes by way of the peer's entity. One that is repeated after a day is believed without numbers. */
+    @Test
+    void aProofIsHeardBeforeTheErrorThatHasOvertakenIt() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(ERROR);
+        assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
+        later = Duration.ofHours(25);
+        connection = kit.<ConnectionCommand>createTestProbe().ref();
+        channel.tell(new ChannelCommand.PeerConnected(connection, new Command.PeerFeatures(true, true, true, true)));
+        channel.tell(ERROR);
+        provesThatWeAreBehind();
+        assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
     }
 
     @Test
