@@ -111,9 +111,10 @@ final class UnilateralClose {
         return draft.decision();
     }
 
+    /** Not before the blocks are searched: a database may have lost that the funding is deep, and payments since. */
     static Decision abandon(Live state, Link link, Context context) {
-        return state instanceof AwaitingReady waiting && isNothingToLose(waiting.funded())
-                ? forget(waiting, link, context, Closed.GIVEN_UP) : Decision.none(link);
+        return (link.isUp() || link.knowsAllBlocks(context.blockHeight(), context)) && state instanceof AwaitingReady it
+                && isNothingToLose(it.funded()) ? forget(it, link, context, Closed.GIVEN_UP) : Decision.none(link);
     }
 
     /** Without us: but a funder that has lost its data gets its money back only with our commitment. */

@@ -24,6 +24,18 @@ class AbandonTest {
         assertThat(pair.bob.state()).isInstanceOf(Closed.class);
     }
 
+    /** Its first commitment would be published, which may be revoked in records that the database has lost. */
+    @Test
+    void afterAStartNotBeforeTheChainHasSaidThatItWasNeverFunded() {
+        Pair pair = signed(0);
+        pair.bob.crash();
+        pair.bob.tell(new Command.Abandon());
+        assertThat(pair.bob.state()).isInstanceOf(AwaitingReady.class);
+        pair.bob.tell(new Command.CaughtUp(pair.bob.node.height));
+        pair.bob.tell(new Command.Abandon());
+        assertThat(pair.bob.state()).isInstanceOf(Closed.class);
+    }
+
     @Test
     void moneyIsNeverGivenUp() {
         Pair pair = signed(1_000_000);
