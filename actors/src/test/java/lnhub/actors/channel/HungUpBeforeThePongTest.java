@@ -114,6 +114,17 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
         assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
     }
 
+    /** Here the pong has come. For such an error we end the connection ourselves, and have not heard yet that it is. */
+    @Test
+    void soIsOneBehindAnErrorOfPassingTrouble() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(new ChannelCommand.PeerIsThere(connection));
+        channel.tell(new ChannelCommand.Tell(new Command.PeerError("link shutting down")));
+        provesThatWeAreBehind();
+        channel.tell(new ChannelCommand.Tell(new Command.ForceClose("the peer stays away")));
+        assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
+    }
+
     @Test
     void numbersWithoutOurSecretProveNothingOverAConnectionThatIsGone() {
         channel.tell(CAUGHT_UP);
