@@ -59,7 +59,7 @@ public record AwaitingSignature(Funded funded) implements Live {
             case Command.CaughtUp searched -> findFunding(link);
             // Somebody else publishes it, and does so later where he was told of a signature that is lost now.
             case Command.FundingFound notYet when funded.fundingTx().isEmpty() -> Decision.none(link);
-            case Command.FundingFound nowhere -> abandon(link, "restarted before funding_signed");
+            case Command.FundingFound nowhere -> neverFunded(link);
             case Command.FundingWithdrawn early when link.chainHeight().isEmpty() -> Decision.none(link);
             case Command.FundingWithdrawn early when early.reason().equals(Closed.GIVEN_UP)
                     && !link.knowsAllBlocks(context.blockHeight(), context) -> Decision.none(link);
@@ -77,6 +77,13 @@ public record AwaitingSignature(Funded funded) implements Live {
     private Decision lostBefore(Command news, Link link, Context context) {
         Decision lost = Reestablish.lost(this, link, LOST);
         return lost.and(new DataLost(funded, LOST).decide(news, lost.link(), context));
+    }
+
+    /** As far as this bitcoind knows. */
+    private Decision neverFunded(Link link) {
+        Decision ended = abandon(link, Closed.RESTARTED);
+        return ended.and(Decision.of(ended.link(), new Effect.Alert("its opening was interrupted and is given up."
+                + " Should " + funded.params().funding() + " get into a block after all, restore it from a backup")));
     }
 
     private Decision findFunding(Link link) {

@@ -16,6 +16,8 @@ import lnhub.protocol.wire.ChannelReestablish;
 public record Closed(ChannelParams params, Debts debts, String how, boolean lost) implements ChannelState {
     /** How an abandoned channel has ended. It is in journals: it stays as it is. */
     public static final String GIVEN_UP = "the operator has given it up";
+    /** The same of one whose funding was not found after a start: the database may have lost funding_signed. */
+    static final String RESTARTED = "restarted before funding_signed";
 
     static Closed of(Live state, String how) {
         return new Closed(state.funded().params(), state.funded().debts(), how, state.isLost());
@@ -23,7 +25,7 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
 
     /** Whether our money may come all the same: anybody who has kept the funding transaction can publish it. */
     public boolean mayBeFunded() {
-        return params.funder() && how.equals(GIVEN_UP);
+        return params.funder() && (how.equals(GIVEN_UP) || how.equals(RESTARTED));
     }
 
     private Closed with(Debts debts) {
