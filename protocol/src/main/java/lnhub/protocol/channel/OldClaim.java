@@ -29,29 +29,32 @@ final class OldClaim {
                 .collect(Collectors.toMap(FeeInput::outPoint, coin -> coin, (coin, same) -> coin));
         List<Claim> claims = inputs.stream().map(open::get).filter(Objects::nonNull).toList();
         List<FeeInput> coins = inputs.stream().map(known::get).filter(Objects::nonNull).toList();
-        if (claims.size() < 2 || claims.size() + coins.size() < inputs.size() || !isSignedByUs(seen, claims)) {
+        if (claims.isEmpty() || claims.size() + coins.size() < inputs.size() || !isSignedByUs(seen, claims)) {
             return Optional.empty();
         }
         ClaimBatch batch = ClaimBatch.of(claims, context.blockHeight() + 1);
         long feeSat = claims.stream().mapToLong(Claim::amountSat).sum()
                 + coins.stream().mapToLong(FeeInput::amountSat).sum()
                 - seen.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
-        if (batch.needsCoins() == coins.isEmpty()
-                || parts.stream().anyMatch(part -> part.txid().equals(seen.txid()) || outbids(part, claims, feeSat))) {
-            return Optional.empty();
-        }
         PublishedClaim old = new PublishedClaim(seen.txid(),
                 seen.beforeSigning(coins.stream().map(FeeInput::outPoint).toList()),
                 claims.stream().map(Claim::outPoint).toList(), coins, feeSat,
                 batch.ratePaidWith(feeSat, coins.size()), context.blockHeight());
+        if (batch.needsCoins() == coins.isEmpty()
+                || parts.stream().anyMatch(part -> part.txid().equals(seen.txid()) || outbids(part, old))) {
+            return Optional.empty();
+        }
         return Optional.of(new Event.ClaimPublished(old.after(parts),
                 parts.stream().map(PublishedClaim::txid).toList()));
     }
 
-    /** A part may have given its coins back: with others it is made anew, for what its own outputs are worth. */
-    private static boolean outbids(PublishedClaim part, List<Claim> claims, long feeSat) {
-        return part.feeSat() >= feeSat + part.relayFeeSat()
-                && (part.coins().isEmpty() || claims.stream().map(Claim::outPoint).allMatch(part::spends));
+    /**
+     * By its fee and by its rate: after a reorganisation it may have more outputs than the old one. A part may have
+     * given its coins back: with others it is made anew, for what its own outputs are worth.
+     */
+    private static boolean outbids(PublishedClaim part, PublishedClaim old) {
+        return part.feeSat() >= old.feeSat() + part.relayFeeSat() && part.feeratePerKw() > old.feeratePerKw()
+                && (part.coins().isEmpty() || old.outputs().stream().allMatch(part::spends));
     }
 
     /** Where it pays says nothing: the wallet gives another address whenever the channel is read from the database. */
