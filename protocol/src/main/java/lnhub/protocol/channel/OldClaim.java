@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.OutPoint;
 
 /**
@@ -36,10 +37,11 @@ final class OldClaim {
         long feeSat = claims.stream().mapToLong(Claim::amountSat).sum()
                 + coins.stream().mapToLong(FeeInput::amountSat).sum()
                 - seen.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+        // As a mempool reckons: the weight that is planned with is off by a twentieth for a single claim.
+        long perKw = Math.min(feeSat * 1000 / seen.claimWeight(), FeePolicy.HIGHEST_PER_KW);
         PublishedClaim old = new PublishedClaim(seen.txid(),
                 seen.beforeSigning(coins.stream().map(FeeInput::outPoint).toList()),
-                claims.stream().map(Claim::outPoint).toList(), coins, feeSat,
-                batch.ratePaidWith(feeSat, coins.size()), context.blockHeight());
+                claims.stream().map(Claim::outPoint).toList(), coins, feeSat, perKw, context.blockHeight());
         if (batch.needsCoins() == coins.isEmpty()
                 || parts.stream().anyMatch(part -> part.txid().equals(seen.txid()) || outbids(part, old))) {
             return Optional.empty();

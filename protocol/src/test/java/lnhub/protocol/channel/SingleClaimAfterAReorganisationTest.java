@@ -21,21 +21,26 @@ class SingleClaimAfterAReorganisationTest {
     private static final long HTLC_SAT = 1_000_000;
     private static final int BLOCKS_LEFT = 3;
     private static final int BEFORE_PER_KW = 10_000;
-    private static final int DIP_PER_KW = 9_500;
     private static final int RISEN_PER_KW = 12_000;
 
     private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
     private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
-            new TestWallet(1, 900_000, true), ChannelPolicy.DEFAULT, 0);
+            new TestWallet(0, 0, true), ChannelPolicy.DEFAULT, 0);
     private final ChainEnd hub = chained.bob;
     private final TestNode node = hub.end.node;
 
-    /** The coin is kept in the name of the first output of a claim, which may be either. */
+    /**
+     * The coin is kept in the name of the first output of a claim, which may be either. The change of a large one comes
+     * back in two outputs, that of a small one in one: so the old claim weighs more than is planned with, or less.
+     */
     @ParameterizedTest
-    @CsvSource({"false, 0", "false, 1", "true, 0", "true, 1"})
-    void bothAreClaimedInTime(boolean reorganised, int firstPaid) {
+    @CsvSource({"false, 0, 900000, 9500", "false, 1, 900000, 9500", "true, 0, 900000, 9500", "true, 1, 900000, 9500",
+        "false, 1, 200000, 9900", "true, 0, 200000, 9900", "true, 1, 200000, 9500", "true, 1, 200000, 9900",
+        "true, 1, 200000, 10000", "true, 1, 200000, 11000", "true, 1, 900000, 10200"})
+    void bothAreClaimedInTime(boolean reorganised, int firstPaid, long coinSat, int thenPerKw) {
+        hub.earn(1, coinSat);
         PublishedClaim old = claimOneOfTwo(firstPaid);
-        node.feeratePerKw = DIP_PER_KW;
+        node.feeratePerKw = thenPerKw;
         if (reorganised) {
             replaceTheBlockUnder(old);
         }
@@ -72,6 +77,9 @@ class SingleClaimAfterAReorganisationTest {
         hub.mute = false;
         chained.mine(() -> assertThat(ledger.publish(List.of(signed))).isEmpty());
         hub.tell(new Command.OutputSpentUnconfirmed(old.outputs().getFirst(), signed));
+        // What has replaced it meanwhile is told after it.
+        ledger.waitingSpends(old.outputs()).stream().filter(waiting -> !waiting.txid().equals(old.txid()))
+                .forEach(next -> hub.tell(new Command.OutputSpentUnconfirmed(old.outputs().getFirst(), next.raw())));
     }
 
     /** As the node's wallets do, with a claim that has fallen behind and has given its coins back. */
