@@ -139,19 +139,17 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     /**
      * A process that joins others need not judge: they know the database. It is not listed yet, or as starting. Others
-     * that have been silent may have been kept from the database, as this one was until now: they are waited for. Only
-     * a heartbeat from now on counts: one that was killed a moment ago, in this very folder perhaps, is listed still.
+     * that have been silent may have been kept from the database, as this one was until now: they are waited for.
      */
     private static boolean isAlone(DataSource tables) throws SQLException {
         Processes processes = new Processes(tables);
         long began = System.nanoTime();
         while (true) {
-            Duration waited = Duration.ofNanos(System.nanoTime() - began);
             List<Processes.Row> members = processes.all().stream().filter(Processes.Row::isMember).toList();
-            if (members.stream().anyMatch(member -> member.silent().compareTo(waited) < 0)) {
+            if (members.stream().anyMatch(member -> member.silent().compareTo(INTERVAL) < 0)) {
                 return false;
             }
-            if (members.isEmpty() || waited.compareTo(HEARD_WITHIN) >= 0) {
+            if (members.isEmpty() || System.nanoTime() - began >= HEARD_WITHIN.toNanos()) {
                 return true;
             }
             Membership.awaitShortly(new CompletableFuture<>());
