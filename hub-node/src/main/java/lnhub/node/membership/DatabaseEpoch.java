@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -139,15 +141,21 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     /**
      * A process that joins others need not judge: they know the database. It is not listed yet, or as starting. Others
-     * that have been silent may have been kept from the database, as this one was until now: they are waited for.
+     * that have been silent may have been kept from the database, as this one was until now: they are waited for. Only
+     * a heartbeat from now on counts: one that was killed a moment ago, in this very folder perhaps, is listed still.
      */
     private static boolean isAlone(DataSource tables) throws SQLException {
         Processes processes = new Processes(tables);
         long began = System.nanoTime();
+        Map<String, Duration> silences = new HashMap<>();
         while (true) {
             List<Processes.Row> members = processes.all().stream().filter(Processes.Row::isMember).toList();
-            if (members.stream().anyMatch(member -> member.silent().compareTo(INTERVAL) < 0)) {
-                return false;
+            for (Processes.Row member : members) {
+                // By the database's clock alone: a silence gets shorter only by a heartbeat.
+                Duration before = silences.put(member.id(), member.silent());
+                if (before != null && member.silent().compareTo(before) < 0) {
+                    return false;
+                }
             }
             if (members.isEmpty() || System.nanoTime() - began >= HEARD_WITHIN.toNanos()) {
                 return true;

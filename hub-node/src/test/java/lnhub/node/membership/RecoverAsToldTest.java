@@ -13,6 +13,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.persistence.journal.JournalConfig;
@@ -21,6 +24,7 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +41,26 @@ class RecoverAsToldTest {
     @TempDir
     private Path folder;
     private final List<String> told = new ArrayList<>();
+    private final ScheduledExecutorService heartbeats = Executors.newSingleThreadScheduledExecutor();
+
+    @AfterEach
+    void endHeartbeats() {
+        heartbeats.close();
+    }
+
+    /** Another process is a member, and is heard of for as long as the database is there. */
+    private void runs(String id, HikariDataSource tables) throws SQLException {
+        Processes processes = new Processes(tables);
+        processes.start(id, "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
+        processes.heard(id, Processes.Stage.MEMBER);
+        heartbeats.scheduleWithFixedDelay(() -> {
+            try {
+                processes.heard(id, Processes.Stage.MEMBER);
+            } catch (SQLException closed) {
+                throw new IllegalStateException(closed);
+            }
+        }, 200, 200, TimeUnit.MILLISECONDS);
+    }
 
     private HikariDataSource database() throws SQLException {
         HikariDataSource tables = JournalConfig.dataSource(
@@ -118,6 +142,22 @@ class RecoverAsToldTest {
         }
     }
 
+    /** It runs without the setting, as a cluster of one. The operator kills it, and starts it with it at once. */
+    @Test
+    void alsoRightAfterTheProcessThatRanWithoutItWasKilled() throws Exception {
+        Path fresh = Files.createDirectory(folder.resolve("fresh"));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(Files.createDirectory(folder.resolve("lost")), tables);
+            DatabaseEpoch.open(fresh, tables, OlderDatabase.REFUSE, told::add).close();
+            Processes processes = new Processes(tables);
+            processes.start("killed", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
+            processes.heard("killed", Processes.Stage.MEMBER);
+            try (DatabaseEpoch epoch = DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add)) {
+                assertThat(epoch.isLost(CHANNEL)).as("nothing is signed or published").isTrue();
+            }
+        }
+    }
+
     /** Two new machines run without the setting. With it they are started again in turn, and then both at once. */
     @Test
     void alsoAfterAStartWithItThatGaveUpNothing() throws Exception {
@@ -125,11 +165,9 @@ class RecoverAsToldTest {
         try (HikariDataSource tables = database()) {
             runAndRestore(Files.createDirectory(folder.resolve("lost")), tables);
             DatabaseEpoch.open(fresh, tables, OlderDatabase.REFUSE, told::add).close();
-            Processes processes = new Processes(tables);
-            processes.start("b", "", "akka://hub@10.0.0.2:25520", Processes.DEAD);
-            processes.heard("b", Processes.Stage.MEMBER);
+            runs("b", tables);
             DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add).close();
-            processes.gone("b");
+            new Processes(tables).gone("b");
             try (DatabaseEpoch epoch = DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add)) {
                 assertThat(epoch.isLost(CHANNEL)).as("nothing is signed or published").isTrue();
             }
@@ -165,8 +203,7 @@ class RecoverAsToldTest {
         try (HikariDataSource tables = database()) {
             runAndRestore(b, tables);
             try (DatabaseEpoch running = DatabaseEpoch.open(freshA, tables, OlderDatabase.RECOVER, told::add)) {
-                new Processes(tables).start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
-                new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                runs("a", tables);
                 add(opened, tables);
 
                 Throwable refused = catchThrowable(() -> DatabaseEpoch.open(b, tables, policy, told::add).close());
@@ -194,8 +231,7 @@ class RecoverAsToldTest {
             assertThat(catchThrowable(() -> DatabaseEpoch.open(b, tables, OlderDatabase.REFUSE, told::add)))
                     .hasMessageContaining("older backup");
             try (DatabaseEpoch running = DatabaseEpoch.open(freshA, tables, OlderDatabase.RECOVER, told::add)) {
-                new Processes(tables).start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
-                new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                runs("a", tables);
                 add(new ChannelRef(Bytes32.fromHex("cd".repeat(32))), tables);
 
                 DatabaseEpoch.open(b, tables, OlderDatabase.RECOVER, told::add).close();
@@ -218,8 +254,7 @@ class RecoverAsToldTest {
                 statement.execute("DELETE FROM hub_epoch; DELETE FROM \"snapshot\"");
             }
             try (DatabaseEpoch running = DatabaseEpoch.open(freshA, tables, OlderDatabase.RECOVER, told::add)) {
-                new Processes(tables).start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
-                new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                runs("a", tables);
                 add(new ChannelRef(Bytes32.fromHex("cd".repeat(32))), tables);
 
                 DatabaseEpoch.open(b, tables, OlderDatabase.RECOVER, told::add).close();
@@ -242,8 +277,7 @@ class RecoverAsToldTest {
                 statement.execute("DELETE FROM \"snapshot\"");
             }
             try (DatabaseEpoch running = DatabaseEpoch.open(freshA, tables, OlderDatabase.RECOVER, told::add)) {
-                new Processes(tables).start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
-                new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                runs("a", tables);
                 add(new ChannelRef(Bytes32.fromHex("cd".repeat(32))), tables);
 
                 DatabaseEpoch.open(b, tables, OlderDatabase.RECOVER, told::add).close();
