@@ -298,6 +298,9 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
             // In so many blocks it may have been opened and closed, and the others live. And where nothing is recorded,
             // nothing keeps a process that was frozen from recording and publishing it when it wakes up.
             answer.completeExceptionally(uncertain());
+        } else if (state instanceof Closed closed && closed.mayBeFunded()) {
+            // The database may have lost that it was published: the others would be paid for, and forgotten for good.
+            answer.completeExceptionally(uncertain());
         } else if (state instanceof Closed) {
             fail("the channel with " + parts.getLast().request.nodeId() + " was not agreed upon");
         } else {

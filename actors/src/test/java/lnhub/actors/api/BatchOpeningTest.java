@@ -247,6 +247,22 @@ class BatchOpeningTest {
         assertThat(hub.wallet.held).as("what pays for all").hasSize(1);
     }
 
+    /**
+     * It woke up without its peer's signature, which the database may have lost after the transaction was published.
+     * Others that were ended for it would be paid for all the same, and no backup would bring them back.
+     */
+    @Test
+    void theOthersWaitWhenTheLastChannelMayBeFundedAfterAll() {
+        List<ActorRef<Outcome>> outcomes = begin();
+        beginWithLast(outcomes);
+        lastState = TestStates.awaitingSignature(2)
+                .apply(new Event.FundingAbandoned("restarted before funding_signed"));
+        outcomes.getLast().tell(new Outcome.Refused("it is asked what it has recorded"));
+        assertThatThrownBy(() -> TestHub.get(answer)).cause().isInstanceOf(Refused.class)
+                .hasMessageContaining("the channels may still open");
+        first.expectNoMessage();
+    }
+
     @Test
     void nothingBeginsWithoutEnoughMoney() {
         hub.wallet.coins = List.of();
