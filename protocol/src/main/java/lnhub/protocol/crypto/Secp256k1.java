@@ -9,12 +9,18 @@ import lnhub.protocol.units.Bytes32;
  * {@link IllegalArgumentException}; nothing secret is in its text.
  */
 public final class Secp256k1 {
-    private static final Curve CURVE = choose();
+    private static Curve curve = choose();
+    private static final boolean NATIVE = curve instanceof NativeCurve;
 
     private Secp256k1() {
     }
 
-    private static Curve choose() {
+    /** For simulations, which put one in front that remembers its answers. */
+    static void use(Curve other) {
+        curve = other;
+    }
+
+    static Curve choose() {
         try {
             return new NativeCurve();
         } catch (LinkageError | RuntimeException noBinaryForThisPlatform) {
@@ -24,26 +30,26 @@ public final class Secp256k1 {
 
     /** Whether libsecp256k1 does the work: several times faster, and in constant time. */
     public static boolean isNative() {
-        return CURVE instanceof NativeCurve;
+        return NATIVE;
     }
 
     /** Whether these 33 bytes are a compressed point on the curve. */
     public static boolean isValid(PublicKey key) {
-        return CURVE.isPoint(key.unsafeArray());
+        return curve.isPoint(key.unsafeArray());
     }
 
     /** Whether a secret is in the range 1 to n - 1. */
     public static boolean isValid(PrivateKey key) {
-        return CURVE.isSecret(key.unsafeArray());
+        return curve.isSecret(key.unsafeArray());
     }
 
     static PublicKey publicKey(PrivateKey key) {
-        return point(() -> CURVE.publicKey(key.unsafeArray()));
+        return point(() -> curve.publicKey(key.unsafeArray()));
     }
 
     /** A deterministic (RFC 6979), low-s signature. */
     public static Signature sign(Bytes32 hash, PrivateKey key) {
-        return Signature.wrap(checked(() -> CURVE.sign(hash.unsafeArray(), key.unsafeArray())));
+        return Signature.wrap(checked(() -> curve.sign(hash.unsafeArray(), key.unsafeArray())));
     }
 
     /** Low-s signatures only, as bitcoin's standardness rules and BOLT 2 want. A malformed one is simply not valid. */
@@ -57,7 +63,7 @@ public final class Secp256k1 {
      * @param hashes as many as signatures
      */
     public static int firstInvalid(List<Bytes32> hashes, List<Signature> signatures, PublicKey key) {
-        byte[] point = checked(() -> CURVE.expand(key.unsafeArray()));
+        byte[] point = checked(() -> curve.expand(key.unsafeArray()));
         for (int i = 0; i < hashes.size(); i++) {
             if (!verify(hashes.get(i), signatures.get(i), point)) {
                 return i;
@@ -68,7 +74,7 @@ public final class Secp256k1 {
 
     private static boolean verify(Bytes32 hash, Signature signature, byte[] point) {
         try {
-            return CURVE.verify(hash.unsafeArray(), signature.unsafeArray(), point);
+            return curve.verify(hash.unsafeArray(), signature.unsafeArray(), point);
         } catch (RuntimeException malformed) {
             return false;
         }
@@ -76,7 +82,7 @@ public final class Secp256k1 {
 
     /** The signer of {@code hash}. @param recoveryId 0 to 3 */
     public static PublicKey recover(Bytes32 hash, Signature signature, int recoveryId) {
-        return point(() -> CURVE.recover(hash.unsafeArray(), signature.unsafeArray(), recoveryId));
+        return point(() -> curve.recover(hash.unsafeArray(), signature.unsafeArray(), recoveryId));
     }
 
     /** With which id {@link #recover} finds this signer. */
@@ -99,32 +105,32 @@ public final class Secp256k1 {
 
     /** SHA-256 of the compressed product of secret and point: the ECDH of BOLT 4 and BOLT 8. */
     public static Bytes32 ecdh(PrivateKey secret, PublicKey point) {
-        return Bytes32.wrap(checked(() -> CURVE.ecdh(secret.unsafeArray(), point.unsafeArray())));
+        return Bytes32.wrap(checked(() -> curve.ecdh(secret.unsafeArray(), point.unsafeArray())));
     }
 
     /** point + tweak * G */
     public static PublicKey add(PublicKey point, Bytes32 tweak) {
-        return point(() -> CURVE.addToPoint(point.unsafeArray(), tweak.unsafeArray()));
+        return point(() -> curve.addToPoint(point.unsafeArray(), tweak.unsafeArray()));
     }
 
     /** a + b */
     public static PublicKey add(PublicKey a, PublicKey b) {
-        return point(() -> CURVE.addPoints(a.unsafeArray(), b.unsafeArray()));
+        return point(() -> curve.addPoints(a.unsafeArray(), b.unsafeArray()));
     }
 
     /** tweak * point */
     public static PublicKey multiply(PublicKey point, Bytes32 tweak) {
-        return point(() -> CURVE.multiplyPoint(point.unsafeArray(), tweak.unsafeArray()));
+        return point(() -> curve.multiplyPoint(point.unsafeArray(), tweak.unsafeArray()));
     }
 
     /** secret + tweak */
     public static PrivateKey add(PrivateKey secret, Bytes32 tweak) {
-        return PrivateKey.wrap(checked(() -> CURVE.addToSecret(secret.unsafeArray(), tweak.unsafeArray())));
+        return PrivateKey.wrap(checked(() -> curve.addToSecret(secret.unsafeArray(), tweak.unsafeArray())));
     }
 
     /** secret * tweak */
     public static PrivateKey multiply(PrivateKey secret, Bytes32 tweak) {
-        return PrivateKey.wrap(checked(() -> CURVE.multiplySecret(secret.unsafeArray(), tweak.unsafeArray())));
+        return PrivateKey.wrap(checked(() -> curve.multiplySecret(secret.unsafeArray(), tweak.unsafeArray())));
     }
 
     private interface Computation {

@@ -3,9 +3,8 @@ package lnhub.protocol.transactions;
 import lnhub.protocol.crypto.PublicKey;
 
 /**
- * The keys in one commitment (BOLT 3, "Key Derivation"). Deriving them costs a few curve operations (0.2 ms), so they
- * are derived once per commitment point and kept; those of HTLCs only when there is one, since half of the commitments
- * of a channel with little to do have none.
+ * The keys in one commitment (BOLT 3, "Key Derivation"). Deriving them costs a few curve operations (0.2 ms), so those
+ * of HTLCs are derived only when there is one: half of the commitments of a channel with little to do have none.
  */
 public final class CommitmentKeys {
     private final PublicKey perCommitmentPoint;

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.ArrayList;
 import java.util.List;
+import lnhub.protocol.crypto.RememberingCurve;
 import lnhub.protocol.onion.BuiltOnion;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Tag;
@@ -10,6 +11,10 @@ import org.junit.jupiter.api.Test;
 /** How long both ends of a channel take for batches as large as they can be: 483 HTLCs in each direction. */
 @Tag("benchmark")
 class BatchBenchmark {
+    static {
+        RememberingCurve.never();
+    }
+
     private static final int HTLCS = 483;
     private static final int ROUNDS = Integer.getInteger("rounds", 6);
     /** Dust: the commitment has no output for it, so that what is measured is not the curve. */

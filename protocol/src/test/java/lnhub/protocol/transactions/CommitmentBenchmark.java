@@ -7,6 +7,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.List;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.RememberingCurve;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +17,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * test run; start it with {@code -Dtest=CommitmentBenchmark}.
  */
 class CommitmentBenchmark {
+    static {
+        RememberingCurve.never();
+    }
+
     private static final int HTLCS = 483;
     private static final int ROUNDS = 2000;
 
