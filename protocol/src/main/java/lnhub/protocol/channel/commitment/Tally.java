@@ -117,7 +117,8 @@ public final class Tally {
         } else {
             untrimmed += by;
             holderUntrimmed += byHolder ? by : 0;
-            claimFeesMsat += by * Trimming.htlcTxFeeSat(params.format(), byHolder, feeratePerKw) * 1000;
+            // What the peer has offered we claim on our own commitment, with the heavier transaction.
+            claimFeesMsat += by * Trimming.htlcTxFeeSat(params.format(), byHolder && local, feeratePerKw) * 1000;
         }
         if (isTrimmedByOther(byHolder, amountMsat)) {
             otherDustMsat += by * amountMsat;
