@@ -117,6 +117,22 @@ class SeveralServersInTheUrlTest {
         }
     }
 
+    /** A process has found that it lacks something. The old one lacks more, and the operator's word would be for it. */
+    @Test
+    void norWhereTheNewOneIsMarkedAsOlder() throws Exception {
+        try (LocalPostgres postgres = new LocalPostgres(folder)) {
+            postgres.addStandby();
+            int promoted = port("standby-");
+            promote(promoted);
+            goOnWith(promoted);
+            try (HikariDataSource tables = open("jdbc:postgresql://127.0.0.1:" + promoted + "/postgres", "postgres")) {
+                assertThat(Epoch.advanceOrMark(tables, new Epoch.Seen(2, 7), 7)).isEmpty();
+            }
+            assertThat(portBehind(url(port("postgres"), promoted))).as("the server taken; the old one has %d",
+                    port("postgres")).isEqualTo(promoted);
+        }
+    }
+
     @Test
     void itFollowsAFailoverAndDoesNotGoBackWhileTheNewPrimaryIsAway() throws Exception {
         try (LocalPostgres postgres = new LocalPostgres(folder); LoadBalancer way = new LoadBalancer()) {

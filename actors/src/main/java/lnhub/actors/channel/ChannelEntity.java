@@ -245,7 +245,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     }
 
     private Effect<Event.Recorded, ChannelState> fromPeer(ChannelState state, ChannelCommand.FromPeer from) {
-        return peer.received(from) ? decide(state, new Command.FromPeer(from.message())) : Effect().none();
+        return peer.received(from) ? decide(state, new Command.FromPeer(from.message())) : fromUnused(state, from);
     }
 
     private Effect<Event.Recorded, ChannelState> disconnected(ChannelState state) {

@@ -24,6 +24,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,6 +40,7 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
 
     private ActorRef<ChannelCommand> channel;
     private ActorRef<ConnectionCommand> connection;
+    private long number = 1;
 
     @BeforeEach
     void begin() {
@@ -105,10 +107,7 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
     void aProofIsHeardBeforeTheErrorThatHasOvertakenIt() {
         channel.tell(CAUGHT_UP);
         channel.tell(ERROR);
-        assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
-        later = Duration.ofHours(25);
-        connection = kit.<ConnectionCommand>createTestProbe().ref();
-        channel.tell(new ChannelCommand.PeerConnected(connection, new Command.PeerFeatures(true, true, true, true)));
+        comesBackAfterADay();
         channel.tell(ERROR);
         provesThatWeAreBehind();
         assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
@@ -123,6 +122,55 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
         provesThatWeAreBehind();
         channel.tell(new ChannelCommand.Tell(new Command.ForceClose("the peer stays away")));
         assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
+    }
+
+    /** Its channel_ready came first, and was lost between processes. */
+    @Test
+    void andOneBehindAMessageThatIsMissing() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(new ChannelCommand.PeerIsThere(connection));
+        number = 2;
+        provesThatWeAreBehind();
+        channel.tell(new ChannelCommand.Tell(new Command.ForceClose("the peer stays away")));
+        assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
+    }
+
+    /** Here the pong has overtaken the proof as well. */
+    @Test
+    @Tag("found")
+    void anErrorThatIsRepeatedAfterADayWaitsForTheNumbersOfItsConnection() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(ERROR);
+        comesBackAfterADay();
+        channel.tell(new ChannelCommand.PeerIsThere(connection));
+        channel.tell(ERROR);
+        provesThatWeAreBehind();
+        assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
+    }
+
+    /** It has hung up before the connection knew its channels: the peer's entity passes on what was said. */
+    @Test
+    void zerosThatAreLastWordsLeaveTheCloseToTheNextConnection() {
+        channel.tell(CAUGHT_UP);
+        number = ChannelCommand.FromPeer.UNCOUNTED;
+        says(0, 0, TestStates.bytes32(1), TestStates.key(3));
+        channel.tell(ERROR);
+        assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
+        connection = kit.<ConnectionCommand>createTestProbe().ref();
+        channel.tell(new ChannelCommand.PeerConnected(connection, new Command.PeerFeatures(true, true, true, true)));
+        number = 1;
+        says(0, 0, TestStates.bytes32(1), TestStates.key(3));
+        assertThat(afterItHasHungUp()).isInstanceOf(OnChain.class);
+    }
+
+    /** Else a day of passing trouble would vouch for any error. */
+    @Test
+    void anErrorInOtherWordsHasADayOfItsOwn() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(ERROR);
+        comesBackAfterADay();
+        channel.tell(new ChannelCommand.Tell(new Command.PeerError("unknown channel")));
+        assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
     }
 
     @Test
@@ -141,6 +189,13 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
         assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
     }
 
+    private void comesBackAfterADay() {
+        assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
+        later = Duration.ofHours(25);
+        connection = kit.<ConnectionCommand>createTestProbe().ref();
+        channel.tell(new ChannelCommand.PeerConnected(connection, new Command.PeerFeatures(true, true, true, true)));
+    }
+
     private void provesThatWeAreBehind() {
         LocalSigner ours =
                 new LocalSigner(ChannelKeys.derive(SEED, REF.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
@@ -148,7 +203,7 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
     }
 
     private void says(long nextCommitment, long nextRevocation, Bytes32 secret, PublicKey point) {
-        channel.tell(new ChannelCommand.FromPeer(connection, 1, new ChannelReestablish(
+        channel.tell(new ChannelCommand.FromPeer(connection, number, new ChannelReestablish(
                 TestStates.params(1).channelId(), nextCommitment, nextRevocation, secret, point, TlvStream.EMPTY)));
     }
 

@@ -133,7 +133,7 @@ public final class LatestPrimary extends org.postgresql.Driver {
                 Server server = new Server(row.getInt(2), Long.parseLong(row.getString(1), 16),
                         row.getTimestamp(3).toInstant());
                 return new Answer(server, row.getTimestamp(4).toInstant(),
-                        row.getBoolean(5) ? Epoch.current(connection) : 0, connection);
+                        row.getBoolean(5) ? Epoch.reached(connection) : 0, connection);
             }
         } catch (SQLException failed) {
             Optional.ofNullable(connection).ifPresent(LatestPrimary::close);

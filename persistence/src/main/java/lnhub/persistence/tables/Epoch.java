@@ -49,6 +49,11 @@ public final class Epoch {
         return of(connection, NODE);
     }
 
+    /** How far the node has come on this database, also on one that is marked as older: the rows of runs tell. */
+    public static long reached(Connection connection) throws SQLException {
+        return Sql.query(connection, "SELECT COALESCE(MAX(epoch), 0) FROM hub_epoch", row -> row.getLong(1)).getFirst();
+    }
+
     private static long of(Connection connection, long id) throws SQLException {
         return Sql.query(connection, "SELECT COALESCE(MAX(epoch), 0) FROM hub_epoch WHERE id IN (?, ?)",
                 row -> row.getLong(1), id, -id).getFirst();

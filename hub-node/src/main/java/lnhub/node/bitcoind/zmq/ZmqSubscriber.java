@@ -11,6 +11,7 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * Hears one topic of a bitcoind's ZMQ publisher and connects again, with growing pauses, for ever. bitcoind's messages
@@ -19,6 +20,7 @@ import java.util.List;
 public final class ZmqSubscriber implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final int CONNECT_MS = 10_000;
+    private static final int ASK_EVERY_SECONDS = 10;
     private static final int HANDSHAKE_MS = 10_000;
     private static final int BUFFER = 1 << 16;
     private static final long U32 = 0xFFFF_FFFFL;
@@ -102,7 +104,7 @@ public final class ZmqSubscriber implements AutoCloseable {
             register(connection);
             connection.connect(new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_MS);
             connection.setTcpNoDelay(true);
-            connection.setKeepAlive(true);
+            keepAlive(connection);
             connection.setSoTimeout(HANDSHAKE_MS);
             Zmtp zmtp = new Zmtp(new BufferedInputStream(connection.getInputStream(), BUFFER),
                     connection.getOutputStream(), maxBody);
@@ -125,6 +127,15 @@ public final class ZmqSubscriber implements AutoCloseable {
                 pause = FIRST_PAUSE;
                 listener.message(frames.get(1));
             }
+        }
+    }
+
+    /** A machine that was switched off says nothing, and the kernel would ask for it only after two hours. */
+    private static void keepAlive(Socket connection) throws IOException {
+        connection.setKeepAlive(true);
+        if (connection.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+            connection.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, ASK_EVERY_SECONDS);
+            connection.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, ASK_EVERY_SECONDS);
         }
     }
 
