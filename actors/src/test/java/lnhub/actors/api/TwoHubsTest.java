@@ -270,7 +270,7 @@ class TwoHubsTest {
         open(opening).tell(new Outcome.FundingPublished(TestStates.funding(2)));
         opening.expect(new OpenUpdate.Pending(TestStates.funding(2)));
         host.show(2, TestStates.awaitingReady(2).apply(new Event.FundingAbandoned("too late")));
-        opening.expectRefused(Refused.Code.FAILED_PRECONDITION, "the channel has ended");
+        opening.expectRefused(Refused.Code.FAILED_PRECONDITION, "the channel has ended: before you open another");
     }
 
     @Test

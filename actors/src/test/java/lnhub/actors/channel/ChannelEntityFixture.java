@@ -13,6 +13,7 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,8 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import lnhub.actors.api.FakeWallet;
 import lnhub.actors.api.TestStates;
+import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.ChainWatcher;
 import lnhub.actors.chain.FeeRates;
@@ -127,6 +130,14 @@ abstract class ChannelEntityFixture {
     ActorRef<ChannelCommand> recovered(List<Event> events) {
         journal(events);
         return spawned(REF);
+    }
+
+    /** An open channel, recovered, whose transactions go to a chain that never answers. */
+    ActorRef<ChannelCommand> openBesideASilentChain() {
+        Chain silent = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> new CompletableFuture<>());
+        publisher = new Publisher(silent, null);
+        return recovered(TestStates.normalEvents(1));
     }
 
     /** A connection begins, and the peer answers the ping that the channel asks for. */

@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.lang.reflect.Proxy;
-import java.util.concurrent.CompletableFuture;
 import lnhub.actors.api.TestStates;
-import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.Publisher;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.channel.ChannelState;
@@ -28,10 +24,7 @@ class EarlyErrorTest extends ChannelEntityFixture {
 
     @BeforeEach
     void recover() {
-        Chain silent = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
-                (proxy, method, arguments) -> new CompletableFuture<>());
-        publisher = new Publisher(silent, null);
-        channel = recovered(TestStates.normalEvents(1));
+        channel = openBesideASilentChain();
     }
 
     @Test

@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import lnhub.actors.api.TestStates;
-import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.Publisher;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.channel.ChannelState;
@@ -44,10 +40,7 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
 
     @BeforeEach
     void begin() {
-        Chain silent = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
-                (proxy, method, arguments) -> new CompletableFuture<>());
-        publisher = new Publisher(silent, null);
-        channel = recovered(TestStates.normalEvents(1));
+        channel = openBesideASilentChain();
         connection = kit.<ConnectionCommand>createTestProbe().ref();
         channel.tell(new ChannelCommand.PeerConnected(connection, new Command.PeerFeatures(true, true, true, true)));
     }

@@ -5,11 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.lang.reflect.Proxy;
-import java.util.concurrent.CompletableFuture;
 import lnhub.actors.api.TestStates;
-import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.Publisher;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.channel.Command;
@@ -40,10 +36,7 @@ class StalledConnectionTest extends ChannelEntityFixture {
 
     @BeforeEach
     void hearNumbers() {
-        Chain silent = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
-                (proxy, method, arguments) -> new CompletableFuture<>());
-        publisher = new Publisher(silent, null);
-        channel = recovered(TestStates.normalEvents(1));
+        channel = openBesideASilentChain();
         channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(600)));
         connection = begin();
         channel.tell(new ChannelCommand.FromPeer(connection.ref(), 1, NUMBERS));

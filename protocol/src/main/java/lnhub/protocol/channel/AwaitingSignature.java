@@ -83,7 +83,8 @@ public record AwaitingSignature(Funded funded) implements Live {
     private Decision neverFunded(Link link) {
         Decision ended = abandon(link, Closed.RESTARTED);
         return ended.and(Decision.of(ended.link(), new Effect.Alert("its opening was interrupted and is given up."
-                + " Should " + funded.params().funding() + " get into a block after all, restore it from a backup")));
+                + " Should " + funded.params().funding() + " get into a block after all, restore it from a copy"
+                + " of channel.backup that is older than this")));
     }
 
     private Decision findFunding(Link link) {
