@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,18 +147,20 @@ public final class DatabaseEpoch implements AutoCloseable {
      */
     private static boolean isAlone(DataSource tables) throws SQLException {
         Processes processes = new Processes(tables);
+        Map<String, Instant> heard = new HashMap<>();
+        processes.all().forEach(row -> heard.put(row.id(), row.heardAt()));
         long began = System.nanoTime();
-        Map<String, Duration> silences = new HashMap<>();
         while (true) {
+            // Before the look: this process may be frozen at any time, and the last one must come after that.
+            boolean last = System.nanoTime() - began >= HEARD_WITHIN.toNanos();
             List<Processes.Row> members = processes.all().stream().filter(Processes.Row::isMember).toList();
             for (Processes.Row member : members) {
-                // By the database's clock alone: a silence gets shorter only by a heartbeat.
-                Duration before = silences.put(member.id(), member.silent());
-                if (before != null && member.silent().compareTo(before) < 0) {
+                Instant before = heard.put(member.id(), member.heardAt());
+                if (before != null && !before.equals(member.heardAt())) {
                     return false;
                 }
             }
-            if (members.isEmpty() || System.nanoTime() - began >= HEARD_WITHIN.toNanos()) {
+            if (members.isEmpty() || last) {
                 return true;
             }
             Membership.awaitShortly(new CompletableFuture<>());

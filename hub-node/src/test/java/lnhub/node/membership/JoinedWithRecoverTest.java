@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,6 +17,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.persistence.journal.JournalConfig;
@@ -60,7 +64,30 @@ class JoinedWithRecoverTest {
         assertNoneIsLost(20);
     }
 
+    /** Its machine swaps, or is paused, between two looks at the other one, whose heartbeats go on. */
+    @Test
+    void norDoesOneThatIsFrozenWhileItListens() throws Exception {
+        assertNoneIsLost(0, JoinedWithRecoverTest::frozenAtItsSecondLook);
+    }
+
+    /** Two connections are for the epoch, then one for each look. */
+    private static DataSource frozenAtItsSecondLook(DataSource tables) {
+        AtomicInteger asked = new AtomicInteger();
+        return (DataSource) Proxy.newProxyInstance(DataSource.class.getClassLoader(), new Class<?>[] {DataSource.class},
+                (_, method, arguments) -> {
+                    for (int beats = asked.incrementAndGet() == 4 ? 10 : 0; beats > 0; beats--) {
+                        new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                        new CompletableFuture<>().completeOnTimeout(null, 2, TimeUnit.SECONDS).join();
+                    }
+                    return method.invoke(tables, arguments);
+                });
+    }
+
     private void assertNoneIsLost(int outageSeconds) throws Exception {
+        assertNoneIsLost(outageSeconds, UnaryOperator.identity());
+    }
+
+    private void assertNoneIsLost(int outageSeconds, UnaryOperator<DataSource> way) throws Exception {
         Path a = Files.createDirectory(folder.resolve("a"));
         Path fresh = Files.createDirectory(folder.resolve("b"));
         try (HikariDataSource tables = JournalConfig.dataSource(
@@ -73,7 +100,8 @@ class JoinedWithRecoverTest {
             // HubNode.run opens the epoch before inCluster() lists the new process: only a is in the table.
             try (DatabaseEpoch running = DatabaseEpoch.open(a, tables, OlderDatabase.REFUSE, told::add)) {
                 CompletableFuture<Boolean> heard = hearAgainAfter(outageSeconds, tables, processes);
-                try (DatabaseEpoch joining = DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add)) {
+                try (DatabaseEpoch joining = DatabaseEpoch.open(fresh, way.apply(tables), OlderDatabase.RECOVER,
+                        told::add)) {
                     assertThat(running.isLost(CHANNEL)).isFalse();
                     assertThat(joining.isLost(CHANNEL)).as("a healthy channel is closed for good").isFalse();
                 } finally {

@@ -158,6 +158,24 @@ class RecoverAsToldTest {
         }
     }
 
+    /** The backup is fresh, and the clock of the machine that it is restored on is behind that of the lost one. */
+    @Test
+    void alsoWhereTheLastHeartbeatOfADeadProcessLiesInTheFuture() throws Exception {
+        Path fresh = Files.createDirectory(folder.resolve("fresh"));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(Files.createDirectory(folder.resolve("lost")), tables);
+            Processes processes = new Processes(tables);
+            processes.start("dead", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
+            processes.heard("dead", Processes.Stage.MEMBER);
+            try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
+                statement.execute("UPDATE hub_process SET heard_at = heard_at + INTERVAL '1' HOUR");
+            }
+            try (DatabaseEpoch epoch = DatabaseEpoch.open(fresh, tables, OlderDatabase.RECOVER, told::add)) {
+                assertThat(epoch.isLost(CHANNEL)).as("nothing is signed or published").isTrue();
+            }
+        }
+    }
+
     /** Two new machines run without the setting. With it they are started again in turn, and then both at once. */
     @Test
     void alsoAfterAStartWithItThatGaveUpNothing() throws Exception {

@@ -3,6 +3,7 @@ package lnhub.persistence.tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import javax.sql.DataSource;
@@ -30,8 +31,9 @@ public final class Processes {
      * @param id      a new one at each start, so that nobody takes another's row for its own
      * @param address of its actor system; empty for one that is alone and takes nobody in
      * @param silent  for how long it has not been heard of
+     * @param heardAt changes with a heartbeat and with nothing else, whatever the clock does
      */
-    public record Row(String id, String address, Stage stage, Duration silent) {
+    public record Row(String id, String address, Stage stage, Duration silent, Instant heardAt) {
         public boolean isMember() {
             return stage != Stage.STARTING;
         }
@@ -174,11 +176,11 @@ public final class Processes {
     }
 
     private static List<Row> all(Connection connection) throws SQLException {
-        return Sql.query(connection, "SELECT id, address, stage, " + silence(connection) + ", deaf "
+        return Sql.query(connection, "SELECT id, address, stage, " + silence(connection) + ", deaf, heard_at "
                 + "FROM hub_process ORDER BY started_at, id",
                 row -> new Row(row.getString(1), row.getString(2),
                         row.getBoolean(5) ? Stage.DEAF : Stage.valueOf(row.getString(3)),
-                        Duration.ofMillis((long) (row.getDouble(4) * 1000))));
+                        Duration.ofMillis((long) (row.getDouble(4) * 1000)), row.getTimestamp(6).toInstant()));
     }
 
     /**
