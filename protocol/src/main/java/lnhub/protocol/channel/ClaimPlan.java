@@ -85,7 +85,7 @@ final class ClaimPlan {
      * one is tried by itself, after them; unless they are not worth a coin, and would hold it up.
      */
     private List<Claim> free(PublishedClaim published, List<Claim> claims) {
-        if (!isDisplaced(published)) {
+        if (!rivals().displace(published)) {
             return new Purse(published.coins(), script, state, context).apartFromExpired(claims, published.feeSat());
         }
         List<List<Claim>> parts = rivals().apart(claims);
@@ -106,10 +106,6 @@ final class ClaimPlan {
         } else if (isMeant(others) && isUpToDate() && affordable(others, reserved.get().coins(), rate) >= rate) {
             build(others, reserved.get().coins(), rate, published.feeSat(), List.of(published.txid()));
         }
-    }
-
-    private boolean isDisplaced(PublishedClaim published) {
-        return !published.coins().isEmpty() && rivals().divide(published.outputs());
     }
 
     /**
@@ -204,7 +200,7 @@ final class ClaimPlan {
         planned.addAll(all.claims());
         boolean waits = !isThrownOut(published);
         boolean hasTime = waits && all.blocksLeft() >= FeePolicy.SECURITY_DELAY;
-        long replacedFeeSat = waits ? published.feeSat() : 0;
+        long replacedFeeSat = waits && (reserved.isEmpty() || mayWait(published)) ? published.feeSat() : 0;
         List<FeeInput> given = reserved.map(got -> all.useful(got, replacedFeeSat, script, context))
                 .orElse(published.coins());
         ClaimBatch worthwhile = hasTime ? all : worthwhile(all, given.size(), replacedFeeSat);
@@ -271,9 +267,7 @@ final class ClaimPlan {
         boolean raises = !wanted.isPresigned() && (raises(published, rate) || parts
                 || published.reachesEstimateWith(rate, wanted, context));
         boolean coinsGone = !hasItsCoins(published);
-        // An old claim that was seen again waits with coins that the wallet may not give any more.
-        boolean outbids = (!coinsGone || rivals().isKnown(published.outputs().getFirst(), published.txid()))
-                && !(thrownOut && wanted.claims().size() < published.outputs().size());
+        boolean outbids = mayWait(published) && !(thrownOut && wanted.claims().size() < published.outputs().size());
         // Two claims could each keep a coin that is too small for either, and none would be made.
         spendsReserved |= !coinsGone && Math.max(rate, published.feeratePerKw()) >= context.feerates().mempoolMinimum();
         if (isUpToDate() && (raises || coinsGone)) {
@@ -287,13 +281,18 @@ final class ClaimPlan {
         }
     }
 
+    /** An old claim that was seen again waits with coins that the wallet may not give any more. */
+    private boolean mayWait(PublishedClaim published) {
+        return hasItsCoins(published) || rivals().isKnown(published.outputs().getFirst(), published.txid());
+    }
+
     /** By a mempool that asks for more, or by somebody else: what takes its place need not pay for it. */
     private boolean isThrownOut(PublishedClaim published) {
-        return published.isEvictedAt(context.feerates().mempoolMinimum()) || isDisplaced(published);
+        return published.isEvictedAt(context.feerates().mempoolMinimum()) || rivals().displace(published);
     }
 
     private boolean raises(PublishedClaim published, long rate) {
-        return published.feeratePerKw() < context.feerates().mempoolMinimum() || isDisplaced(published)
+        return published.feeratePerKw() < context.feerates().mempoolMinimum() || rivals().displace(published)
                 || published.isWellBelow(rate);
     }
 

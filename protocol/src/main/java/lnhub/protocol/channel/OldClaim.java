@@ -1,9 +1,11 @@
 package lnhub.protocol.channel;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
@@ -48,6 +50,18 @@ final class OldClaim {
         }
         return Optional.of(new Event.ClaimPublished(old.after(parts),
                 parts.stream().map(PublishedClaim::txid).toList()));
+    }
+
+    /**
+     * Whether it spends a coin of ours, and nothing else but what one of our claims takes now with coins. Mostly the
+     * news of it has only come late; as a rival's it would send that claim behind all others that wait for coins.
+     */
+    static boolean isReplaced(ChainTransaction seen, OnChain state) {
+        Set<OutPoint> claimed = seen.inputs().stream().map(ChainTransaction.Input::outPoint)
+                .collect(Collectors.toCollection(HashSet::new));
+        return claimed.removeAll(state.coins().stream().map(FeeInput::outPoint).toList())
+                && state.claims().stream().anyMatch(claim -> !claim.txid().equals(seen.txid())
+                        && !claim.coins().isEmpty() && Set.copyOf(claim.outputs()).containsAll(claimed));
     }
 
     /**

@@ -240,14 +240,17 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         ChainTransaction transaction = ChainTransaction.parse(spent.transaction());
         Rivals rivals = link.chain().rivals();
         // So is a claim of ours that was thought to be displaced: its parts would not outbid it.
-        boolean news = !rivals.isKnown(spent.output(), transaction.txid()) && claims.stream()
+        boolean unknown = !rivals.isKnown(spent.output(), transaction.txid()) && claims.stream()
                 .noneMatch(claim -> claim.txid().equals(transaction.txid()) && !rivals.divide(claim.outputs()));
-        Link rivalled = news ? link.rivalled(ChainClaims.takenBy(transaction, spent.output(), this, context.signer()),
-                transaction.txid()) : link;
-        DecisionDraft draft = new DecisionDraft(rivalled);
-        // A known rival may have been our claim once, and be none any more. Each of its inputs is told: one will do.
-        Optional<Event.ClaimPublished> old = news || transaction.inputs().getFirst().outPoint().equals(spent.output())
-                ? OldClaim.takenUp(transaction, this, context) : Optional.empty();
+        // Each of its inputs is told: one will do.
+        boolean first = transaction.inputs().getFirst().outPoint().equals(spent.output());
+        boolean replaced = unknown && OldClaim.isReplaced(transaction, this);
+        boolean news = replaced ? first : unknown;
+        // A known rival may have been our claim once, and be none any more.
+        Optional<Event.ClaimPublished> old =
+                news || first ? OldClaim.takenUp(transaction, this, context) : Optional.empty();
+        DecisionDraft draft = new DecisionDraft(news && (!replaced || old.isPresent()) ? link.rivalled(
+                ChainClaims.takenBy(transaction, spent.output(), this, context.signer()), transaction.txid()) : link);
         old.ifPresent(draft::event);
         if (news) {
             ForgottenPreimages.recall(transaction, this, draft, context);

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.Collections;
 import java.util.List;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
@@ -46,9 +47,12 @@ public record PublishedClaim(Bytes32 txid, Bytes transaction, List<OutPoint> out
         return outputs.contains(output);
     }
 
-    /** About what it must pay more than one that it replaces (BIP 125, rule 4), and not less. */
+    /** What it must pay more than one that it replaces (BIP 125, rule 4): not less, nor more than it was built for. */
     long relayFeeSat() {
-        return Math.ceilDiv(feeSat * ClaimTransaction.INCREMENTAL_FEERATE_PER_KW, Math.max(1, feeratePerKw));
+        // Until the wallet signs, each of its coins has the one byte of an empty witness.
+        long weight = ChainTransaction.parse(transaction).claimWeight()
+                + coins.stream().mapToInt(coin -> coin.maxWitnessSize() - 1).sum();
+        return Math.ceilDiv(weight * ClaimTransaction.INCREMENTAL_FEERATE_PER_KW, 1000);
     }
 
     /** A full mempool asks for the cost of relay above what it has thrown out, and keeps what pays in between. */

@@ -38,6 +38,11 @@ record Rivals(Map<OutPoint, Bytes32> txids) {
         return outputs.stream().map(output -> Optional.ofNullable(txids.get(output))).distinct().count() > 1;
     }
 
+    /** Whether somebody has taken a part of what coins pay for as a whole. */
+    boolean displace(PublishedClaim published) {
+        return !published.coins().isEmpty() && divide(published.outputs());
+    }
+
     /**
      * What must not be in one transaction of ours, or whoever pins one output would keep the others too.
      *

@@ -114,6 +114,36 @@ class WorthOfClaimsTest {
                 .allMatch(claim -> claim.feeratePerKw() >= 2_250);
     }
 
+    /** It is heard of when another has replaced it. Taken for a rival's, it sent the batch behind a lesser one. */
+    @Test
+    void lateNewsOfItsOwnClaimCostsNothing() {
+        long promptly = takenAfterASpike(false);
+        assertThat(promptly).isGreaterThan(20);
+        assertThat(takenAfterASpike(true)).isEqualTo(promptly);
+    }
+
+    private long takenAfterASpike(boolean late) {
+        htlcs = 0;
+        open(40_000);
+        offer(25, LARGE_SAT);
+        settleAll();
+        close(2_200);
+        PublishedClaim first = ((OnChain) chained.bob.end.state()).claims().getLast();
+        chained.ledger.crash();
+        feerate(2_250);
+        chained.ledger.spike(50_000);
+        chained.mine(1);
+        if (late) {
+            first.outputs().forEach(output ->
+                    chained.bob.tell(new Command.OutputSpentUnconfirmed(output, first.transaction())));
+        }
+        chained.mine(9);
+        feerate(2_250);
+        chained.mine(EXPIRY - chained.ledger.height());
+        return ((OnChain) chained.bob.end.state()).facts().taken().values().stream()
+                .filter(taken -> taken.created().filter(output -> output.amountSat() == LARGE_SAT).isPresent()).count();
+    }
+
     /** On the peer's commitment they pay for themselves, and were taken together when fees were low. */
     @Test
     void aLargeHtlcIsTakenFromThePeersCommitmentWithoutTheSmallOnes() {
