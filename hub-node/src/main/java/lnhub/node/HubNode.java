@@ -136,6 +136,7 @@ public final class HubNode implements RunningNode {
         Membership membership = membership(config, process, processes);
         DatabaseEpoch epoch = own(DatabaseEpoch.open(folder.path(), tables, config.journal().olderDatabase(),
                 this::stop));
+        membership.vouchBy(epoch);
 
         LastFeeRates feeRates = new LastFeeRates(folder.path());
         Chain chain = own(new BitcoindChain(network.chainConfig(config.chain()), feeRates::keep));

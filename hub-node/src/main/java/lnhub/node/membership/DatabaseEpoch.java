@@ -242,6 +242,10 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
     }
 
+    Seen seen() {
+        return last.seen();
+    }
+
     /** For the journal, which cannot wait until the epoch advances next. */
     public LatestDatabase latest(String processId) {
         return new LatestDatabase(connection -> Epoch.follows(connection, last.seen()),

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import lnhub.persistence.journal.CountedJournal;
+import lnhub.persistence.tables.Epoch.Seen;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Row;
 import lnhub.persistence.tables.Processes.Stage;
@@ -65,6 +66,7 @@ public final class Membership implements AutoCloseable {
     private Optional<ActorSystem> joined = Optional.empty();
     private Map<String, Integer> silent = Map.of();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
+    private Supplier<Optional<Seen>> seen = Optional::empty;
     private Runnable outdone = () -> { };
     private int besideHearing;
     private boolean hasHeard;
@@ -79,6 +81,11 @@ public final class Membership implements AutoCloseable {
         this.id = id;
         this.past = past;
         this.excluded = excluded;
+    }
+
+    /** From now on it is heard of in no older database: whoever starts there would take it for the latest. */
+    public synchronized void vouchBy(DatabaseEpoch epoch) {
+        seen = () -> Optional.of(epoch.seen());
     }
 
     /**
@@ -151,7 +158,7 @@ public final class Membership implements AutoCloseable {
         // Not beside a heartbeat, which would say once more that it starts.
         synchronized (this) {
             stage = Stage.MEMBER;
-            processes.heard(id, stage);
+            processes.heard(id, stage, seen.get());
             joined = Optional.of(system);
         }
     }
@@ -226,7 +233,7 @@ public final class Membership implements AutoCloseable {
         try {
             // An idle node writes nothing else.
             CountedJournal.asked(this);
-            boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage);
+            boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage, seen.get());
             CountedJournal.answered(this);
             if (!listed) {
                 excluded.run();

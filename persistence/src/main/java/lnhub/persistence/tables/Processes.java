@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.sql.DataSource;
 
@@ -189,8 +190,16 @@ public final class Processes {
      * @return false when others go on without this process, which must end: its row is gone
      */
     public boolean heard(String id, Stage stage) throws SQLException {
+        return heard(id, stage, Optional.empty());
+    }
+
+    /** @param seen by that process. A database that lacks it hears nothing: a heartbeat would vouch for it */
+    public boolean heard(String id, Stage stage, Optional<Epoch.Seen> seen) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
             Dialect.of(connection).endHalfSent(connection);
+            if (seen.isPresent() && !Epoch.follows(connection, seen.get())) {
+                return isListed(connection, id);
+            }
             // Processes of the version before know two stages only.
             boolean deaf = stage == Stage.DEAF;
             return Sql.update(connection, "UPDATE hub_process SET heard_at = CURRENT_TIMESTAMP, stage = ?, deaf = ? "
