@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
+import lnhub.actors.directory.AllMembers;
+import lnhub.actors.directory.ShownChannel;
 import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -27,12 +30,15 @@ public final class InterruptedOpenings {
 
     private final ActorSystem<?> system;
     private final Tables tables;
+    private final AllMembers members;
     private final Wallet wallet;
     private final Duration patience;
 
-    private InterruptedOpenings(ActorSystem<?> system, Tables tables, Wallet wallet, Duration patience) {
+    private InterruptedOpenings(ActorSystem<?> system, Tables tables, AllMembers members, Wallet wallet,
+            Duration patience) {
         this.system = system;
         this.tables = tables;
+        this.members = members;
         this.wallet = wallet;
         this.patience = patience;
     }
@@ -42,8 +48,9 @@ public final class InterruptedOpenings {
      *
      * @param patience between two looks: in this time every process has recorded the channel that it has funded
      */
-    public static void release(ActorSystem<?> system, Tables tables, Wallet wallet, Duration patience) {
-        new InterruptedOpenings(system, tables, wallet, patience).lookLater(List.of());
+    public static void release(ActorSystem<?> system, Tables tables, AllMembers members, Wallet wallet,
+            Duration patience) {
+        new InterruptedOpenings(system, tables, members, wallet, patience).lookLater(List.of());
     }
 
     private void lookLater(List<FundedTransaction> before) {
@@ -60,7 +67,7 @@ public final class InterruptedOpenings {
         if (old.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        return tables.ask(this::recorded).thenAccept(recorded -> {
+        return members.channels().thenCompose(shown -> tables.ask(() -> recorded(shown))).thenAccept(recorded -> {
             for (FundedTransaction funding : old) {
                 if (!recorded.contains(ChannelParams.channelId(
                         new OutPoint(funding.txid(), funding.outputIndex())))) {
@@ -71,8 +78,12 @@ public final class InterruptedOpenings {
         });
     }
 
-    private Set<Bytes32> recorded() throws SQLException {
-        return DirectoryLog.open(tables.directory()).stream().map(ChannelDirectory.Listing::channelId)
-                .collect(Collectors.toSet());
+    /** Without those that peers have opened: one who was asked to sign for the transaction can name its output. */
+    private Set<Bytes32> recorded(List<ShownChannel> shown) throws SQLException {
+        Set<String> ofPeers = shown.stream()
+                .filter(channel -> channel.state() instanceof Live live && !live.funded().params().funder())
+                .map(channel -> channel.ref().toHex()).collect(Collectors.toSet());
+        return DirectoryLog.open(tables.directory()).stream().filter(row -> !ofPeers.contains(row.entityId()))
+                .map(ChannelDirectory.Listing::channelId).collect(Collectors.toSet());
     }
 }

@@ -197,7 +197,7 @@ public final class NodeActors {
         startChannels(channelServices());
         // It wakes channels, which must be known to sharding by then.
         startDirectoryLog();
-        InterruptedOpenings.release(system, tables, outside.wallet(), OPEN_WITHIN);
+        InterruptedOpenings.release(system, tables, members, outside.wallet(), OPEN_WITHIN);
         shareWallet();
     }
 

@@ -24,6 +24,17 @@ class InterruptedOpeningsTest {
     @TempDir
     Path folder;
 
+    private static ActorTestKit kit() {
+        return ActorTestKit.create("interrupted", ManualTime.config().withFallback(
+                ConfigFactory.parseString("akka.actor.provider = local, akka.log-dead-letters = off"))
+                .withFallback(ConfigFactory.load()));
+    }
+
+    private static void release(TestHub hub) {
+        InterruptedOpenings.release(hub.kit.system(), hub.tables, AllMembers.alone(hub.channels, hub.connections),
+                hub.wallet, PATIENCE);
+    }
+
     private static FundedTransaction funding(FakeWallet wallet, OutPoint output) {
         FundedTransaction funding = new FundedTransaction(Bytes.EMPTY, output.txid(), output.index(), 1);
         wallet.held.add(funding.txid());
@@ -37,9 +48,7 @@ class InterruptedOpeningsTest {
      */
     @Test
     void onlyCoinsThatNoChannelKnowsOfAreFreeAgain() throws Exception {
-        ActorTestKit kit = ActorTestKit.create("interrupted", ManualTime.config().withFallback(
-                ConfigFactory.parseString("akka.actor.provider = local, akka.log-dead-letters = off"))
-                .withFallback(ConfigFactory.load()));
+        ActorTestKit kit = kit();
         ManualTime time = ManualTime.get(kit.system());
         try (TestHub hub = new TestHub(folder, kit, AllMembers::alone)) {
             FundedTransaction recorded = funding(hub.wallet, TestStates.funding(1));
@@ -47,7 +56,7 @@ class InterruptedOpeningsTest {
             hub.tables.directory().put(new ChannelDirectory.Listing(TestStates.ref(1).toHex(), 1,
                     TestStates.params(1).channelId(), TestStates.PEER, Optional.empty(), 1_000, "AwaitingReady",
                     false));
-            InterruptedOpenings.release(kit.system(), hub.tables, hub.wallet, PATIENCE);
+            release(hub);
             TestProbe<Object> waiting = kit.createTestProbe();
             time.timePasses(PATIENCE);
             waiting.awaitAssert(() -> assertThat(hub.wallet.looks).hasValue(1));
@@ -58,6 +67,30 @@ class InterruptedOpeningsTest {
             });
             assertThat(hub.wallet.freeAfter).as("each after the second look that found it")
                     .containsOnly(Map.entry(forgotten.txid(), 2), Map.entry(fresh.txid(), 3));
+        }
+    }
+
+    /**
+     * A peer that was asked to sign knows the transaction. He opens a channel that names its output and never funds it:
+     * that is kept for two weeks, and then he opens the next. No claim would have these coins meanwhile.
+     */
+    @Test
+    void aChannelThatAPeerOpensKeepsNoCoins() throws Exception {
+        ActorTestKit kit = kit();
+        ManualTime time = ManualTime.get(kit.system());
+        try (TestHub hub = new TestHub(folder, kit, AllMembers::alone)) {
+            FundedTransaction ours = funding(hub.wallet, TestStates.funding(1));
+            funding(hub.wallet, TestStates.funding(4));
+            hub.startLog();
+            hub.show(1, TestStates.awaitingSignature(1));
+            hub.show(4, TestStates.accepted(4));
+            hub.awaitLogged(1, 1);
+            hub.awaitLogged(4, 2);
+            release(hub);
+            kit.createTestProbe().awaitAssert(() -> {
+                time.timePasses(PATIENCE);
+                return assertThat(hub.wallet.held).as("after %s looks", hub.wallet.looks).containsExactly(ours.txid());
+            });
         }
     }
 }
