@@ -46,7 +46,9 @@ final class BitcoindFeeCoins {
         List<FeeInput> all = new ArrayList<>(reservedCoins.fees(purpose));
         all.removeIf(coin -> !inChain.contains(coin.outPoint()));
         List<FeeInput> free = locks.freeForFees();
-        if (!FeeCoins.isEnough(all, free, amountSat, feeratePerKw)) {
+        boolean lacks = !FeeCoins.isEnough(all, free, amountSat, feeratePerKw);
+        // Without the coins that it still spends, a claim is taken for gone, and is not outbid.
+        if (lacks || all.isEmpty()) {
             List<ChainTransaction> waiting = spends.waiting(await(chain.tip()));
             List<FeeInput> again = payingFor(purpose, waiting);
             // Those of a claim that was displaced are free.
@@ -54,7 +56,7 @@ final class BitcoindFeeCoins {
             // What is spent cannot be locked.
             reservedCoins.keep(purpose, again);
             all.addAll(again);
-            if (bringsBack) {
+            if (lacks && bringsBack) {
                 stuck.bringBack(purpose, amountSat, feeratePerKw,
                         rpc.idle(waiting, reservedCoins.all(), stuck::isGivenUp));
                 stuck.change().hurry(amountSat, change(waiting), reservedCoins);

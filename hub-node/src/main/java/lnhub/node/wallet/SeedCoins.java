@@ -326,8 +326,11 @@ final class SeedCoins {
     /** @param stuck told of what it may bring back, when the coins do not suffice */
     synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, Optional<StuckCoins> stuck) {
         List<FeeInput> free = free().stream().map(own -> FeeCoinSelection.of(own.outPoint(), own.amountSat())).toList();
-        if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
+        boolean lacks = !FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw);
+        if (lacks || kept(purpose).isEmpty()) {
             reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.all()));
+        }
+        if (lacks) {
             stuck.ifPresent(coins -> coins.bringBack(purpose, amountSat, feeratePerKw,
                     ledger.idle(reservedCoins.all(), coins::isGivenUp)));
             stuck.ifPresent(coins -> coins.change().hurry(amountSat, ledger.change(), reservedCoins));

@@ -276,16 +276,16 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
      */
     @Test
     void keepsACoinAgainForTheClaimThatStillSpendsIt() throws Exception {
-        deposit(100_000);
+        deposit(100_000, 150_000);
         Transaction commitment = parent(330);
         Bytes32 purpose = purpose(commitment);
         FeeInput coin = reserve(purpose, 1_000).getFirst();
         child(commitment, coin);
-        balance(0, 100_000 + 330 - 400, 0);
+        balance(150_000, 100_000 + 330 - 400, 0);
         get(wallet.releaseFees(purpose));
-        balance(0, 100_000 + 330 - 400, 0);
-        assertThat(reserve(purpose, 20_000)).containsExactly(coin);
-        assertThat(reserve(purpose, 200_000)).containsExactly(coin);
+        balance(150_000, 100_000 + 330 - 400, 0);
+        assertThat(reserve(purpose, 20_000)).as("though another is free").containsExactly(coin);
+        assertThat(reserve(purpose, 200_000)).startsWith(coin);
     }
 
     /** Many channels have closed in one block. At 500 sat/vB each coin that is brought back costs 55,000 sat. */

@@ -55,13 +55,15 @@ final class OldClaim {
     /**
      * Whether it spends a coin of ours, and nothing else but what one of our claims takes now with coins. Mostly the
      * news of it has only come late; as a rival's it would send that claim behind all others that wait for coins.
+     * Not where that claim is thought to be displaced: its parts would not outbid this one.
      */
-    static boolean isReplaced(ChainTransaction seen, OnChain state) {
+    static boolean isReplaced(ChainTransaction seen, OnChain state, Rivals rivals) {
         Set<OutPoint> claimed = seen.inputs().stream().map(ChainTransaction.Input::outPoint)
                 .collect(Collectors.toCollection(HashSet::new));
         return claimed.removeAll(state.coins().stream().map(FeeInput::outPoint).toList())
                 && state.claims().stream().anyMatch(claim -> !claim.txid().equals(seen.txid())
-                        && !claim.coins().isEmpty() && Set.copyOf(claim.outputs()).containsAll(claimed));
+                        && !claim.coins().isEmpty() && Set.copyOf(claim.outputs()).containsAll(claimed)
+                        && !rivals.displace(claim));
     }
 
     /**

@@ -36,6 +36,22 @@ class OldClaimOfFulfilledHtlcsTest {
     @CsvSource({"2, 12000, false", "2, 12000, true", "12, 28000, false", "12, 28000, true"})
     void thoseThatAreStillOwedAreTakenBack(int kept, int laterPerKw, boolean putBack) {
         PublishedClaim all = expire();
+        assertTakenBack(all, kept, laterPerKw, putBack);
+    }
+
+    /** The hub has raised it since. It is no late news then: it says that the rival is gone. */
+    @ParameterizedTest
+    @CsvSource({"2, 12000, false", "2, 12000, true", "12, 28000, false", "12, 28000, true"})
+    void alsoWhereHePutsBackAnEarlierOne(int kept, int laterPerKw, boolean putBack) {
+        PublishedClaim earlier = expire();
+        hub.end.node.feeratePerKw = CALM_PER_KW * 5 / 4;
+        ledger.fullBelowPerKw = hub.end.node.feeratePerKw * 2L;
+        chained.mine(1);
+        assertThat(ledger.isKnown(earlier.txid())).as("the earlier one waits").isFalse();
+        assertTakenBack(earlier, kept, laterPerKw, putBack);
+    }
+
+    private void assertTakenBack(PublishedClaim all, int kept, int laterPerKw, boolean putBack) {
         List<OutPoint> shown = all.outputs().subList(0, HTLCS - kept);
         for (OutPoint output : shown) {
             long id = claims().htlcs().get(output).htlc().id();
