@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Optional;
+import lnhub.actors.api.TestStates;
+import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Funded;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Test;
 
@@ -66,5 +71,32 @@ class FundingMovedWhileStoppedTest extends ChainWatcherHarness {
         assertThat(told.receiveMessage(Duration.ofSeconds(60))).isEqualTo(new Command.FundingUnconfirmed());
         expectCaughtUp();
         expectNothingBut(new Command.FundingDeep(place));
+    }
+
+    /** The close may be a revoked commitment. No later block tells of it, and no later start would find it. */
+    @Test
+    void oneThatWasSpentBelowItsFormerBlockIsToldToBeSpent() throws Exception {
+        isFoundSpentBelow(TestStates.normal(1), TestStates.id(1).blockHeight());
+    }
+
+    @Test
+    void soIsOneThatWasSpentBelowTheBlockOfItsOpening() throws Exception {
+        Live waiting = (Live) TestStates.awaitingReady(1);
+        isFoundSpentBelow(waiting, waiting.funded().openedAtHeight());
+    }
+
+    private void isFoundSpentBelow(ChannelState state, int remembered) throws Exception {
+        Funded funded = ((Live) state).funded();
+        ChainTransaction commitment = ScriptedChain.transaction("commitment", funded.params().funding());
+        for (int height = START + 1; height < remembered - 1; height++) {
+            chain.add();
+        }
+        int spentAt = chain.add(commitment).height();
+        for (int i = 0; i <= DEPTH; i++) {
+            chain.add();
+        }
+        start();
+        watcher.tell(new ChainWatcher.WatchFunding(REF, Live.watch(funded)));
+        expectSpent(commitment, spentAt);
     }
 }

@@ -27,6 +27,8 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
         int openedAtHeight, OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw) {
     /** So many blocks deep a block's reward can be spent (Bitcoin's consensus rules). */
     static final int COINBASE_MATURITY = 100;
+    /** What is so deep is taken to stay. */
+    private static final int REORGANISED_BLOCKS = 6;
 
     public ChannelParams params() {
         return commitments.params();
@@ -82,6 +84,11 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
     /** A fundee has nothing but the peer's word that there will be a funding transaction. */
     public boolean awaitsFunding() {
         return !params().funder() && shortChannelId.isEmpty();
+    }
+
+    /** No earlier block has its close. Since the height was recorded the blocks just below it may have given way. */
+    int unspentBelow() {
+        return Math.max(0, shortChannelId.map(ShortChannelId::blockHeight).orElse(openedAtHeight) - REORGANISED_BLOCKS);
     }
 
     /** How long a funding may take to get deep. Where something was pushed to us, also one that is a reward. */
