@@ -130,10 +130,8 @@ public final class HubNode implements RunningNode {
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
         prepareTables(tables, network);
         own(Compaction.start(tables));
-        // Who is not heard of there is given up: that must wait for nobody's query.
-        Processes processes = new Processes(own(DatabaseStartup.open(journal, 1, DATABASE_WITHIN)));
         DataFolder.ProcessId process = folder.newProcess();
-        Membership membership = membership(config, process, processes);
+        Membership membership = membership(config, process, journal);
         DatabaseEpoch epoch = own(DatabaseEpoch.open(folder.path(), tables, config.journal().olderDatabase(),
                 this::stop));
         membership.vouchBy(epoch);
@@ -204,8 +202,9 @@ public final class HubNode implements RunningNode {
                 InstantSource.system(), longestOutage).unheard();
     }
 
-    private Membership membership(NodeConfig config, DataFolder.ProcessId process, Processes processes)
-            throws SQLException {
+    private Membership membership(NodeConfig config, DataFolder.ProcessId process, Config journal) throws Exception {
+        // Who is not heard of there is given up: that must wait for nobody's query.
+        Processes processes = new Processes(own(DatabaseStartup.open(journal, 1, DATABASE_WITHIN)));
         Membership membership = own(new Membership(processes, process.id(), process.past(),
                 () -> stop(config.cluster().enabled() ? CUT_OFF : REPLACED)));
         if (!config.cluster().enabled()) {
