@@ -11,6 +11,9 @@ import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
  * others, or found missing by the next synchronisation.
  */
 final class GossipInbox {
+    /** Who has no more than this waiting is modest. 5,000 such take 20 MB. */
+    private static final long MODEST_BYTES = 4L << 10;
+
     private final long maxBytes;
     private final long maxTotalBytes;
     private final ArrayDeque<GossipPeer> turns = new ArrayDeque<>();
@@ -31,7 +34,7 @@ final class GossipInbox {
         // The end of an answer must not get lost, and is worth keeping once only.
         boolean end = message instanceof ReplyShortChannelIdsEnd
                 && !(peer.received.peekLast() instanceof ReplyShortChannelIdsEnd);
-        if (!end && (peer.receivedBytes + size > maxBytes || totalBytes + size > maxTotalBytes)) {
+        if (!end && (peer.receivedBytes + size > maxBytes || totalBytes + size > roomFor(peer, size))) {
             dropped++;
             return;
         }
@@ -41,6 +44,11 @@ final class GossipInbox {
         peer.received.add(message);
         peer.receivedBytes += size;
         totalBytes += size;
+    }
+
+    /** Strangers can say more than is judged for as long as they like: the last quarter is not for their floods. */
+    private long roomFor(GossipPeer peer, int size) {
+        return peer.partner || peer.receivedBytes + size <= MODEST_BYTES ? maxTotalBytes : maxTotalBytes / 4 * 3;
     }
 
     Optional<Received> poll() {
