@@ -352,8 +352,7 @@ final class UnilateralClose {
         if (state instanceof OnChain known && known.isInChain(transaction.txid(), spent.blockHash())) {
             return Decision.none(link);
         }
-        if (!(state instanceof OnChain) && state.funded().awaitsFunding()
-                && !spendsOurs(state.funded().params(), transaction)) {
+        if (state.funded().awaitsFunding() && !spendsOurs(state.funded().params(), transaction)) {
             return Decision.recorded(link, new Event.FundingAbandoned("its funding output is not the one agreed on"));
         }
         FundingSpend kind = kind(state, context.signer(), spent.transaction());
