@@ -47,8 +47,9 @@ final class BitcoindFeeCoins {
         all.removeIf(coin -> !inChain.contains(coin.outPoint()));
         List<FeeInput> free = locks.freeForFees();
         boolean lacks = !FeeCoins.isEnough(all, free, amountSat, feeratePerKw);
+        boolean anew = all.isEmpty();
         // Without the coins that it still spends, a claim is taken for gone, and is not outbid.
-        if (lacks || all.isEmpty()) {
+        if (lacks || anew) {
             List<ChainTransaction> waiting = spends.waiting(await(chain.tip()));
             List<FeeInput> again = payingFor(purpose, waiting);
             // Those of a claim that was displaced are free.
@@ -62,7 +63,7 @@ final class BitcoindFeeCoins {
                 stuck.change().hurry(amountSat, change(waiting), reservedCoins);
             }
         }
-        List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw);
+        List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw, anew);
         locks.keep(purpose, missing);
         all.addAll(missing);
         return List.copyOf(all);

@@ -32,10 +32,13 @@ final class FeeCoinSelection {
     /**
      * As {@link FeeCoins#missing}.
      *
+     * @param anew whether none was kept when it asked: then as {@link FeeCoins#missingAnew}
      * @throws InsufficientFunds when there is not a single coin
      */
-    static List<FeeInput> missing(List<FeeInput> kept, List<FeeInput> free, long amountSat, int feeratePerKw) {
-        List<FeeInput> missing = FeeCoins.missing(kept, free, amountSat, feeratePerKw);
+    static List<FeeInput> missing(List<FeeInput> kept, List<FeeInput> free, long amountSat, int feeratePerKw,
+            boolean anew) {
+        List<FeeInput> missing = anew ? FeeCoins.missingAnew(kept, free, amountSat, feeratePerKw)
+                : FeeCoins.missing(kept, free, amountSat, feeratePerKw);
         if (kept.isEmpty() && missing.isEmpty()) {
             throw new InsufficientFunds(amountSat, 0);
         }

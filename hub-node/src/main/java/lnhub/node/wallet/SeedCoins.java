@@ -327,7 +327,8 @@ final class SeedCoins {
     synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, Optional<StuckCoins> stuck) {
         List<FeeInput> free = free().stream().map(own -> FeeCoinSelection.of(own.outPoint(), own.amountSat())).toList();
         boolean lacks = !FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw);
-        if (lacks || kept(purpose).isEmpty()) {
+        boolean anew = kept(purpose).isEmpty();
+        if (lacks || anew) {
             reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.all()));
         }
         if (lacks) {
@@ -335,7 +336,7 @@ final class SeedCoins {
                     ledger.idle(reservedCoins.all(), coins::isGivenUp)));
             stuck.ifPresent(coins -> coins.change().hurry(amountSat, ledger.change(), reservedCoins));
         }
-        return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw));
+        return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw, anew));
     }
 
     private List<FeeInput> kept(Bytes32 purpose) {

@@ -394,7 +394,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
                 List.of(TestMoney.pay(restSat, get(wallet.closingScript()))), 0));
     }
 
-    private static Bytes32 purpose(Transaction parent) {
+    static Bytes32 purpose(Transaction parent) {
         return FeeCoins.purpose(ChainTransaction.parse(TestMoney.raw(parent)).outPoint(0));
     }
 }

@@ -84,6 +84,18 @@ public final class FeeCoins {
         return choose(kept, free, amountSat(amountSat, feeratePerKw, payable), payable);
     }
 
+    /**
+     * The same for a claim that had given its coins back, and has only those again that it still spends. They may have
+     * been too many for its budget: where fewer of the free ones do without them, it gets these, and can choose.
+     */
+    public static List<FeeInput> missingAnew(List<FeeInput> spent, List<FeeInput> free, long amountSat,
+            int feeratePerKw) {
+        List<FeeInput> missing = missing(spent, free, amountSat, feeratePerKw);
+        List<FeeInput> instead = choose(List.of(), free, amountSat, feeratePerKw);
+        return instead.size() < spent.size() + missing.size() && leftSat(instead, feeratePerKw) >= amountSat
+                ? instead : missing;
+    }
+
     private static long amountSat(long wantedSat, int wantedPerKw, int feeratePerKw) {
         return (long) Math.ceil((double) wantedSat * feeratePerKw / wantedPerKw);
     }

@@ -53,6 +53,22 @@ class ClaimOfManySmallCoinsTest {
         assertTakenInTime();
     }
 
+    /** It has given them back in the storm, and still spends them: they are its own again whenever it asks. */
+    @ParameterizedTest
+    @CsvSource({"310000, 80918, 53565, 113970", "400000, 113327, 111731, 159616", "170000, 38208, 35439, 55374"})
+    void getsTheLargeCoinBesideThoseThatItStillSpends(long htlcSat, long coinSat, int risingPerKw, int stormPerKw) {
+        chain.earn(hub, 12, coinSat);
+        chain.earn(hub, 1, LARGE_SAT);
+        closeWith(htlcSat);
+        mineUntil(EXPIRY - 1);
+        blocksAsk(risingPerKw / 2);
+        mineUntil(EXPIRY);
+        blocksAsk(risingPerKw);
+        mineUntil(EXPIRY + 1);
+        blocksAsk(stormPerKw);
+        assertTakenInTime();
+    }
+
     /**
      * What has waited for long asks for nearly its highest rate, and gets most coins for that. The estimate is paid
      * with three of them, and less than half of the HTLC.

@@ -54,9 +54,18 @@ final class SimWallet {
         }
         given.retainAll(coins.keySet());
         List<OutPoint> free = coins.keySet().stream().sorted()
-                .filter(coin -> !isReserved(coin) && !isSpentByAnother(coin, wanted.purpose())).toList();
-        FeeCoins.missing(inputs(given, coins), inputs(free, coins), wanted.amountSat(), wanted.feeratePerKw())
-                .forEach(coin -> given.add(coin.outPoint()));
+                .filter(coin -> !isReserved(coin) && ledger.waitingSpends(List.of(coin)).isEmpty()).toList();
+        boolean anew = given.isEmpty();
+        if (anew || !FeeCoins.isEnough(inputs(given, coins), inputs(free, coins), wanted.amountSat(),
+                wanted.feeratePerKw())) {
+            given.addAll(coins.keySet().stream().sorted()
+                    .filter(coin -> !isReserved(coin) && paysFor(coin, wanted.purpose())).toList());
+        }
+        List<FeeInput> kept = inputs(given, coins);
+        List<FeeInput> missing = anew
+                ? FeeCoins.missingAnew(kept, inputs(free, coins), wanted.amountSat(), wanted.feeratePerKw())
+                : FeeCoins.missing(kept, inputs(free, coins), wanted.amountSat(), wanted.feeratePerKw());
+        missing.forEach(coin -> given.add(coin.outPoint()));
         if (!wanted.takesOnlyFreeCoins()
                 && !FeeCoins.isEnough(inputs(given, coins), List.of(), wanted.amountSat(), wanted.feeratePerKw())) {
             bringBack(wanted.purpose(), coins);
@@ -87,9 +96,9 @@ final class SimWallet {
         return reserved.values().stream().anyMatch(taken -> taken.contains(coin));
     }
 
-    /** As in the node's wallets, a coin that another claim spends in the mempool is not free. */
-    private boolean isSpentByAnother(OutPoint coin, Bytes32 purpose) {
-        return ledger.waitingSpends(List.of(coin)).stream().anyMatch(waiting -> !FeeCoins.isFor(purpose, waiting));
+    /** As in the node's wallets, a coin that a claim spends in the mempool is given to that one only. */
+    private boolean paysFor(OutPoint coin, Bytes32 purpose) {
+        return ledger.waitingSpends(List.of(coin)).stream().anyMatch(waiting -> FeeCoins.isFor(purpose, waiting));
     }
 
     private static List<FeeInput> inputs(List<OutPoint> outPoints, Map<OutPoint, Long> coins) {
