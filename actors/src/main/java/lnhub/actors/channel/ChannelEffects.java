@@ -82,10 +82,17 @@ final class ChannelEffects {
         if (ask.command() instanceof Command.Open || ask.command() instanceof Command.OpenFrom) {
             // No list shows it before the peer has agreed: who has stopped waiting finds nothing, and opens another.
             context.watchWith(replyTo, new ChannelCommand.Tell(new Command.GiveUpOpening("nobody waits for it")));
+        } else {
+            context.watch(replyTo);
         }
         waiting.add(replyTo);
         asking = Optional.of(replyTo);
         return true;
+    }
+
+    /** Who has stopped waiting leaves its place: a closing may take days, and the order to force it must find one. */
+    void gone(ActorRef<?> caller) {
+        waiting.removeIf(caller::equals);
     }
 
     boolean hasAnswered() {

@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.PreRestart;
 import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
@@ -373,8 +374,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                     dropConnection();
                     services.node().channels().restarting(ref).ifPresent(effects::tellGossip);
                 })
-                .onSignal(PostStop.class, (state, signal) -> dropConnection())
-                .build();
+                .onSignal(Terminated.class, (state, caller) -> effects.gone(caller.getRef()))
+                .onSignal(PostStop.class, (state, signal) -> dropConnection()).build();
     }
 
     /** Nothing was sent since the process died: say who we are, and repeat what is owed. */

@@ -134,10 +134,14 @@ abstract class ChannelEntityFixture {
 
     /** An open channel, recovered, whose transactions go to a chain that never answers. */
     ActorRef<ChannelCommand> openBesideASilentChain() {
+        return besideASilentChain(TestStates.normalEvents(1));
+    }
+
+    ActorRef<ChannelCommand> besideASilentChain(List<Event> events) {
         Chain silent = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
                 (proxy, method, arguments) -> new CompletableFuture<>());
         publisher = new Publisher(silent, null);
-        return recovered(TestStates.normalEvents(1));
+        return recovered(events);
     }
 
     /** A connection begins, and the peer answers the ping that the channel asks for. */
