@@ -18,7 +18,7 @@ import lnhub.protocol.units.ChannelRef;
 /** What channels write into tables of their own; each is told when that is done. */
 final class ChannelLogs {
     private static final Duration RETRY = Duration.ofSeconds(10);
-    private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("hub-blocking-dispatcher");
+    private static final String BLOCKING = "hub-blocking-dispatcher";
 
     private ChannelLogs() {
     }
@@ -26,7 +26,8 @@ final class ChannelLogs {
     static ActorRef<ForwardLog.Store> forwards(ActorSystem<?> system, DataSource database,
             BiConsumer<ChannelRef, Command> channels) {
         return system.systemActorOf(ForwardLog.create(new ForwardingHistory(database), (channel, ids) ->
-                channels.accept(channel, new Command.ForwardsStored(ids))), "forward-log", BLOCKING);
+                channels.accept(channel, new Command.ForwardsStored(ids))), "forward-log",
+                DispatcherSelector.fromConfig(BLOCKING));
     }
 
     static ActorRef<RevokedLog.Message> revoked(ActorSystem<?> system, DataSource database,
@@ -46,6 +47,6 @@ final class ChannelLogs {
             public void forgotten(ChannelRef channel) {
                 channels.accept(channel, new Command.RevokedForgotten());
             }
-        }, RETRY), "revoked-log", BLOCKING);
+        }, RETRY), "revoked-log", DistinctMailbox.PROPS.withDispatcherFromConfig(BLOCKING));
     }
 }
