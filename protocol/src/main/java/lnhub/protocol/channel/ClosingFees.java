@@ -4,18 +4,20 @@ import java.util.regex.Pattern;
 
 /**
  * How far the closing fee is negotiated, in satoshi. A reconnection begins again, but what the peer has refused is
- * remembered as long as the process lives: Core Lightning refuses by ending the connection.
+ * remembered for some blocks: Core Lightning refuses by ending the connection.
  *
  * @param sentSat our last proposal on this connection, -1 before there was one
  * @param receivedSat the peer's, -1 before there was one
  * @param wantedSat the least that the peer would take, as far as it has refused proposals of ours
+ * @param refusedAt the height at which it last did so
  * @param cuts how many connections ended over a proposal of ours
  * @param ticks for how many more {@link Command.PayDebts} we say nothing by ourselves: an answer may come, or we leave
  *     the new connection to the other channels
  * @param addresses how many new ones the peer has named in shutdown on this connection
  */
-public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cuts, int ticks, int addresses) {
-    static final ClosingFees NONE = new ClosingFees(-1, -1, 0, 0, 0, 0);
+public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int refusedAt, int cuts, int ticks,
+        int addresses) {
+    static final ClosingFees NONE = new ClosingFees(-1, -1, 0, 0, 0, 0, 0);
 
     /** One may come right after the proposal: two are a silence. */
     private static final int TICKS_FOR_AN_ANSWER = 2;
@@ -24,19 +26,21 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
     private static final int MOST_DOUBLINGS = 6;
     /** A peer that moves by this part of its fee comes to us in some fifty messages; lnd moves by a tenth. */
     private static final int LEAST_MOVE = 20;
+    private static final int REMEMBERED_BLOCKS = 6;
     private static final Pattern SATOSHI = Pattern.compile("\\b(\\d{1,15}) ?sat");
 
     ClosingFees connected() {
         if (sentSat < 0) {
-            return new ClosingFees(-1, -1, wantedSat, cuts, ticks, 0);
+            return new ClosingFees(-1, -1, wantedSat, refusedAt, cuts, ticks, 0);
         }
         int over = cuts + 1 - CUTS_WITHOUT_PAUSE;
-        return new ClosingFees(-1, -1, wantedSat, cuts + 1, over <= 0 ? 0 : 1 << Math.min(over, MOST_DOUBLINGS), 0);
+        return new ClosingFees(-1, -1, wantedSat, refusedAt, cuts + 1,
+                over <= 0 ? 0 : 1 << Math.min(over, MOST_DOUBLINGS), 0);
     }
 
     /** The peer names a new address: what was proposed paid to another one. */
     ClosingFees anew() {
-        return new ClosingFees(-1, -1, wantedSat, cuts, ticks, addresses + 1);
+        return new ClosingFees(-1, -1, wantedSat, refusedAt, cuts, ticks, addresses + 1);
     }
 
     /** Whether too many connections have ended over our proposals for another one now. */
@@ -45,11 +49,11 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
     }
 
     ClosingFees sending(long feeSat) {
-        return new ClosingFees(feeSat, receivedSat, wantedSat, cuts, TICKS_FOR_AN_ANSWER, addresses);
+        return new ClosingFees(feeSat, receivedSat, wantedSat, refusedAt, cuts, TICKS_FOR_AN_ANSWER, addresses);
     }
 
     ClosingFees receiving(long feeSat) {
-        return new ClosingFees(sentSat, feeSat, wantedSat, cuts, ticks, addresses);
+        return new ClosingFees(sentSat, feeSat, wantedSat, refusedAt, cuts, ticks, addresses);
     }
 
     /** Once a mutual close was agreed: whether over this connection, so that the peer knows. */
@@ -58,17 +62,23 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int cu
     }
 
     ClosingFees ticking() {
-        return new ClosingFees(sentSat, receivedSat, wantedSat, cuts, Math.max(0, ticks - 1), addresses);
+        return new ClosingFees(sentSat, receivedSat, wantedSat, refusedAt, cuts, Math.max(0, ticks - 1), addresses);
     }
 
     /** The peer warns of our last proposal. Most say what would do: then it is that, else twice as much. */
-    ClosingFees refused(String text) {
+    ClosingFees refused(String text, int height) {
         if (sentSat < 0) {
             return this;
         }
         long enoughSat = SATOSHI.matcher(text).results().mapToLong(match -> Long.parseLong(match.group(1)))
                 .filter(namedSat -> namedSat > sentSat).min().orElse(2 * sentSat);
-        return new ClosingFees(sentSat, receivedSat, Math.max(wantedSat, enoughSat), cuts, ticks, addresses);
+        return new ClosingFees(sentSat, receivedSat, Math.max(stillWantedSat(height), enoughSat), height, cuts, ticks,
+                addresses);
+    }
+
+    /** A fundee takes whatever it is offered, also the fee of a spike that is over. One that lasts it names again. */
+    long stillWantedSat(int height) {
+        return height - refusedAt < REMEMBERED_BLOCKS ? wantedSat : 0;
     }
 
     /** Whether the peer comes towards us: its first fee is no reason to think otherwise. */

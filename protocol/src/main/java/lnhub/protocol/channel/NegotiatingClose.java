@@ -84,7 +84,7 @@ public record NegotiatingClose(Funded funded) implements Live {
         return switch (command) {
             case Command.Close close -> ShuttingDown.close(this, close, link);
             case Command.PeerWarning warning ->
-                    begin(link.with(link.closingFees().refused(warning.text())), context);
+                    begin(link.with(link.closingFees().refused(warning.text(), context.blockHeight())), context);
             case Command.FromPeer message when message.message() instanceof ClosingSigned signed ->
                     received(signed, link, context);
             case Command.FromPeer message when maySettleFeerate() && (message.message() instanceof UpdateFee
@@ -124,7 +124,7 @@ public record NegotiatingClose(Funded funded) implements Live {
      * was offered its own fee with a signature for the former address.
      */
     Decision begin(Link link, Context context) {
-        return offer(link.closingFees().wantedSat(), highestSat(context), link, context);
+        return offer(link.closingFees().stillWantedSat(context.blockHeight()), highestSat(context), link, context);
     }
 
     /** No more than this close pays, as long as that is relayed: in a spike a new one would take its place. */
@@ -133,7 +133,7 @@ public record NegotiatingClose(Funded funded) implements Live {
                 .filter(output -> output.scriptPubkey().equals(funded.localShutdown().orElseThrow()))
                 .mapToLong(ChainTransaction.Output::amountSat).sum();
         long mostSat = Math.min(highestSat(context), Math.max(relayingSat(context), balanceSat(true) - leftSat));
-        return offer(link.closingFees().wantedSat(), mostSat, link, context);
+        return offer(link.closingFees().stillWantedSat(context.blockHeight()), mostSat, link, context);
     }
 
     /** A peer that says nothing may want more. That is not remembered: it may as well have been away. */
@@ -145,8 +145,9 @@ public record NegotiatingClose(Funded funded) implements Live {
             return CommitmentDance.waited(new Normal(funded), link, context);
         }
         ClosingFees fees = link.closingFees().ticking();
+        long wantedSat = fees.stillWantedSat(context.blockHeight());
         return fees.ticks() > 0 ? Decision.none(link.with(fees))
-                : offer(Math.max(2 * fees.sentSat(), fees.wantedSat()), highestSat(context), link.with(fees), context);
+                : offer(Math.max(2 * fees.sentSat(), wantedSat), highestSat(context), link.with(fees), context);
     }
 
     /** As funder: proposes what we hold for right, or {@code leastSat}, unless that says nothing new. */
