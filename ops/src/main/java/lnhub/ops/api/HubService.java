@@ -55,14 +55,24 @@ final class HubService extends HubGrpc.HubImplBase {
 
     @Override
     public void sendCoins(SendCoinsRequest request, StreamObserver<SendCoinsResponse> caller) {
-        Answers.one(caller, () -> TransactionService.send(node, request.getPayment(), request.getRequestId()),
+        Answers.one(caller, () -> TransactionService.send(node, request.getPayment(), name(request.getRequestId())),
                 txid -> SendCoinsResponse.newBuilder().setTxid(Messages.txid(txid)).build());
     }
 
     @Override
     public void sendMany(SendManyRequest request, StreamObserver<SendManyResponse> caller) {
-        Answers.one(caller, () -> TransactionService.sendMany(node, request.getPayment(), request.getRequestId()),
+        Answers.one(caller,
+                () -> TransactionService.sendMany(node, request.getPayment(), name(request.getRequestId())),
                 txid -> SendManyResponse.newBuilder().setTxid(Messages.txid(txid)).build());
+    }
+
+    /** Who calls these, and not lnd's, relies on being able to repeat them. */
+    private static String name(String requestId) {
+        if (requestId.isBlank()) {
+            throw Requests.invalid("nothing was paid: without a request_id in it the request would pay again when it"
+                    + " is repeated");
+        }
+        return requestId;
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.HexFormat;
-import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import lnhub.ops.access.OwnRefusal;
 import lnhub.ops.json.MessageJson;
 import lnhub.ops.lnrpc.ChannelPoint;
@@ -47,7 +47,7 @@ abstract class Verb extends LocalVerb {
     private String explain(StatusRuntimeException failure) {
         Status status = failure.getStatus();
         String rpcServer = asked.server();
-        if (status.getCode() == Status.Code.UNAVAILABLE && status.getCause() instanceof SSLException) {
+        if (status.getCode() == Status.Code.UNAVAILABLE && status.getCause() instanceof SSLHandshakeException) {
             return "what answers at " + rpcServer + " does not have the certificate " + asked.certificate()
                     + " (" + status.getCause().getMessage() + "): is --data-folder that of this node?";
         }

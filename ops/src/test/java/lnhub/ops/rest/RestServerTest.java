@@ -129,6 +129,17 @@ class RestServerTest {
         answer(401, to("/v2/hub/pendingclaims"));
     }
 
+    /** A variable that was not set, or a name in the address, where it is not read: repeated, it would pay again. */
+    @Test
+    void whoMeansToNameAPaymentAndHasNotPaysNothing() throws Exception {
+        String one = "{\"payment\":{\"addr\":\"bcrt1qx\",\"amount\":\"5\"}";
+        String several = "{\"payment\":{\"AddrToAmount\":{\"bcrt1qx\":\"5\"}}";
+        answer(400, asAdmin("/v2/hub/sendcoins").POST(body(one + ",\"request_id\":\"\"}")));
+        answer(400, asAdmin("/v2/hub/sendcoins?request_id=rent").POST(body(one + "}")));
+        assertThat(answer(400, asAdmin("/v2/hub/sendmany").POST(body(several + "}"))).path("message").asText())
+                .contains("nothing was paid", "request_id");
+    }
+
     @Test
     void aMacaroonIsNeededHereToo() throws Exception {
         assertThat(answer(200, to("/v1/state")).path("state").asText()).isEqualTo("RPC_ACTIVE");
