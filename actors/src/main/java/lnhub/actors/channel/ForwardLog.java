@@ -5,8 +5,11 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.protocol.channel.ForwardRecord;
@@ -26,7 +29,8 @@ public final class ForwardLog {
     private final ForwardingHistory history;
     private final BiConsumer<ChannelRef, List<Long>> stored;
     private final TimerScheduler<Message> timers;
-    private final List<Store> waiting = new ArrayList<>();
+    /** Each once: else the repetitions during a long write would make the next one longer still. */
+    private final Map<ChannelRef, Set<ForwardRecord>> waiting = new LinkedHashMap<>();
 
     /** What this actor is told. */
     public sealed interface Message {
@@ -64,14 +68,14 @@ public final class ForwardLog {
         if (waiting.isEmpty()) {
             timers.startSingleTimer(new Write(), GATHERED_FOR);
         }
-        waiting.add(store);
+        waiting.computeIfAbsent(store.channel(), channel -> new LinkedHashSet<>()).addAll(store.forwards());
     }
 
     private void write() {
         try {
-            history.insert(waiting.stream().flatMap(store -> store.forwards().stream()).map(ForwardLog::row).toList());
-            waiting.forEach(store -> stored.accept(store.channel(),
-                    store.forwards().stream().map(ForwardRecord::htlcId).toList()));
+            history.insert(waiting.values().stream().flatMap(Set::stream).map(ForwardLog::row).toList());
+            waiting.forEach((channel, forwards) -> stored.accept(channel,
+                    forwards.stream().map(ForwardRecord::htlcId).toList()));
         } catch (SQLException | RuntimeException failed) {
             LOG.warn("the forwards of {} channels could not be stored; these will ask again", waiting.size(), failed);
         }

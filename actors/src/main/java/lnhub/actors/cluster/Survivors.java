@@ -27,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -91,7 +90,6 @@ public final class Survivors extends DowningProvider {
 
     private static final class Decider extends AbstractBehavior<Object> {
         private final Cluster cluster;
-        private final Executor executor;
         private Set<Address> lost = Set.of();
         /** When each was lost. */
         private final Map<Address, List<Long>> losses = new ConcurrentHashMap<>();
@@ -106,7 +104,6 @@ public final class Survivors extends DowningProvider {
         Decider(ActorContext<Object> context, Cluster cluster) {
             super(context);
             this.cluster = cluster;
-            this.executor = cluster.system().dispatchers().lookup("hub-blocking-dispatcher");
             cluster.system().eventStream().subscribe(Adapter.toClassic(context.getSelf()),
                     ThisActorSystemQuarantinedEvent.class);
         }
@@ -250,7 +247,7 @@ public final class Survivors extends DowningProvider {
             return System.nanoTime() - lookedNanos >= 3 * LOOK.toNanos();
         }
 
-        /** On a connection of its own: it is asked for when something is wrong, and rarely. */
+        /** On a thread and a connection of its own: it is asked for when something is wrong, and rarely. */
         private CompletionStage<Answer> ask() {
             Set<Address> missed = lost;
             return CompletableFuture.supplyAsync(() -> {
@@ -276,7 +273,7 @@ public final class Survivors extends DowningProvider {
                 } catch (SQLException failed) {
                     throw new CompletionException(failed);
                 }
-            }, executor);
+            }, Thread::startVirtualThread);
         }
 
         private Behavior<Object> answered(Answer answer) {

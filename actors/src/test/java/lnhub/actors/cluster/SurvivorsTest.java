@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.ClusterEvent;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.persistence.journal.JournalConfig;
@@ -29,6 +31,7 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Stage;
 import lnhub.persistence.tables.Schema;
 import org.h2.tools.Server;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +107,28 @@ class SurvivorsTest extends ProcessesFixture {
     @CsvSource({"0, 0", "0, 5", "1, 0"})
     void thoseThatAreLeftGoOn(int refusals, int waits) throws Exception {
         survive(refusals, waits);
+    }
+
+    /** Those who write the channels' tables take both threads that may block, and there may be more in line. */
+    @Test
+    void whoGoesOnDoesNotWaitForTablesThatStall() throws Exception {
+        Config database = JournalConfig.h2(folder);
+        CompletableFuture<Void> back = new CompletableFuture<>();
+        try (HikariDataSource tables = JournalConfig.dataSource(database, 1)) {
+            Schema.migrate(tables);
+            start(PROCESSES, database);
+            for (ActorSystem<Void> system : systems) {
+                Executor blocking = system.dispatchers().lookup(
+                        DispatcherSelector.fromConfig("hub-blocking-dispatcher"));
+                blocking.execute(back::join);
+                blocking.execute(back::join);
+            }
+            CompletableFuture<Object> outcome = CompletableFuture.supplyAsync(() -> afterDeath(systems.getFirst(),
+                    List.copyOf(systems.subList(1, PROCESSES)), database), Thread::startVirtualThread);
+            assertThat(outcome).succeedsWithin(Duration.ofSeconds(40)).isEqualTo("goes on");
+        } finally {
+            back.complete(null);
+        }
     }
 
     private void start(int processes, Config database) throws SQLException {

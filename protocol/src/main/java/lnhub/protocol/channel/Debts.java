@@ -20,6 +20,8 @@ import lnhub.protocol.units.ChannelRef;
 public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOffers> answered,
         Map<Long, ForwardRecord> history, RevokedQueue revoked) {
     static final Debts NONE = new Debts(Map.of(), Map.of(), Map.of(), RevokedQueue.EMPTY);
+    /** Each takes some 90 bytes of a state, which beside all its HTLCs has to fit into a frame between processes. */
+    private static final int MAX_HISTORY = 4_096;
 
     Debts owing(Map<Origin, Settlement> outcomes) {
         return outcomes.isEmpty() ? this : new Debts(plus(upstream, outcomes), answered, history, revoked);
@@ -56,6 +58,11 @@ public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOf
 
     Debts with(RevokedQueue log) {
         return new Debts(upstream, answered, history, log);
+    }
+
+    /** Whether no HTLC of the peer's is taken on until the tables have caught up. */
+    boolean isFull() {
+        return revoked.isFull() || history.size() >= MAX_HISTORY;
     }
 
     public boolean isEmpty() {

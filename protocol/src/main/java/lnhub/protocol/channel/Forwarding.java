@@ -165,7 +165,7 @@ final class Forwarding {
         }
         Funded funded = state.funded();
         // What a channel brings in whose funding may never confirm again is not paid on.
-        boolean busy = funded.debts().revoked().isFull() || draft.link().chain().unfunded();
+        boolean busy = funded.debts().isFull() || draft.link().chain().unfunded();
         Tally ours = Limits.atHighestFeerate(funded.commitments(), View.LOCAL, draft.link());
         // HTLCs of ours that have crossed these are in the peer's commitment only, and enter ours when it likes.
         Tally peers = Limits.atHighestFeerate(funded.commitments(), View.REMOTE_SIGNED, draft.link());
