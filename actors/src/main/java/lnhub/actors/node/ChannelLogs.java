@@ -27,7 +27,7 @@ final class ChannelLogs {
             BiConsumer<ChannelRef, Command> channels) {
         return system.systemActorOf(ForwardLog.create(new ForwardingHistory(database), (channel, ids) ->
                 channels.accept(channel, new Command.ForwardsStored(ids))), "forward-log",
-                DispatcherSelector.fromConfig(BLOCKING));
+                DispatcherSelector.fromConfig("hub-history-dispatcher"));
     }
 
     static ActorRef<RevokedLog.Message> revoked(ActorSystem<?> system, DataSource database,

@@ -9,6 +9,7 @@ import akka.actor.typed.Props;
 import akka.cluster.typed.Cluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.cluster.TestMember;
@@ -28,12 +30,17 @@ import lnhub.actors.peer.TestConnection;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.onion.FailureOnion;
+import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.units.Bytes;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -174,6 +181,33 @@ class TwoMembersTest {
         assertRefused(all::channels, "does not tell of its channels");
         processes.getFirst().down(processes.getLast());
         awaitCount(all::channels, 1);
+    }
+
+    /** The peer has failed at length as many HTLCs as one other peer may send it, and has offered all that it may. */
+    private static ChannelState withLongReasons(int n) {
+        List<Update> ours = LongStream.range(0, 386).<Update>mapToObj(id -> new Update.Add(id, 1_000,
+                TestStates.bytes32(3), 700, Bytes.wrap(new byte[1_366]),
+                Optional.of(new Origin.Forwarded(TestStates.ref(1), id)))).toList();
+        List<Update> peers = Stream.concat(
+                LongStream.range(0, 386).<Update>mapToObj(id ->
+                        new Update.Remove(id, new Settlement.Failed(Bytes.wrap(new byte[FailureOnion.MAX_SIZE])))),
+                LongStream.range(0, 483).<Update>mapToObj(id -> new Update.Add(id, 1_000, TestStates.bytes32(4), 700,
+                        Bytes.wrap(new byte[1_366]), Optional.empty()))).toList();
+        Signature signature = Signature.wrap(new byte[Signature.SIZE]);
+        return TestStates.normal(n).apply(new Event.CommitmentSent(ours, Map.of()))
+                .apply(new Event.RevocationReceived(PerCommitment.secret(TestStates.bytes32(77), 0), TestStates.key(9)))
+                .apply(new Event.CommitmentReceived(List.of(), signature, List.of(), 1))
+                .apply(new Event.CommitmentReceived(peers, signature, List.of(), 2));
+    }
+
+    @Test
+    @Tag("found")
+    void onePeersLongReasonsDoNotHideAllChannels() throws Exception {
+        a.update(TestStates.ref(1), TestStates.normal(1), true, 1);
+        b.update(TestStates.ref(2), TestStates.normal(2), true, 1);
+        awaitCount(all::channels, 2);
+        b.update(TestStates.ref(2), withLongReasons(2), true, 5);
+        assertThat(get(all.channels())).hasSize(2);
     }
 
     @Test

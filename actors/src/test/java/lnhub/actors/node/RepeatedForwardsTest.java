@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.channel.ForwardLog;
@@ -31,6 +35,7 @@ class RepeatedForwardsTest {
     private static final int LOOKS_IN_A_MINUTE = 12;
     /** As many as go into one transaction. */
     private static final int FORWARDS = 1_000;
+    private static final int CHANNELS = 50;
     private static final ChannelRef BUSY = TestStates.ref(1);
     private static final ChannelRef OTHER = TestStates.ref(2);
 
@@ -71,6 +76,35 @@ class RepeatedForwardsTest {
             assertThat(faults.commits()).isBetween(2, 3);
             assertThat(new ForwardingHistory(tables).totals(0, 2).forwards()).isEqualTo(FORWARDS);
         }
+    }
+
+    /** The revoked HTLCs and the directory: each write gives up after the pool's five seconds, and the next begins. */
+    @Test
+    void theHistoryDoesNotWaitForOtherTablesThatStall(@TempDir Path folder) throws Exception {
+        CompletableFuture<Void> back = new CompletableFuture<>();
+        try (HikariDataSource tables = JournalConfig.dataSource(JournalConfig.h2(folder), 2)) {
+            Schema.migrate(tables);
+            TestProbe<ChannelRef> confirmed = kit.createTestProbe();
+            ActorRef<ForwardLog.Store> log = ChannelLogs.forwards(kit.system(), tables,
+                    (to, told) -> confirmed.ref().tell(to));
+            Executor blocking = kit.system().dispatchers().lookup(
+                    DispatcherSelector.fromConfig("hub-blocking-dispatcher"));
+            stall(blocking, back);
+            stall(blocking, back);
+            IntStream.rangeClosed(1, CHANNELS).forEach(channel -> log.tell(store(TestStates.ref(channel), 1)));
+            assertThat(confirmed.receiveSeveralMessages(CHANNELS, Duration.ofSeconds(30))).doesNotHaveDuplicates();
+        } finally {
+            back.complete(null);
+        }
+    }
+
+    private static void stall(Executor blocking, CompletableFuture<Void> back) {
+        blocking.execute(() -> {
+            back.copy().completeOnTimeout(null, 5, TimeUnit.SECONDS).join();
+            if (!back.isDone()) {
+                stall(blocking, back);
+            }
+        });
     }
 
     private static ForwardLog.Store store(ChannelRef channel, int forwards) {
