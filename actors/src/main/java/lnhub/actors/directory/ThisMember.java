@@ -22,7 +22,7 @@ import lnhub.protocol.units.Bytes;
 /**
  * Answers for what this process has, a page at a time: it keeps nothing between two pages, and who asks determines how
  * fast they come. A channel that would make its page larger than {@link #PAGE_BYTES} comes with the next one, alone if
- * need be: a state with the onions of 966 HTLCs takes 1.5 MB.
+ * need be: a state with 966 HTLCs and a history that stalls takes most of a megabyte.
  */
 final class ThisMember extends AbstractBehavior<QueryMessage> {
     static final ServiceKey<QueryMessage> KEY = ServiceKeys.named("this-process");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
+import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Join;
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -83,6 +85,8 @@ class NodeLooksAfterOpeningsTest {
                 """)));
         try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
             Schema.migrate(database);
+            Cluster cluster = Cluster.get(kit.system());
+            cluster.manager().tell(Join.create(cluster.selfMember().address()));
             new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()), new NodeActors.Outside(
                     silentChain(), view, planted.apply(wallet), null, database, new SecureRandom(), ref -> false,
                     blind -> { }));

@@ -40,7 +40,6 @@ import lnhub.protocol.units.Bytes;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -149,10 +148,10 @@ class TwoMembersTest {
         await(() -> all.loads(self).toCompletableFuture().join().keySet(), Set.of(self));
     }
 
-    /** More than a megabyte: 900 HTLCs with their onions. */
-    private static ChannelState large(int n) {
+    /** 900 HTLCs: with their onions more than a megabyte. */
+    private static ChannelState large(int n, int onionBytes) {
         List<Update> updates = LongStream.range(0, 900).<Update>mapToObj(id -> new Update.Add(id, 100_000,
-                TestStates.bytes32(3), 700, Bytes.wrap(new byte[1_366]), Optional.empty())).toList();
+                TestStates.bytes32(3), 700, Bytes.wrap(new byte[onionBytes]), Optional.empty())).toList();
         return TestStates.normal(n).apply(new Event.CommitmentReceived(updates,
                 Signature.wrap(new byte[Signature.SIZE]), List.of(), 1));
     }
@@ -161,7 +160,7 @@ class TwoMembersTest {
     void statesAreShownWhereverTheyAreAskedFor() throws Exception {
         a.update(TestStates.ref(1), TestStates.normal(1), true, 1);
         for (int n = 2; n <= 60; n++) {
-            b.update(TestStates.ref(n), n == 30 ? large(n) : TestStates.normal(n), n % 2 == 0, 1);
+            b.update(TestStates.ref(n), n == 30 ? large(n, 1_366) : TestStates.normal(n), n % 2 == 0, 1);
         }
         b.update(TestStates.ref(1), TestStates.awaitingReady(1), true, 0);
         awaitCount(all::channels, 60);
@@ -169,7 +168,7 @@ class TwoMembersTest {
         for (int n = 2; n <= 60; n++) {
             ShownChannel shown = shownChannels.get(n - 1);
             assertThat(shown.ref()).isEqualTo(TestStates.ref(n));
-            assertThat(shown.state()).isEqualTo(b.seen(TestStates.ref(n)).orElseThrow().state());
+            assertThat(shown.state()).isEqualTo(n == 30 ? large(n, 0) : TestStates.normal(n));
             assertThat(shown.connected()).isEqualTo(n % 2 == 0);
         }
         assertThat(shownChannels.getFirst().state()).as("the later one").isEqualTo(TestStates.normal(1));
@@ -201,7 +200,6 @@ class TwoMembersTest {
     }
 
     @Test
-    @Tag("found")
     void onePeersLongReasonsDoNotHideAllChannels() throws Exception {
         a.update(TestStates.ref(1), TestStates.normal(1), true, 1);
         b.update(TestStates.ref(2), TestStates.normal(2), true, 1);

@@ -56,6 +56,12 @@ public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOf
         return new Debts(upstream, answered, minus(history, htlcIds), revoked);
     }
 
+    Debts withoutOnions() {
+        Map<Origin, Settlement> bare = new LinkedHashMap<>(upstream);
+        bare.replaceAll((origin, outcome) -> outcome.withoutOnion());
+        return new Debts(Collections.unmodifiableMap(bare), answered, history, revoked);
+    }
+
     Debts with(RevokedQueue log) {
         return new Debts(upstream, answered, history, log);
     }

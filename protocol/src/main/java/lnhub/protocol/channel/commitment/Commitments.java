@@ -190,6 +190,14 @@ public record Commitments(ChannelParams params, Local local, Remote remote, long
 
     // --- copies ---
 
+    /** To be shown only: nothing can be forwarded, failed back or sent again from these. */
+    public Commitments withoutOnions() {
+        return with(localMsat, remoteMsat, feeratePerKw, fees,
+                offered.map(htlc -> htlc.at(htlc.stage(), htlc.removal().map(Htlc.Removal::withoutOnion))),
+                received.map(Htlc.Received::withoutOnions), nextOfferedId, nextReceivedId)
+                .with(local, remote, List.of(), commitmentSentLast);
+    }
+
     private Commitments with(Local local, Remote remote, List<Update> unacked, boolean commitmentSentLast) {
         return new Commitments(params, local, remote, localMsat, remoteMsat, feeratePerKw, fees, offered, received,
                 nextOfferedId, nextReceivedId, secrets, unacked, commitmentSentLast, sentMsat, receivedMsat);

@@ -27,6 +27,9 @@ public sealed interface Htlc {
 
     /** @param stage of the removal, an update of the side that did not offer the HTLC */
     record Removal(int stage, Settlement settlement) {
+        Removal withoutOnion() {
+            return new Removal(stage, settlement.withoutOnion());
+        }
     }
 
     /** One that we offered. */
@@ -57,6 +60,12 @@ public sealed interface Htlc {
         Received at(int stage, Optional<Removal> removal) {
             return new Received(id, amountMsat, paymentHash, cltvExpiry, onion, stage, removal, assignment,
                     settlement, since, pathKey);
+        }
+
+        Received withoutOnions() {
+            return new Received(id, amountMsat, paymentHash, cltvExpiry, Bytes.EMPTY, stage,
+                    removal.map(Removal::withoutOnion), assignment, settlement.map(Settlement::withoutOnion), since,
+                    pathKey);
         }
 
         Received since(long number) {

@@ -21,6 +21,11 @@ public sealed interface Settlement {
     record Rejected(Bytes failure) implements Settlement {
     }
 
+    /** To be shown only. */
+    default Settlement withoutOnion() {
+        return this instanceof Failed ? new Failed(Bytes.EMPTY) : this;
+    }
+
     default boolean isFulfilled() {
         return this instanceof Fulfilled;
     }
