@@ -7,7 +7,7 @@ import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 
-/** Transactions that spend one coin of a wallet, and can be replaced. */
+/** Transactions that spend coins of a wallet, and can be replaced. */
 final class CoinSpend {
     private static final Bytes STRANGER = Bytes.fromHex("0014" + "11".repeat(20));
     /** From here on a count takes more than a byte. */
@@ -25,8 +25,14 @@ final class CoinSpend {
     }
 
     static Bytes unsigned(OutPoint coin, List<ChainTransaction.Output> outputs) {
-        StringBuilder hex = new StringBuilder("02000000" + "01" + coin.txid().toHex()
-                + "%08x".formatted(Integer.reverseBytes(coin.index())) + "00" + "fdffffff" + count(outputs.size()));
+        return unsigned(List.of(coin), outputs);
+    }
+
+    static Bytes unsigned(List<OutPoint> coins, List<ChainTransaction.Output> outputs) {
+        StringBuilder hex = new StringBuilder("02000000" + count(coins.size()));
+        coins.forEach(coin -> hex.append(coin.txid().toHex())
+                .append("%08x".formatted(Integer.reverseBytes(coin.index()))).append("00" + "fdffffff"));
+        hex.append(count(outputs.size()));
         for (ChainTransaction.Output output : outputs) {
             hex.append("%016x".formatted(Long.reverseBytes(output.amountSat())))
                     .append(count(output.scriptPubkey().length())).append(output.scriptPubkey().toHex());

@@ -1,0 +1,55 @@
+package lnhub.node.bitcoind;
+
+import java.io.IOException;
+import lnhub.protocol.channel.PinningCases;
+import lnhub.protocol.channel.UndoneCommitmentCases;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** bitcoind makes room for one child beyond 24 descendants, and a reorganisation can leave a commitment with more. */
+@Tag("proof")
+class DescendantsOfAnUndoneCommitmentTest {
+    private static final int MOST_DESCENDANTS = 24;
+    private static final long AMPLE_FEE_SAT = 1_000_000;
+
+    private static RealLedger ledger;
+    private final UndoneCommitmentCases cases = new UndoneCommitmentCases(ledger,
+            txid -> ledger.call("prioritisetransaction", txid.reversed().toHex(), 0, AMPLE_FEE_SAT));
+
+    @BeforeAll
+    static void start() throws IOException {
+        ledger = RealLedger.withFullBlocks(PinningCases.BLOCK_SAT_PER_VBYTE);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (ledger != null) {
+            ledger.close();
+        }
+    }
+
+    @Test
+    void itIsPaidForBesideAllThatThePeerMayGiveIt() {
+        cases.thePeerSpendsItsAnchor(MOST_DESCENDANTS);
+    }
+
+    @Test
+    @Tag("found")
+    void itIsPaidForBesideOneMore() {
+        cases.thePeerSpendsItsAnchor(MOST_DESCENDANTS + 1);
+    }
+
+    /** One more penalty takes the cheater's balance. */
+    @Test
+    void aRevokedOneIsPaidForBesideAsManyPenalties() {
+        cases.theHubPunishes(MOST_DESCENDANTS - 1);
+    }
+
+    @Test
+    @Tag("found")
+    void aRevokedOneIsPaidForBesideOnePenaltyMore() {
+        cases.theHubPunishes(MOST_DESCENDANTS);
+    }
+}

@@ -1,0 +1,39 @@
+package lnhub.node.bitcoind;
+
+import java.io.IOException;
+import lnhub.protocol.channel.OverweightPinCases;
+import lnhub.protocol.channel.PinningCases;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A peer can use up the room that a real mempool keeps for the hub's child of a commitment. */
+@Tag("proof")
+class OverweightPinTest {
+    private static RealLedger ledger;
+    private final OverweightPinCases cases = new OverweightPinCases(ledger);
+
+    @BeforeAll
+    static void start() throws IOException {
+        ledger = RealLedger.withFullBlocks(PinningCases.BLOCK_SAT_PER_VBYTE);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (ledger != null) {
+            ledger.close();
+        }
+    }
+
+    @Test
+    void aCommitmentIsPaidForBesideTheHeaviestDescendants() {
+        cases.aCommitmentHasHeavyDescendants(false);
+    }
+
+    @Test
+    @Tag("found")
+    void andWhereAReplacementHasMadeThemHeavier() {
+        cases.aCommitmentHasHeavyDescendants(true);
+    }
+}
