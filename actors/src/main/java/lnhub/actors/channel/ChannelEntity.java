@@ -146,7 +146,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
             case ChannelCommand.PeerIsThere there when isEarly(there.connection()) -> answered(state, early.get());
             case ChannelCommand.PeerIsThere there -> peerIsThere(state, there.connection());
             case ChannelCommand.Query query -> heard(() ->
-                    query.replyTo().tell(new ChannelCommand.Snapshot(state, link.isUp())));
+                    query.replyTo().tell(new ChannelCommand.Snapshot(state.shown(), link.isUp())));
             case ChannelCommand.Published published -> heard(() -> effects.answer(published.outcome()));
             case ChannelCommand.Announce announce -> heard(() -> effects.announce(announce.disabled()));
             case ChannelCommand.PolicyChanged changed -> heard(() ->

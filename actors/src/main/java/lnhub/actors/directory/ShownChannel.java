@@ -9,7 +9,7 @@ import lnhub.protocol.units.ChannelRef;
 /**
  * A channel as the member that hosts it shows it.
  *
- * @param state without onions, so that it fits into a frame between processes
+ * @param state as {@link ChannelState#shown} leaves it, so that it fits into a frame between processes
  * @param revision the sequence number of its last event
  * @param seenForNanos for how long that member has hosted it, in nanoseconds
  * @param connectedForNanos for how long of that its peer was connected
@@ -18,9 +18,7 @@ public record ShownChannel(ChannelRef ref, ChannelState state, boolean connected
         long connectedForNanos) implements ChannelResult {
 
     public static ShownChannel of(NodeChannels.Seen seen, NodeChannels channels) {
-        ChannelState state =
-                seen.state() instanceof Live live ? live.with(live.funded().withoutOnions()) : seen.state();
-        return new ShownChannel(seen.ref(), state, seen.connected(), seen.revision(),
+        return new ShownChannel(seen.ref(), seen.state().shown(), seen.connected(), seen.revision(),
                 channels.uptimes().seenFor(seen.ref()).toNanos(),
                 channels.uptimes().connectedFor(seen.ref()).toNanos());
     }

@@ -46,7 +46,7 @@ public sealed interface ChannelCommand {
     record PeerIsThere(ActorRef<ConnectionCommand> connection) implements ChannelCommand {
     }
 
-    /** The state as it is durable. */
+    /** The state as it is durable, and as it is {@link ChannelState#shown}. */
     record Query(ActorRef<Snapshot> replyTo) implements ChannelCommand {
     }
 

@@ -3,6 +3,8 @@ package lnhub.actors.api;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.Assignment;
@@ -20,6 +22,7 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -163,6 +166,18 @@ public final class TestStates {
     public static List<Event> offered(long amountMsat, long expiry) {
         return List.of(sent(new Update.Add(0, amountMsat, HASH, expiry, Bytes.EMPTY,
                 Optional.of(new Origin.Local(HASH, 1)))), revoked(0), received());
+    }
+
+    /** The peer has failed at length as many HTLCs as one other peer may send it, and has offered all that it may. */
+    public static List<Event> longReasons() {
+        Bytes onion = Bytes.wrap(new byte[1_366]);
+        Settlement failed = new Settlement.Failed(Bytes.wrap(new byte[FailureOnion.MAX_SIZE]));
+        Update[] ours = LongStream.range(0, 386).mapToObj(id -> new Update.Add(id, 1_000, HASH, 700, onion,
+                Optional.of(new Origin.Forwarded(ref(9), id)))).toArray(Update[]::new);
+        Update[] peers = Stream.concat(LongStream.range(0, 386).mapToObj(id -> new Update.Remove(id, failed)),
+                LongStream.range(0, 483).mapToObj(id -> new Update.Add(id, 1_000, HASH, 700, onion, Optional.empty())))
+                .toArray(Update[]::new);
+        return List.of(sent(ours), revoked(0), received(), received(peers));
     }
 
     /** Both sides have let go of HTLC 0 of ours, which the peer fulfilled. @param revocations before */

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.cluster.TestMember;
@@ -28,15 +28,16 @@ import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.peer.Connections;
 import lnhub.actors.peer.TestConnection;
 import lnhub.persistence.kryo.KryoCodec;
+import lnhub.protocol.channel.AnsweredOffers;
 import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Debts;
 import lnhub.protocol.channel.Event;
-import lnhub.protocol.channel.commitment.Origin;
-import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.Funded;
+import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.crypto.Signature;
-import lnhub.protocol.onion.FailureOnion;
-import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -182,29 +183,35 @@ class TwoMembersTest {
         awaitCount(all::channels, 1);
     }
 
-    /** The peer has failed at length as many HTLCs as one other peer may send it, and has offered all that it may. */
-    private static ChannelState withLongReasons(int n) {
-        List<Update> ours = LongStream.range(0, 386).<Update>mapToObj(id -> new Update.Add(id, 1_000,
-                TestStates.bytes32(3), 700, Bytes.wrap(new byte[1_366]),
-                Optional.of(new Origin.Forwarded(TestStates.ref(1), id)))).toList();
-        List<Update> peers = Stream.concat(
-                LongStream.range(0, 386).<Update>mapToObj(id ->
-                        new Update.Remove(id, new Settlement.Failed(Bytes.wrap(new byte[FailureOnion.MAX_SIZE])))),
-                LongStream.range(0, 483).<Update>mapToObj(id -> new Update.Add(id, 1_000, TestStates.bytes32(4), 700,
-                        Bytes.wrap(new byte[1_366]), Optional.empty()))).toList();
-        Signature signature = Signature.wrap(new byte[Signature.SIZE]);
-        return TestStates.normal(n).apply(new Event.CommitmentSent(ours, Map.of()))
-                .apply(new Event.RevocationReceived(PerCommitment.secret(TestStates.bytes32(77), 0), TestStates.key(9)))
-                .apply(new Event.CommitmentReceived(List.of(), signature, List.of(), 1))
-                .apply(new Event.CommitmentReceived(peers, signature, List.of(), 2));
-    }
-
     @Test
     void onePeersLongReasonsDoNotHideAllChannels() throws Exception {
         a.update(TestStates.ref(1), TestStates.normal(1), true, 1);
         b.update(TestStates.ref(2), TestStates.normal(2), true, 1);
         awaitCount(all::channels, 2);
-        b.update(TestStates.ref(2), withLongReasons(2), true, 5);
+        b.update(TestStates.ref(2), TestStates.normal(2).apply(new Event.Recorded(TestStates.longReasons())),
+                true, 5);
+        assertThat(get(all.channels())).hasSize(2);
+    }
+
+    /** What channels leave behind whose last offers came while an earlier one had no answer, closed or not. */
+    private static ChannelState withAnsweredOffers(int n, int formerChannels) {
+        List<Long> ids = LongStream.range(1, 5_000).boxed().toList();
+        Map<ChannelRef, AnsweredOffers> answered = IntStream.range(0, formerChannels).boxed()
+                .collect(Collectors.toMap(former -> TestStates.ref(10 + former), former -> new AnsweredOffers(0, ids)));
+        Live normal = (Live) TestStates.normal(n);
+        Funded was = normal.funded();
+        return normal.with(new Funded(was.commitments(), new Debts(Map.of(), answered, Map.of(), was.debts().revoked()),
+                was.fundingTx(), was.shortChannelId(), was.remoteReady(), was.remoteAlias(), was.remoteHalf(),
+                was.localShutdown(), was.remoteShutdown(), was.openedAtHeight(), was.highestClosingPerKw(),
+                was.chosenClosingPerKw()));
+    }
+
+    @Test
+    void offersThatOneChannelHasAnsweredDoNotHideAllChannels() throws Exception {
+        a.update(TestStates.ref(1), TestStates.normal(1), true, 1);
+        b.update(TestStates.ref(2), TestStates.normal(2), true, 1);
+        awaitCount(all::channels, 2);
+        b.update(TestStates.ref(2), withAnsweredOffers(2, 220), true, 5);
         assertThat(get(all.channels())).hasSize(2);
     }
 

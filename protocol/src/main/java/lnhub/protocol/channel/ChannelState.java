@@ -64,6 +64,18 @@ public sealed interface ChannelState permits Unfunded, Live, Closed {
         };
     }
 
+    /**
+     * To be shown only, also in another process. With the onions of HTLCs and of their failures, and with offers that
+     * were answered, a peer can make a state take megabytes.
+     */
+    default ChannelState shown() {
+        return switch (this) {
+            case Unfunded unfunded -> unfunded;
+            case Live live -> live.with(live.funded().shown());
+            case Closed closed -> new Closed(closed.params(), closed.debts().shown(), closed.how(), closed.lost());
+        };
+    }
+
     default ChannelState apply(Event.Recorded recorded) {
         ChannelState state = this;
         for (Event event : recorded.events()) {

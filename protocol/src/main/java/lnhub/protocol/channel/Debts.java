@@ -56,10 +56,10 @@ public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOf
         return new Debts(upstream, answered, minus(history, htlcIds), revoked);
     }
 
-    Debts withoutOnions() {
+    Debts shown() {
         Map<Origin, Settlement> bare = new LinkedHashMap<>(upstream);
         bare.replaceAll((origin, outcome) -> outcome.withoutOnion());
-        return new Debts(Collections.unmodifiableMap(bare), answered, history, revoked);
+        return new Debts(Collections.unmodifiableMap(bare), Map.of(), history, revoked);
     }
 
     Debts with(RevokedQueue log) {

@@ -39,9 +39,8 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
                 localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
     }
 
-    /** To be shown only. With the onions of HTLCs and of their failures a peer can make a state take megabytes. */
-    public Funded withoutOnions() {
-        return with(commitments.withoutOnions()).with(debts.withoutOnions());
+    Funded shown() {
+        return with(commitments.withoutOnions()).with(debts.shown());
     }
 
     Funded with(Debts debts) {

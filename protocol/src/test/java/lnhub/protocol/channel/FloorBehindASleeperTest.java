@@ -3,12 +3,15 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -62,5 +65,46 @@ class FloorBehindASleeperTest {
             pair.exchange();
         }
         assertThat(next.bob.debts().answered().get(pair.bob.ref).ids()).hasSizeLessThan(10);
+    }
+
+    /**
+     * The sender holds an offer open himself: he owes a revocation in a channel of his whose name ends as the busy
+     * one's does. Then he sends no more, so nothing raises the floor. Nor would the end of his channel.
+     */
+    @Test
+    @Tag("found")
+    void whatWasAnsweredIsForgottenWhenNoOfferIsUnderWay() {
+        ChannelRef own = ChannelRef.with(new byte[] {3, 0, 2}, Hashes.sha256(new byte[] {3}));
+        Pair slow = Pair.open();
+        slow.pay(slow.bob, 0, AMOUNT);
+        slow.bob.sign();
+        pair.bob.node.relay = TestNode.always(own);
+        slow.bob.tell(new Command.OfferHtlc(pay(1, SLEEPING).offer()));
+        slow.bob.tell(new Command.Sign());
+        assertThat(slow.bob.effects).noneMatch(effect ->
+                effect instanceof Effect.TellTaken taken && taken.origin() instanceof Origin.Forwarded);
+
+        pair.bob.node.relay = TestNode.always(busy);
+        for (int i = 0; i < PAYMENTS; i++) {
+            next.bob.tell(new Command.OfferHtlc(pay(2 + i, BUSY).offer()));
+            failBack(next, busy);
+        }
+        failBack(slow, own);
+        pair.bob.tell(new Command.PayDebts());
+        next.bob.tell(new Command.PayDebts());
+        assertThat(pair.bob.commitments().isQuiet()).isTrue();
+        assertThat(next.bob.commitments().isQuiet()).isTrue();
+        assertThat(next.bob.debts().answered().get(pair.bob.ref).ids().size()).isLessThan(10);
+    }
+
+    /** The peer of that channel cannot read the onion. */
+    private void failBack(Pair outgoing, ChannelRef ref) {
+        outgoing.exchange();
+        Effect.SettleUpstream failed = outgoing.bob.last(Effect.SettleUpstream.class).orElseThrow();
+        long htlcId = ((Origin.Forwarded) failed.origin()).htlcId();
+        pair.bob.tell(new Command.OfferTaken(htlcId, ref));
+        pair.bob.tell(new Command.Settle(htlcId, failed.settlement(), Optional.of(ref)));
+        pair.exchange();
+        outgoing.bob.tell(new Command.SettleAcked(failed.origin()));
     }
 }
