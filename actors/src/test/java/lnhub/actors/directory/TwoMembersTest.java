@@ -34,6 +34,8 @@ import lnhub.protocol.channel.Debts;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.Bytes;
@@ -193,14 +195,32 @@ class TwoMembersTest {
         assertThat(get(all.channels())).hasSize(2);
     }
 
+    /** Of 140 incoming channels whose peer owes a revocation. */
+    @Test
+    void outcomesThatOneChannelOwesDoNotHideAllChannels() throws Exception {
+        Map<Origin, Settlement> owed = IntStream.range(0, 140 * 385).boxed().collect(Collectors.toMap(
+                n -> new Origin.Forwarded(TestStates.ref(10 + n / 385), n % 385),
+                n -> new Settlement.Failed(Bytes.EMPTY)));
+        a.update(TestStates.ref(1), TestStates.normal(1), true, 1);
+        b.update(TestStates.ref(2), TestStates.normal(2), true, 1);
+        awaitCount(all::channels, 2);
+        b.update(TestStates.ref(2), withDebts(2, owed, Map.of()), true, 5);
+        assertThat(get(all.channels())).hasSize(2);
+    }
+
     /** What channels leave behind whose last offers came while an earlier one had no answer, closed or not. */
     private static ChannelState withAnsweredOffers(int n, int formerChannels) {
         List<Long> ids = LongStream.range(1, 5_000).boxed().toList();
         Map<ChannelRef, AnsweredOffers> answered = IntStream.range(0, formerChannels).boxed()
                 .collect(Collectors.toMap(former -> TestStates.ref(10 + former), former -> new AnsweredOffers(0, ids)));
+        return withDebts(n, Map.of(), answered);
+    }
+
+    private static ChannelState withDebts(int n, Map<Origin, Settlement> owed,
+            Map<ChannelRef, AnsweredOffers> answered) {
         Live normal = (Live) TestStates.normal(n);
         Funded was = normal.funded();
-        return normal.with(new Funded(was.commitments(), new Debts(Map.of(), answered, Map.of(), was.debts().revoked()),
+        return normal.with(new Funded(was.commitments(), new Debts(owed, answered, Map.of(), was.debts().revoked()),
                 was.fundingTx(), was.shortChannelId(), was.remoteReady(), was.remoteAlias(), was.remoteHalf(),
                 was.localShutdown(), was.remoteShutdown(), was.openedAtHeight(), was.highestClosingPerKw(),
                 was.chosenClosingPerKw()));

@@ -19,6 +19,8 @@ import lnhub.protocol.units.ChannelRef;
 
 /** What the onion of an incoming HTLC leads to. */
 sealed interface Admission {
+    /** Each refusal costs two records, and a peer can have any number of channels that look as if they had room. */
+    int MOST_CHANNELS_TRIED = 16;
 
     record Forward(Assignment.ToChannel assignment, Effect.OfferTo offer) implements Admission {
     }
@@ -147,9 +149,12 @@ sealed interface Admission {
         refused.add(before.outgoing());
         PeeledOnion onion = peelAgain(htlc, context);
         HopPayload.Forward payload = ((HopPayload.Forward) payload(onion)).carrying(before.amountOutMsat());
-        Admission next = forward(htlc, onion, payload, refused, funded, link, context);
-        return next instanceof Reject ? reject(before.sharedSecret(),
-                told(FailureMessage.decode(refusal.failure()), payload, context)) : next;
+        if (refused.size() < MOST_CHANNELS_TRIED
+                && forward(htlc, onion, payload, refused, funded, link, context) instanceof Admission next
+                && !(next instanceof Reject)) {
+            return next;
+        }
+        return reject(before.sharedSecret(), told(FailureMessage.decode(refusal.failure()), payload, context));
     }
 
     /** The offer or delivery of an assigned HTLC once more. Without the peer the offer only asks for the outcome. */

@@ -65,8 +65,8 @@ public sealed interface ChannelState permits Unfunded, Live, Closed {
     }
 
     /**
-     * To be shown only, also in another process. With the onions of HTLCs and of their failures, and with offers that
-     * were answered, a peer can make a state take megabytes.
+     * To be shown only, also in another process. With the onions of HTLCs and of their failures, with offers that
+     * were answered, and with outcomes that are owed, a peer can make a state take megabytes.
      */
     default ChannelState shown() {
         return switch (this) {

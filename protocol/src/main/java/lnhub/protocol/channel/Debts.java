@@ -57,9 +57,7 @@ public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOf
     }
 
     Debts shown() {
-        Map<Origin, Settlement> bare = new LinkedHashMap<>(upstream);
-        bare.replaceAll((origin, outcome) -> outcome.withoutOnion());
-        return new Debts(Collections.unmodifiableMap(bare), Map.of(), history, revoked);
+        return new Debts(Map.of(), Map.of(), history, revoked);
     }
 
     Debts with(RevokedQueue log) {
