@@ -274,7 +274,7 @@ final class TransactionCalls implements TransactionApi {
 
     /** The channel does not answer, and does not know whose its close address is: the wallet does when it signs. */
     private CompletionStage<Bytes> requireChild(Closing agreed, Command.Hasten haste) {
-        Bytes child = agreed.hastyChild(haste, services.chain().view().feerateWithin(FeePolicy.RELAXED_TARGET))
+        Bytes child = agreed.hastyChild(haste, (int) FeePolicy.lowestPerKw(services.chain().view()::feerateWithin))
                 .orElseThrow(() -> Refusals.precondition("the close pays that fee rate already, or " + haste.budgetSat()
                         + " sat out of our share do not pay for more: choose a higher rate, or allow more (budget)"));
         return services.chain().wallet().signFeeInputs(child, Optional.of(agreed.transaction()))

@@ -56,7 +56,7 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
     /** None where the close pays enough by itself, or a child would cost too much, or more than the operator allows. */
     private Effect.Unbinding[] child(Optional<Command.Hasten> haste, Context context) {
         ChainTransaction close = ChainTransaction.parse(transaction);
-        int dayPerKw = context.feerateWithin().applyAsInt(FeePolicy.RELAXED_TARGET);
+        int dayPerKw = (int) FeePolicy.lowestPerKw(context.feerateWithin());
         boolean allowed = dayPerKw <= funded.highestClosingPerKw().orElse(dayPerKw);
         return haste.flatMap(wanted -> hastyChild(wanted, dayPerKw))
                 .or(() -> ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), dayPerKw)
@@ -68,7 +68,7 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
     /**
      * The one that an operator asks for, without its witness.
      *
-     * @param dayPerKw what confirms within {@link FeePolicy#RELAXED_TARGET} blocks: it is no cheaper than that
+     * @param dayPerKw what confirms within a day, see {@link FeePolicy#lowestPerKw}: it is no cheaper than that
      */
     public Optional<Bytes> hastyChild(Command.Hasten wanted, int dayPerKw) {
         ChainTransaction close = ChainTransaction.parse(transaction);

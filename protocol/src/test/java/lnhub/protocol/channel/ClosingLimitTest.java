@@ -104,6 +104,20 @@ class ClosingLimitTest {
         assertThat(paidSatAfterAnHour(pair.alice)).as("the operator is in a hurry after all").isGreaterThan(20_000);
     }
 
+    /** Each horizon is estimated by itself: that of a day may still be of a spike which the next block has left. */
+    @Test
+    void noChildPaysMoreForADayThanTheNextBlockCosts() {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 0);
+        pair.alice.tell(new Command.Close());
+        pair.exchange();
+        pair.alice.tell(new Command.PayDebts());
+        pair.alice.node.feeratePerKw = 4 * TEN_PER_VBYTE;
+        pair.alice.node.dayPerKw = 20 * TEN_PER_VBYTE;
+        assertThat(paidSatAfterAnHour(pair.alice)).as("by itself").isBetween(9_000L, 12_000L);
+        pair.alice.tell(new Command.Hasten(6 * TEN_PER_VBYTE, 100_000));
+        assertThat(paidSatAfterAnHour(pair.alice)).as("at the operator's rate").isBetween(14_000L, 18_000L);
+    }
+
     /** In a spike the mempool asks for ten times the limit, and Bob, who is honest, connects anew. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
