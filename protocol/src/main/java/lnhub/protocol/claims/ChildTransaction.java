@@ -1,5 +1,6 @@
 package lnhub.protocol.claims;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.transactions.ShutdownScript;
@@ -42,8 +43,11 @@ public final class ChildTransaction {
         return of(parent, index, unconfirmed, Math.min(feeratePerKw, paidPerKw), mostSat);
     }
 
+    /** Of the largest output to the script, or -1: a peer can have a crumb of its own paid there too. */
     private static int index(ChainTransaction parent, Bytes script) {
-        return parent.outputs().stream().map(ChainTransaction.Output::scriptPubkey).toList().indexOf(script);
+        return parent.outputs().stream().filter(output -> output.scriptPubkey().equals(script))
+                .max(Comparator.comparingLong(ChainTransaction.Output::amountSat))
+                .map(parent.outputs()::indexOf).orElse(-1);
     }
 
     private static long weight(Bytes script) {

@@ -1,0 +1,86 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.OpenChannel;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A mutual close pays far less than blocks ask for, and the hub's output has to pay the rest. */
+class ChildOfACheapCloseTest {
+    private static final long CAPACITY_SAT = 10_000_000;
+    private static final int PER_VBYTE = 250;
+
+    /** Alice has opened the channel, begins its close, and offers a tenth of the estimate, which just relays. */
+    @ParameterizedTest
+    @CsvSource({"50, 300000", "500, 3000000"})
+    @Tag("found")
+    void theFundeeDoesNotPayMostOfTheFundersClose(int satPerVbyte, long hubSat) {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, CAPACITY_SAT, hubSat * 1000);
+        End hub = pair.bob;
+        hub.node.feeratePerKw = satPerVbyte * PER_VBYTE;
+        hub.node.mempoolMinimum = hub.node.feeratePerKw / 10;
+        pair.alice.node.feeratePerKw = hub.node.mempoolMinimum;
+        pair.alice.tell(new Command.Close());
+        pair.exchange();
+        long funderPaidSat = CAPACITY_SAT - sum(((Closing) hub.state()).transaction());
+
+        long hubPaidSat = childAfterAnHour(hub).map(child -> hubSat - sum(child)).orElse(0L);
+
+        assertThat(hubPaidSat).isLessThan(funderPaidSat);
+    }
+
+    /** Bob has 1,000 sat, and has them paid to the address that the hub has named in open_channel. */
+    @Test
+    void aCrumbOfThePeersToOurAddressDoesNotKeepTheCloseFromBeingPaidFor() {
+        Pair pair = openedWithOneAddress(1_000);
+        End hub = pair.alice;
+        hub.tell(new Command.Close());
+        pair.exchange();
+        hub.node.feeratePerKw = 50 * PER_VBYTE;
+        hub.node.mempoolMinimum = 10 * PER_VBYTE;
+
+        assertThat(childAfterAnHour(hub).map(child -> CAPACITY_SAT - 1_000 - sum(child))).as("by itself")
+                .hasValueSatisfying(paidSat -> assertThat(paidSat).isBetween(13_000L, 15_000L));
+        assertThat(((Closing) hub.state()).hastyChild(new Command.Hasten(100 * PER_VBYTE, 50_000), 50 * PER_VBYTE)
+                .map(child -> CAPACITY_SAT - 1_000 - sum(child))).as("at the operator's rate")
+                .hasValueSatisfying(paidSat -> assertThat(paidSat).isBetween(27_000L, 29_000L));
+    }
+
+    private static Pair openedWithOneAddress(long pushSat) {
+        Pair pair = new Pair();
+        Bytes script = pair.alice.node.closeScript(pair.alice.ref);
+        pair.connect();
+        pair.alice.tell(new Command.Open(pair.alice.ref, pair.bob.node.id, Hashes.sha256(new byte[] {1}),
+                CAPACITY_SAT, pushSat * 1000, false, CommitmentFormat.ANCHORS, script));
+        pair.bob.tell(new Command.Accept(pair.bob.ref, pair.alice.node.id,
+                (OpenChannel) End.decode(pair.alice.wire.remove()), script));
+        pair.exchange();
+        pair.fund();
+        pair.exchange();
+        pair.alice.tell(new Command.FundingDeep(pair.scid));
+        pair.bob.tell(new Command.FundingDeep(pair.scid));
+        pair.exchange();
+        return pair;
+    }
+
+    private static Optional<Bytes> childAfterAnHour(End hub) {
+        hub.tell(new Command.PayDebts());
+        for (int block = 0; block < 6; block++) {
+            hub.tell(new Command.NewBlock(++hub.node.height));
+        }
+        return hub.last(Effect.PublishClaimAgain.class).map(child -> child.publication().transaction());
+    }
+
+    private static long sum(Bytes transaction) {
+        return ChainTransaction.parse(transaction).outputs().stream().mapToLong(ChainTransaction.Output::amountSat)
+                .sum();
+    }
+}
