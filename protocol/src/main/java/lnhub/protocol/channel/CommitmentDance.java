@@ -214,7 +214,8 @@ final class CommitmentDance {
                 .orElse(new Patience.Awaited(number, context.nowMs()));
         boolean isOver = awaited.isOver(context.nowMs());
         if (!isOver && !(onlyFeeLacks && awaited.isLateForFee(context.nowMs()))) {
-            return Decision.none(link.awaiting(Optional.of(awaited)));
+            return link.awaited().equals(Optional.of(awaited)) ? recordOutcomes(state.funded(), link)
+                    : Decision.none(link.awaiting(Optional.of(awaited)));
         }
         if (closes) {
             return UnilateralClose.leaveAlone(state, link.awaiting(Optional.empty()));
@@ -224,6 +225,21 @@ final class CommitmentDance {
         }
         return Decision.of(link.awaiting(Optional.of(awaited.longer(context.nowMs()))),
                 new Effect.Disconnect("the peer owes an answer"));
+    }
+
+    /**
+     * Of a peer that owes the same answer as at the last look. What waits to be signed would stay a debt of the
+     * outgoing channels, which keep and repeat it for up to an hour, for any number of such peers.
+     */
+    private static Decision recordOutcomes(Funded funded, Link link) {
+        DecisionDraft draft = new DecisionDraft(link);
+        for (Update update : link.proposed()) {
+            if (update instanceof Update.Remove remove
+                    && funded.commitments().received().get(remove.id()).orElseThrow().settlement().isEmpty()) {
+                Forwarding.recordSettlement(funded, remove.id(), remove.settlement(), draft);
+            }
+        }
+        return draft.decision();
     }
 
     /**
