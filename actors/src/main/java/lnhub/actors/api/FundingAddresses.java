@@ -5,7 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
@@ -33,19 +35,24 @@ final class FundingAddresses {
     }
 
     /** Whether it pays to such a script, or to that of a channel we opened, with an output that no channel spends. */
-    synchronized boolean lacksChannel(ChainTransaction transaction, List<ShownChannel> all) {
-        Set<Bytes> ofChannels = new HashSet<>(scripts);
-        Set<OutPoint> fundings = new HashSet<>();
-        for (ShownChannel seen : all) {
-            if (seen.state() instanceof Live live && live.funded().params().funder()) {
-                ChannelParams params = live.funded().params();
-                fundings.add(params.funding());
-                ofChannels.add(FundingScript.scriptPubkey(
-                        params.local().basepoints().funding(), params.remote().basepoints().funding()));
-            }
-        }
+    boolean lacksChannel(ChainTransaction transaction, List<ShownChannel> all) {
+        Set<Bytes> ofChannels = with(all);
+        Set<OutPoint> fundings = opened(all).map(ChannelParams::funding).collect(Collectors.toSet());
         return IntStream.range(0, transaction.outputs().size()).anyMatch(index ->
                 ofChannels.contains(transaction.outputs().get(index).scriptPubkey())
                         && !fundings.contains(transaction.outPoint(index)));
+    }
+
+    /** These scripts, and those of the channels that we opened. */
+    synchronized Set<Bytes> with(List<ShownChannel> all) {
+        Set<Bytes> ofChannels = new HashSet<>(scripts);
+        opened(all).forEach(params -> ofChannels.add(FundingScript.scriptPubkey(
+                params.local().basepoints().funding(), params.remote().basepoints().funding())));
+        return ofChannels;
+    }
+
+    private static Stream<ChannelParams> opened(List<ShownChannel> all) {
+        return all.stream().map(ShownChannel::state).filter(Live.class::isInstance)
+                .map(state -> ((Live) state).funded().params()).filter(ChannelParams::funder);
     }
 }

@@ -65,7 +65,8 @@ public final class HubApi implements NodeApi {
         this.services = services;
         this.node = new NodeQueries(services);
         this.members = new MemberQueries(services);
-        this.wallet = new WalletCalls(services);
+        FundingAddresses addresses = new FundingAddresses();
+        this.wallet = new WalletCalls(services, addresses);
         this.channels = new ChannelQueries(services);
         this.graph = new GraphQueries(services);
         this.routes = new RouteQueries(services);
@@ -79,7 +80,6 @@ public final class HubApi implements NodeApi {
         this.news = new NewsCalls(services, graph, coins);
         this.backups = new BackupCalls(services);
         this.psbts = new PsbtCalls(services);
-        FundingAddresses addresses = new FundingAddresses();
         this.transactions = new TransactionCalls(services, coins, psbts, addresses);
         this.plugins = new PluginCalls(services);
         this.openings = new OpeningCalls(services);

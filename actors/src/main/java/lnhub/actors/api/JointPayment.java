@@ -35,12 +35,14 @@ import lnhub.protocol.units.Bytes32;
 final class JointPayment {
     private final ApiServices services;
     private final PsbtApi psbts;
+    private final FundingAddresses addresses;
     /** A request that is repeated waits for the one before: that has the coins, and may yet pay with them. */
     private final Map<Bytes32, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
 
-    JointPayment(ApiServices services, PsbtApi psbts) {
+    JointPayment(ApiServices services, PsbtApi psbts, FundingAddresses addresses) {
         this.services = services;
         this.psbts = psbts;
+        this.addresses = addresses;
     }
 
     CompletionStage<Bytes32> send(SendMany request) {
@@ -135,8 +137,11 @@ final class JointPayment {
 
     private CompletionStage<Wallet.FundedTransaction> pay(
             String requestId, Bytes32 name, Wallet.FundedTransaction payment, Errand<?> errand) {
+        CompletionStage<Void> elsewhere = new UnpublishedFunding(services)
+                .requireNoChannel(ChainTransaction.parse(payment.signedTx()).outputs(), addresses);
         // The wallet keeps what the chain has not answered, and its coins: also what no mempool will ever take.
-        return Refusals.ofWallet(services.chain().blocks().refusal(payment.signedTx())).thenCompose(refused -> {
+        return elsewhere.thenCompose(so ->
+                Refusals.ofWallet(services.chain().blocks().refusal(payment.signedTx()))).thenCompose(refused -> {
             refused.ifPresent(why -> {
                 throw Refusals.invalid("nothing was paid, " + new UnacceptableTransaction(why).getMessage());
             });

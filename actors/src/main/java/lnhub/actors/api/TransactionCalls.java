@@ -57,7 +57,7 @@ final class TransactionCalls implements TransactionApi {
         this.addresses = addresses;
         this.services = services;
         this.wallet = wallet;
-        this.joint = new JointPayment(services, psbts);
+        this.joint = new JointPayment(services, psbts, addresses);
     }
 
     static void check(String label) {

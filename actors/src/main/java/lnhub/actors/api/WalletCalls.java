@@ -1,5 +1,6 @@
 package lnhub.actors.api;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
+import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -26,9 +28,11 @@ final class WalletCalls {
     private static final long LEAST_SAT = 546;
 
     private final ApiServices services;
+    private final FundingAddresses addresses;
 
-    WalletCalls(ApiServices services) {
+    WalletCalls(ApiServices services, FundingAddresses addresses) {
         this.services = services;
+        this.addresses = addresses;
     }
 
     CompletionStage<String> newAddress() {
@@ -58,7 +62,10 @@ final class WalletCalls {
         CompletionStage<Optional<Wallet.FundedTransaction>> before = services.chain().wallet().sent(name, script);
         return (named ? certain(request.requestId(), before) : before.exceptionallyCompose(WalletCalls::notAsked))
                 .thenCompose(first -> first.isPresent() ? CompletableFuture.completedFuture(first.get().txid())
-                        : new AwakeChannels(services).counted().thenRun(errand::requireWanted)
+                        : new AwakeChannels(services).counted()
+                                .thenCompose(all -> new UnpublishedFunding(services).requireNoChannel(
+                                        List.of(new Output(0, script)), addresses))
+                                .thenRun(errand::requireWanted)
                                 .thenCompose(wanted -> pay(request, name, script, errand)));
     }
 
