@@ -36,23 +36,31 @@ final class FundingAddresses {
 
     /** Whether it pays to such a script, or to that of a channel we opened, with an output that no channel spends. */
     boolean lacksChannel(ChainTransaction transaction, List<ShownChannel> all) {
-        Set<Bytes> ofChannels = with(all);
+        Set<Bytes> ofChannels = and(opened(all));
         Set<OutPoint> fundings = opened(all).map(ChannelParams::funding).collect(Collectors.toSet());
         return IntStream.range(0, transaction.outputs().size()).anyMatch(index ->
                 ofChannels.contains(transaction.outputs().get(index).scriptPubkey())
                         && !fundings.contains(transaction.outPoint(index)));
     }
 
-    /** These scripts, and those of the channels that we opened. */
-    synchronized Set<Bytes> with(List<ShownChannel> all) {
+    /** These scripts, and those of the channels, whoever has opened them. */
+    Set<Bytes> with(List<ShownChannel> all) {
+        return and(live(all));
+    }
+
+    private synchronized Set<Bytes> and(Stream<ChannelParams> channels) {
         Set<Bytes> ofChannels = new HashSet<>(scripts);
-        opened(all).forEach(params -> ofChannels.add(FundingScript.scriptPubkey(
+        channels.forEach(params -> ofChannels.add(FundingScript.scriptPubkey(
                 params.local().basepoints().funding(), params.remote().basepoints().funding())));
         return ofChannels;
     }
 
     private static Stream<ChannelParams> opened(List<ShownChannel> all) {
+        return live(all).filter(ChannelParams::funder);
+    }
+
+    private static Stream<ChannelParams> live(List<ShownChannel> all) {
         return all.stream().map(ShownChannel::state).filter(Live.class::isInstance)
-                .map(state -> ((Live) state).funded().params()).filter(ChannelParams::funder);
+                .map(state -> ((Live) state).funded().params());
     }
 }

@@ -55,7 +55,7 @@ final class JointPayment {
                 .sorted(Comparator.comparing(Output::scriptPubkey).thenComparing(Output::amountSat)).toList();
         Bytes script = first(outputs);
         Function<Bytes32, CompletionStage<Bytes32>> payment = name -> send(request.requestId(), name,
-                new Template.Payments(List.of(), request.amountsSat()), script, request.feeratePerKw(),
+                new Template.Payments(List.of(), request.amountsSat()), outputs, request.feeratePerKw(),
                 request.leastConfirmations(), errand).thenApply(Wallet.FundedTransaction::txid);
         if (request.requestId().isEmpty()) {
             return payment.apply(unnamed());
@@ -99,7 +99,7 @@ final class JointPayment {
         Refusals.check(request.outputs().stream().noneMatch(output -> output.scriptPubkey().isEmpty()),
                 "an output has no script: anybody could take it");
         Bytes psbt = PsbtTemplate.paying(request.outputs()).encode();
-        return Errand.of(errand -> send("", unnamed(), new Template.Whole(psbt), first(request.outputs()),
+        return Errand.of(errand -> send("", unnamed(), new Template.Whole(psbt), request.outputs(),
                 request.feeratePerKw(), request.leastConfirmations(), errand)
                 .thenApply(Wallet.FundedTransaction::signedTx));
     }
@@ -117,12 +117,16 @@ final class JointPayment {
         return services.chain().wallet();
     }
 
-    /** @param script of the payment that the wallet remembers it by */
+    /** @param payees the wallet remembers the payment by the first one */
     private CompletionStage<Wallet.FundedTransaction> send(String requestId, Bytes32 name, Template payments,
-            Bytes script, OptionalInt chosen, int leastConfirmations, Errand<?> errand) {
+            List<Output> payees, OptionalInt chosen, int leastConfirmations, Errand<?> errand) {
+        Bytes script = first(payees);
         ChosenFeerate.checkKnown(chosen, services.chain().view());
         int feerate = chosen.orElseGet(services.chain().view()::feeratePerKw);
-        return psbts.fund(new Fund(payments, feerate, leastConfirmations, 0, name, PsbtApi.USUAL_LEASE_S))
+        Fund wanted = new Fund(payments, feerate, leastConfirmations, 0, name, PsbtApi.USUAL_LEASE_S);
+        // Before an address is taken for change: clients repeat what is unavailable, and a recovery has its gap.
+        return new UnpublishedFunding(services).requireNoChannel(payees, addresses)
+                .thenCompose(elsewhere -> psbts.fund(wanted))
                 .thenCompose(funded -> thenFree(name, funded, psbts.finalise(funded.psbt()).thenCompose(signed ->
                         pay(requestId, name, transaction(signed.transaction(), script, funded), errand))));
     }
@@ -137,11 +141,8 @@ final class JointPayment {
 
     private CompletionStage<Wallet.FundedTransaction> pay(
             String requestId, Bytes32 name, Wallet.FundedTransaction payment, Errand<?> errand) {
-        CompletionStage<Void> elsewhere = new UnpublishedFunding(services)
-                .requireNoChannel(ChainTransaction.parse(payment.signedTx()).outputs(), addresses);
         // The wallet keeps what the chain has not answered, and its coins: also what no mempool will ever take.
-        return elsewhere.thenCompose(so ->
-                Refusals.ofWallet(services.chain().blocks().refusal(payment.signedTx()))).thenCompose(refused -> {
+        return Refusals.ofWallet(services.chain().blocks().refusal(payment.signedTx())).thenCompose(refused -> {
             refused.ifPresent(why -> {
                 throw Refusals.invalid("nothing was paid, " + new UnacceptableTransaction(why).getMessage());
             });

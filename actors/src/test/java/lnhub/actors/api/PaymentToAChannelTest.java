@@ -19,6 +19,7 @@ import lnhub.actors.TransactionApi.SendOutputs;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
@@ -111,5 +112,26 @@ class PaymentToAChannelTest {
         hub.show(2, ChannelState.NEW.apply(events.getFirst()).apply(events.get(1)));
 
         assertOnlyOthersArePaid(call);
+    }
+
+    /** A peer asks the operator to add the hub's side to it, and shows the address in an explorer. */
+    @ParameterizedTest
+    @EnumSource
+    void norThatOfAChannelWhichThePeerHasOpened(Call call) throws Exception {
+        hub.show(2, TestStates.accepted(2).apply(new Event.FundingConfirmed(TestStates.id(2))));
+
+        assertOnlyOthersArePaid(call);
+    }
+
+    /** Clients repeat by themselves what is unavailable, and a recovery looks past only so many unpaid addresses. */
+    @ParameterizedTest
+    @EnumSource
+    void aPaymentThatWaitsForAChannelOfAnotherProcessUsesUpNoAddress(Call call) throws Exception {
+        hub.tables.directory().put(new ChannelDirectory.Listing(PARAMS.ref().toHex(), 1, PARAMS.channelId(),
+                TestStates.PEER, Optional.empty(), PARAMS.capacitySat(), "Normal", false));
+
+        assertThat(catchThrowable(() -> TestHub.get(pay(call, Bytes.fromHex("0020" + "c1".repeat(32))))))
+                .hasMessageContaining("still waking up");
+        assertThat(hub.wallet.addresses).as("addresses that nobody will pay").hasValue(0);
     }
 }
