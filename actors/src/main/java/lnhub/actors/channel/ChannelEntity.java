@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import lnhub.actors.chain.ChainView;
 import lnhub.actors.entity.Backlog;
 import lnhub.actors.forward.ChannelRecords;
 import lnhub.actors.messages.ChannelCommand;
@@ -279,7 +278,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return switch (Channel.decide(state, attempts.checked(command), link, world())) {
             case Decision.Recorded recorded -> Effect().persist(new Event.Recorded(recorded.events()))
                     .thenRun(after -> {
-                        link = recorded.link();
+                        linked(recorded.link(), after);
                         services.node().channels().records().tell(new ChannelRecords.Step(state, command, recorded,
                                 services.identity().nodeKey(), services.settings().clock().millis()));
                         effects.run(recorded.effects(), after);
@@ -289,7 +288,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                     });
             case Decision.Unrecorded unrecorded -> {
                 boolean wasUsable = link.takesHtlcs();
-                link = unrecorded.link();
+                linked(unrecorded.link(), state);
                 effects.run(unrecorded.effects(), state);
                 if (wasUsable != link.takesHtlcs()) {
                     show(state, !wasUsable);
@@ -301,6 +300,11 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                 yield Effect().none();
             }
         };
+    }
+
+    private void linked(Link now, ChannelState state) {
+        link = now;
+        services.node().localEntities().htlcs().holds(ref, state, now);
     }
 
     /** A channel that was never funded and is not being opened any more, or has ended and owes nobody anything. */
@@ -357,12 +361,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     }
 
     private Context world() {
-        ChannelServices.Identity identity = services.identity();
-        ChainView chain = services.chain().view();
-        return new Context(identity.nodeId(), chain.height(), chain.heightForDeadlines(), effects.followedSince(),
-                services.settings().clock().millis(), chain.feeratePerKw(), chain, identity.chainHash(),
-                services.settings().policy(), signer, identity.nodeKey(), services.node().relay().from(ref),
-                effects.walletScript(), services.node().channels().policy(ref).cltvExpiryDelta());
+        return services.context(ref, signer, effects.followedSince(), effects.walletScript());
     }
 
     @Override
@@ -381,7 +380,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     /** Nothing was sent since the process died: say who we are, and repeat what is owed. */
     private void recovered(ChannelState state) {
         backlog.recovered();
-        link = Link.DOWN;
+        linked(Link.DOWN, state);
         services.node().localEntities().arrived(ref, context.getSelf(), !(state instanceof Unfunded));
         caughtUp = !(state instanceof Live live && live.mayForwardLater());
         if (caughtUp) {

@@ -3,6 +3,7 @@ package lnhub.actors.channel;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -18,6 +19,7 @@ import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
@@ -28,6 +30,15 @@ import lnhub.protocol.units.ChannelRef;
  */
 public record ChannelServices(Identity identity, Settings settings, ChainAccess chain, Surroundings node,
         Tables tables) {
+
+    /** The world as one channel's next decision sees it. */
+    Context context(ChannelRef ref, Signer signer, int followedSince, Optional<Bytes> walletScript) {
+        ChainView view = chain.view();
+        return new Context(identity.nodeId(), view.height(), view.heightForDeadlines(), followedSince,
+                settings.clock().millis(), view.feeratePerKw(), view, identity.chainHash(), settings.policy(), signer,
+                identity.nodeKey(), node.relay().from(ref), walletScript, node.channels().policy(ref).cltvExpiryDelta(),
+                node.localEntities().htlcs().roomOf(ref));
+    }
 
     /** Who we are to the peer. */
     public record Identity(PublicKey nodeId, Bytes32 chainHash, Context.NodeKey nodeKey,

@@ -20,6 +20,7 @@ public final class LocalChannelEntities {
     private final Set<ActorRef<ChannelCommand>> restarting = ConcurrentHashMap.newKeySet();
     private final WakingOrder waking = new WakingOrder();
     private final CoinTurns coinTurns = new CoinTurns();
+    private final HtlcMemory htlcs = new HtlcMemory(Runtime.getRuntime().maxMemory());
     private volatile long lastNanos = System.nanoTime();
 
     /** In which order those come that are to live here. */
@@ -29,6 +30,10 @@ public final class LocalChannelEntities {
 
     CoinTurns coinTurns() {
         return coinTurns;
+    }
+
+    HtlcMemory htlcs() {
+        return htlcs;
     }
 
     /** @param recovered whether it has records: new ones anybody can open, all the time */
@@ -52,6 +57,7 @@ public final class LocalChannelEntities {
         channels.remove(ref, channel);
         restarting.remove(channel);
         waking.done(ref);
+        htlcs.left(ref);
     }
 
     boolean has(ChannelRef ref) {

@@ -26,7 +26,7 @@ import lnhub.protocol.units.ChannelRef;
  */
 public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince,
         long nowMs, int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy, Signer signer,
-        NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta) {
+        NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta, HtlcRoom room) {
     public static final int USUAL_CLTV_EXPIRY_DELTA = 80;
 
     /** For a node that forwards nothing, or by the usual terms. */
@@ -34,7 +34,7 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
             int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy, Signer signer,
             NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript) {
         this(nodeId, blockHeight, heightForDeadlines, followedSince, nowMs, feeratePerKw, feerates, chainHash, policy,
-                signer, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA);
+                signer, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA, HtlcRoom.AMPLE);
     }
 
     /** In satoshi per 1,000 weight units. */

@@ -61,7 +61,7 @@ final class Forwarding {
         Update.Add add = new Update.Add(id, offer.amountMsat(), offer.paymentHash(), offer.cltvExpiry(),
                 offer.onion(), Optional.of(origin));
         Link proposing = draft.link().proposing(add);
-        if (state.funded().debts().revoked().isFull()
+        if (state.funded().debts().revoked().isFull() || !context.room().carries(state, proposing)
                 || Limits.refusal(add, commitments, proposing, context).isPresent()) {
             refuse(state, origin, BUSY, draft);
             return draft.decision();
@@ -165,7 +165,8 @@ final class Forwarding {
         }
         Funded funded = state.funded();
         // What a channel brings in whose funding may never confirm again is not paid on.
-        boolean busy = funded.debts().isFull() || draft.link().chain().unfunded();
+        boolean busy = funded.debts().isFull() || draft.link().chain().unfunded()
+                || !context.room().carries(state, draft.link());
         Tally ours = Limits.atHighestFeerate(funded.commitments(), View.LOCAL, draft.link());
         // HTLCs of ours that have crossed these are in the peer's commitment only, and enter ours when it likes.
         Tally peers = Limits.atHighestFeerate(funded.commitments(), View.REMOTE_SIGNED, draft.link());

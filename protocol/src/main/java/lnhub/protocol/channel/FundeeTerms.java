@@ -15,6 +15,11 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
         long htlcMinimumMsat, int minimumDepth) {
     public static final FundeeTerms AS_ALWAYS = new FundeeTerms(0, 0, 0, 0, 0, 0);
 
+    /** A slot is memory that the peer can fill and keep, see {@link HtlcRoom}: he locks up so much for each. */
+    private static final long SAT_PER_SLOT = 2_000;
+    /** lnd wants five. */
+    private static final int FEWEST_SLOTS = 10;
+
     /** What of it no peer would take, or BOLT 2 forbids, with what is allowed; empty: nothing. */
     public Optional<String> objection(long fundingSat, long peerDustLimitSat, ChannelPolicy policy) {
         long leastReserveSat = Math.max(policy.dustLimitSat(), peerDustLimitSat);
@@ -32,12 +37,13 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
                 : Optional.of(what + " must be " + smallest + " to " + largest + ", and is " + value);
     }
 
-    SideParams in(SideParams usual) {
+    SideParams in(SideParams usual, long fundingSat) {
+        long slots = Math.min(usual.maxAcceptedHtlcs(), Math.max(FEWEST_SLOTS, fundingSat / SAT_PER_SLOT));
         return new SideParams(usual.basepoints(), usual.dustLimitSat(),
                 either(maxHtlcValueInFlightMsat, usual.maxHtlcValueInFlightMsat()),
                 either(reserveSat, usual.channelReserveSat()), either(htlcMinimumMsat, usual.htlcMinimumMsat()),
                 (int) either(toSelfDelay, usual.toSelfDelay()),
-                (int) either(maxAcceptedHtlcs, usual.maxAcceptedHtlcs()), usual.upfrontShutdownScript());
+                (int) either(maxAcceptedHtlcs, slots), usual.upfrontShutdownScript());
     }
 
     int minimumDepth(ChannelPolicy policy) {

@@ -107,7 +107,7 @@ public record Normal(Funded funded) implements Live {
 
     private Decision fromPeer(ChannelMessage message, Link link, Context context) {
         return switch (message) {
-            case UpdateMessage update -> PeerUpdates.receive(this, link, update);
+            case UpdateMessage update -> PeerUpdates.receive(this, link, update, context);
             case CommitmentSigned signed -> CommitmentDance.commitmentSigned(this, link, signed, context);
             case RevokeAndAck revoke -> CommitmentDance.revokeAndAck(this, link, revoke, context);
             case Shutdown shutdown -> ShuttingDown.received(this, link, shutdown, context);

@@ -26,9 +26,9 @@ final class PeerUpdates {
     private PeerUpdates() {
     }
 
-    static Decision receive(Normal state, Link link, UpdateMessage message) {
+    static Decision receive(Normal state, Link link, UpdateMessage message, Context context) {
         return switch (message) {
-            case UpdateAddHtlc add -> add(state, link, add);
+            case UpdateAddHtlc add -> add(state, link, add, context);
             case UpdateFulfillHtlc fulfill -> fulfill(state, link, fulfill);
             case UpdateFailHtlc fail -> fail(state, link, fail.id(),
                     new Settlement.Failed(FailureOnion.bounded(fail.reason())));
@@ -38,7 +38,7 @@ final class PeerUpdates {
         };
     }
 
-    private static Decision add(Normal state, Link link, UpdateAddHtlc message) {
+    private static Decision add(Normal state, Link link, UpdateAddHtlc message, Context context) {
         Violation.check(state.funded().remoteShutdown().isEmpty(), "update_add_htlc after shutdown");
         Commitments commitments = state.funded().commitments();
         long expected = commitments.nextReceivedId()
@@ -48,6 +48,7 @@ final class PeerUpdates {
         Link receiving = link.receiving(add);
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, receiving.received());
         Limits.checkReceived(add, commitments.params(), next, expected);
+        Violation.check(context.room().hears(state, receiving), "this node has no memory for another HTLC now");
         return Decision.none(receiving);
     }
 

@@ -185,7 +185,7 @@ public record Unfunded() implements ChannelState {
         CommitmentFormat format = Opening.format(ChannelTlvs.channelType(open.tlvs()));
         SideParams remote = Opening.theirs(open, features.anySegwit());
         SideParams local = accept.terms().in(Opening.ours(open.fundingSat(), remote.dustLimitSat(), features, context,
-                accept.closeScript()));
+                accept.closeScript()), open.fundingSat());
         Violation.check(remote.channelReserveSat() >= local.dustLimitSat(),
                 "channel_reserve_satoshis is below our dust_limit_satoshis " + local.dustLimitSat());
         OpeningTerms terms = new OpeningTerms(accept.ref(), accept.remoteNodeId(), open.temporaryChannelId(), false,
