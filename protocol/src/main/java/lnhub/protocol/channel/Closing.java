@@ -1,7 +1,9 @@
 package lnhub.protocol.channel;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest;
@@ -58,11 +60,19 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
         ChainTransaction close = ChainTransaction.parse(transaction);
         int dayPerKw = (int) FeePolicy.lowestPerKw(context.feerateWithin());
         boolean allowed = dayPerKw <= funded.highestClosingPerKw().orElse(dayPerKw);
-        return haste.flatMap(wanted -> hastyChild(wanted, dayPerKw))
-                .or(() -> ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), dayPerKw)
-                        .filter(child -> allowed))
+        Optional<Bytes> usual = ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), dayPerKw)
+                .filter(child -> allowed && isBehind(unconfirmed(close), dayPerKw, context));
+        // Who asks for haste with a small budget must not get less than who asks for nothing.
+        return Stream.concat(haste.flatMap(wanted -> hastyChild(wanted, dayPerKw)).stream(), usual.stream())
+                .min(Comparator.comparingLong(child -> ChainTransaction.parse(child).outputs().getFirst().amountSat()))
                 .map(child -> new Effect.PublishClaimAgain(new Publication(child, Optional.of(transaction), true)))
                 .stream().toArray(Effect.Unbinding[]::new);
+    }
+
+    /** A child costs two thirds of the close for its own weight: not for less than a tenth, or what was rounded off. */
+    private static boolean isBehind(ClaimRequest.Unconfirmed close, int dayPerKw, Context context) {
+        long paidPerKw = (close.feeSat() + 1) * 1000 / close.weight();
+        return ClaimBatch.leastStep(paidPerKw) <= dayPerKw || paidPerKw < context.feerates().mempoolMinimum();
     }
 
     /**

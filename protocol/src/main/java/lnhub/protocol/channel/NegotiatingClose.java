@@ -131,7 +131,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     Decision again(ChainTransaction agreed, Link link, Context context) {
         long leftSat = agreed.outputs().stream()
                 .filter(output -> output.scriptPubkey().equals(funded.localShutdown().orElseThrow()))
-                .mapToLong(ChainTransaction.Output::amountSat).sum();
+                .mapToLong(ChainTransaction.Output::amountSat).max().orElse(0);
         long mostSat = Math.min(highestSat(context), Math.max(relayingSat(context), balanceSat(true) - leftSat));
         return offer(link.closingFees().stillWantedSat(context.blockHeight()), mostSat, link, context);
     }

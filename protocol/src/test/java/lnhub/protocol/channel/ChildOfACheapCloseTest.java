@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -52,6 +53,57 @@ class ChildOfACheapCloseTest {
         assertThat(((Closing) hub.state()).hastyChild(new Command.Hasten(100 * PER_VBYTE, 50_000), 50 * PER_VBYTE)
                 .map(child -> CAPACITY_SAT - 1_000 - sum(child))).as("at the operator's rate")
                 .hasValueSatisfying(paidSat -> assertThat(paidSat).isBetween(27_000L, 29_000L));
+    }
+
+    /** The close was meant to take a day. Its fee is rounded down, or the estimate has risen by a hundredth since. */
+    @ParameterizedTest
+    @CsvSource({"12345, 12345", "12500, 12625", "100000, 101000"})
+    void aCloseThatPaysAboutTheEstimateGetsNoChild(int agreedPerKw, int dayPerKw) {
+        End hub = closedAt(agreedPerKw);
+        hub.node.feeratePerKw = 2 * dayPerKw;
+        hub.node.dayPerKw = dayPerKw;
+        long ownSat = sum(((Closing) hub.state()).transaction()) - CAPACITY_SAT / 2;
+
+        assertThat(childAfterAnHour(hub).map(child -> ownSat - sum(child))).as("what a child pays").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"14500, 253", "12625, 12625"})
+    void oneThatPaysWellBelowItOrTooLittleForMempoolsDoes(int dayPerKw, int minimumPerKw) {
+        End hub = closedAt(12_500);
+        hub.node.feeratePerKw = dayPerKw;
+        hub.node.mempoolMinimum = minimumPerKw;
+
+        assertThat(childAfterAnHour(hub)).isPresent();
+    }
+
+    private static End closedAt(int feeratePerKw) {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, CAPACITY_SAT, CAPACITY_SAT / 2 * 1000);
+        pair.alice.tell(new Command.Close(OptionalInt.of(feeratePerKw)));
+        pair.exchange();
+        return pair.alice;
+    }
+
+    @Test
+    void norDoesItLowerWhatWasAgreedWhenThePeerComesBack() {
+        Pair pair = openedWithOneAddress(500);
+        pair.alice.tell(new Command.Close());
+        pair.exchange();
+        long agreedSat = sum(((Closing) pair.alice.state()).transaction());
+        pair.reconnect();
+        assertThat(sum(((Closing) pair.alice.state()).transaction())).isEqualTo(agreedSat);
+    }
+
+    @Test
+    void hasteWithASmallBudgetGetsNoLessThanNone() {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, CAPACITY_SAT, 0);
+        End hub = pair.alice;
+        hub.tell(new Command.Close());
+        pair.exchange();
+        hub.node.feeratePerKw = 50 * PER_VBYTE;
+        long usualSat = sum(childAfterAnHour(hub).orElseThrow());
+        hub.tell(new Command.Hasten(100 * PER_VBYTE, 2_500));
+        assertThat(sum(childAfterAnHour(hub).orElseThrow())).isEqualTo(usualSat);
     }
 
     private static Pair openedWithOneAddress(long pushSat) {
