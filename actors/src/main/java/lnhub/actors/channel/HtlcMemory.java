@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The HTLCs that the channels of a process hold together. Each has room for an equal part of a limit, and for whatever
- * the others leave of it: nobody can take another's part, and all together stay below twice the limit.
+ * the others leave of it, until all together have twice the limit. Then each has room for a few.
  */
 final class HtlcMemory {
     private static final Logger LOG = LoggerFactory.getLogger(HtlcMemory.class);
@@ -22,6 +22,7 @@ final class HtlcMemory {
     private static final long HEAP_PER_CARRIED = 72 << 10;
     /** One that is failed at once takes a quarter of that, and these are another quarter of the heap. */
     private static final int HEARD_PER_CARRIED = 4;
+    private static final int FEWEST = 2;
     /** Slots do not bound the outcomes that a channel owes to channels that are away. */
     private static final int MOST_OF_ONE = 4_096;
 
@@ -68,9 +69,13 @@ final class HtlcMemory {
 
     HtlcRoom roomOf(ChannelRef ref) {
         long others = sum.get() - held.getOrDefault(ref, 0);
-        long heard = HEARD_PER_CARRIED * limit;
-        return new HtlcRoom((int) Math.min(MOST_OF_ONE, Math.max(part(limit), limit - others)),
-                (int) Math.min(Integer.MAX_VALUE, Math.max(part(heard), heard - others)));
+        return new HtlcRoom(Math.clamp(left(limit, others), FEWEST, MOST_OF_ONE),
+                Math.clamp(left(HEARD_PER_CARRIED * limit, others), HEARD_PER_CARRIED * FEWEST, Integer.MAX_VALUE));
+    }
+
+    /** Who came early keeps a part that was larger then, so parts alone would add up without end. */
+    private long left(long all, long others) {
+        return Math.min(2 * all - others, Math.max(part(all), all - others));
     }
 
     private long part(long all) {

@@ -61,12 +61,29 @@ class HtlcMemoryTest extends ChannelEntityFixture {
         assertThat(carried * CARRIED + heard * HEARD).isBetween(HEAP / 4, HEAP / 2);
     }
 
+    /** Each keeps what was an equal part when it came. */
     @Test
-    void whoComesLastStillHasAnEqualPart() {
+    void alsoWhereEachIsFilledBeforeTheNextIsOpened() {
+        long bytes = 0;
+        for (int i = 0; i < 5_000; i++) {
+            memory.holds(ref(i), 0);
+            HtlcRoom room = memory.roomOf(ref(i));
+            int carried = Math.min(SLOTS, room.carried());
+            int all = Math.min(SLOTS, room.heard());
+            memory.holds(ref(i), all);
+            bytes += carried * CARRIED + (all - carried) * HEARD;
+        }
+        assertThat(bytes).isLessThanOrEqualTo(HEAP / 2);
+    }
+
+    @Test
+    void whoComesLastHasAnEqualPartOfWhatIsLeftOfTwiceTheLimit() {
         open(1_000);
         assertThat(memory.roomOf(ref(999)).carried()).isGreaterThan(2 * 483);
+        fill(999, HtlcRoom::carried);
+        assertThat(memory.roomOf(ref(999)).carried()).isEqualTo(30);
         fill(999, HtlcRoom::heard);
-        assertThat(memory.roomOf(ref(999))).isEqualTo(new HtlcRoom(30, 117));
+        assertThat(memory.roomOf(ref(999))).isEqualTo(new HtlcRoom(2, 117));
         for (int i = 0; i < 999; i++) {
             memory.left(ref(i));
         }
@@ -98,7 +115,7 @@ class HtlcMemoryTest extends ChannelEntityFixture {
     @Test
     void aChannelHasItsPartForAsLongAsItLivesHere() {
         HtlcMemory process = localEntities.htlcs();
-        process.holds(ref(1), Integer.MAX_VALUE);
+        process.holds(ref(1), process.roomOf(ref(1)).heard());
         int alone = process.roomOf(ref(2)).heard();
         ActorRef<ChannelCommand> channel = recovered(TestStates.normalEvents(1));
         TestProbe<ChannelCommand.Snapshot> asked = kit.createTestProbe();

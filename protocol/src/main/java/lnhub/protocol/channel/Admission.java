@@ -184,7 +184,7 @@ sealed interface Admission {
      */
     static long floor(Funded funded, Link link, long candidate, ChannelRef outgoing) {
         for (Htlc.Received htlc : funded.commitments().received().htlcs()) {
-            boolean open = htlc.isCommitted() && htlc.settlement().isEmpty()
+            boolean open = htlc.isUndecided()
                     && !link.acks().taken().contains(htlc.id()) && !Holding.isFarBehind(htlc, funded)
                     && !(htlc.assignment().orElse(null) instanceof Assignment.ToPayee)
                     && !(htlc.assignment().orElse(null) instanceof Assignment.ToChannel to

@@ -58,7 +58,8 @@ public final class Channel {
             case Unfunded unfunded -> unfunded.refuse(link, violation.getMessage());
             case Closed closed -> Decision.none(link);
             // It only waits for the chain. The connection is the other channels' too.
-            case Closing agreed when !violation.failsChannel() -> Decision.of(link, warning(agreed, violation));
+            case Closing agreed when !violation.failsChannel() ->
+                    Decision.of(link, warning(agreed, violation.getMessage()));
             // We may have lost data, and publish nothing; but the connection is the other channels' too.
             case Live live when forEver && !violation.failsChannel() && isReestablish(command) ->
                     then(Reestablish.disconnect(live, link), new Effect.Send(
@@ -68,14 +69,17 @@ public final class Channel {
             // Core Lightning asks for its close a second later, and never dials again.
             case Live open when (open instanceof Normal || open instanceof NegotiatingClose) && isReestablish(command)
                     && Reestablish.wasBehind(link) ->
-                    then(Reestablish.disconnect(open, link), warning(open, violation));
-            case Live live -> then(Reestablish.disconnect(live, link), warning(live, violation),
-                    new Effect.Disconnect(violation.getMessage()));
+                    then(Reestablish.disconnect(open, link), warning(open, violation.getMessage()));
+            case Live live -> hangUp(live, link, violation.getMessage());
         };
     }
 
-    private static Effect.Unbinding warning(Live state, Violation violation) {
-        return new Effect.Send(new Warning(state.funded().params().channelId(), text(violation.getMessage())));
+    static Decision hangUp(Live state, Link link, String reason) {
+        return then(Reestablish.disconnect(state, link), warning(state, reason), new Effect.Disconnect(reason));
+    }
+
+    private static Effect.Unbinding warning(Live state, String reason) {
+        return new Effect.Send(new Warning(state.funded().params().channelId(), text(reason)));
     }
 
     /**

@@ -94,7 +94,7 @@ public final class ClaimWeight {
         long leastMsat = leastMsat(commitments);
         long owed = commitments.offered().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count()
                 + commitments.received().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat
-                        && (htlc.preimage().isPresent() || htlc.isCommitted() && htlc.settlement().isEmpty())).count();
+                        && (htlc.preimage().isPresent() || htlc.isUndecided())).count();
         return format.hasAnchors() ? owed * (format.htlcTxWeight(false) + ALONE_WEIGHT) : 0;
     }
 

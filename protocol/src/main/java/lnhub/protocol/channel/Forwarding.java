@@ -221,7 +221,7 @@ final class Forwarding {
 
     private static Optional<Htlc.Received> assignedTo(Funded funded, long htlcId, ChannelRef outgoing) {
         return funded.commitments().received().get(htlcId)
-                .filter(htlc -> htlc.isCommitted() && htlc.settlement().isEmpty())
+                .filter(htlc -> htlc.isUndecided())
                 .filter(htlc -> htlc.assignment().orElse(null) instanceof Assignment.ToChannel to
                         && to.outgoing().equals(outgoing));
     }
@@ -376,7 +376,7 @@ final class Forwarding {
             long left = htlc.cltvExpiry() - context.blockHeight();
             boolean asks = draft.link().isUp() ? !state.isLost() && !draft.link().acks().taken().contains(htlc.id())
                     : (left > 0 || state instanceof OnChain) && left <= context.policy().fulfillSafetyBlocks();
-            boolean open = htlc.isCommitted() && htlc.settlement().isEmpty() && !draft.link().isRemoving(htlc.id())
+            boolean open = htlc.isUndecided() && !draft.link().isRemoving(htlc.id())
                     && htlc.assignment().filter(to -> to instanceof Assignment.ToPayee ? !state.isLost() : asks)
                             .isPresent();
             if (open) {

@@ -17,8 +17,11 @@ public record HtlcRoom(int carried, int heard) {
     /** HTLCs of both sides, signed or only proposed, and those whose outcome is still owed upstream. */
     public static int held(Live state, Link link) {
         Commitments commitments = state.funded().commitments();
-        return commitments.offered().size() + commitments.received().size() + adds(link.proposed())
-                + adds(link.received()) + state.funded().debts().upstream().size();
+        // On chain little is left of the others, and he has his money back.
+        int received = state instanceof OnChain ? (int) commitments.received().htlcs().stream()
+                .filter(htlc -> !htlc.onion().isEmpty()).count() : commitments.received().size();
+        return commitments.offered().size() + received + adds(link.proposed()) + adds(link.received())
+                + state.funded().debts().upstream().size();
     }
 
     private static int adds(List<Update> updates) {

@@ -37,13 +37,13 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     /** Nothing has spent the funding output yet. */
     static OnChain published(Live state, Event.ForceCloseStarted started) {
         OnChain before = state instanceof OnChain onChain ? onChain : begun(state, Optional.empty(), "", false);
-        return new OnChain(state.funded(), Optional.of(started.transaction()), started.reason(), false,
+        return new OnChain(before.funded, Optional.of(started.transaction()), started.reason(), false,
                 ChainFacts.NONE, before.resolved, before.failed, List.of(), before.coins);
     }
 
     private static OnChain begun(Live state, Optional<Bytes> transaction, String reason, boolean lost) {
-        return new OnChain(state.funded(), transaction, reason, lost, ChainFacts.NONE, List.of(), List.of(), List.of(),
-                List.of());
+        return new OnChain(state.funded().with(state.funded().commitments().ended()), transaction, reason, lost,
+                ChainFacts.NONE, List.of(), List.of(), List.of(), List.of());
     }
 
     /** @param transaction what was ours to publish, if anything */

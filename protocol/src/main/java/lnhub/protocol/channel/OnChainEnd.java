@@ -72,9 +72,12 @@ final class OnChainEnd {
         ChainFacts.Taken taken = state.facts().taken().get(output.outPoint());
         boolean hopeless = preimage(output, state).isEmpty() && state.funded().commitments().received()
                 .get(output.htlc().id()).flatMap(Htlc.Received::settlement).isPresent();
-        // BOLT 5: once it has expired, it is considered irrevocably resolved.
+        // BOLT 5: once it has expired, it is considered irrevocably resolved. He may have named any height for that,
+        // but then nobody has paid it on.
+        long overAt = Math.min(output.htlc().cltvExpiry() + depth,
+                state.facts().spend().orElseThrow().height() + 2 * LONGEST_WAIT);
         return hopeless || OfferedOutcomes.isBuried(taken, depth, height)
-                || output.htlc().cltvExpiry() + depth <= height && preimage(output, state).isEmpty();
+                || overAt <= height && preimage(output, state).isEmpty();
     }
 
     /**
@@ -84,7 +87,7 @@ final class OnChainEnd {
      */
     private static boolean awaitsOutcome(ChainClaims.HtlcOutput output, OnChain state, Context context) {
         return state.funded().commitments().received().get(output.htlc().id())
-                .filter(htlc -> htlc.isCommitted() && htlc.settlement().isEmpty())
+                .filter(htlc -> htlc.isUndecided())
                 .flatMap(Htlc.Received::assignment)
                 .filter(to -> to instanceof Assignment.ToChannel || context.blocksWaited(0) == 0).isPresent();
     }

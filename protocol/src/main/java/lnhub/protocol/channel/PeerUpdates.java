@@ -48,8 +48,9 @@ final class PeerUpdates {
         Link receiving = link.receiving(add);
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, receiving.received());
         Limits.checkReceived(add, commitments.params(), next, expected);
-        Violation.check(context.room().hears(state, receiving), "this node has no memory for another HTLC now");
-        return Decision.none(receiving);
+        // No violation: one that is repeated closes the channel, and this is no fault of the peer's.
+        return context.room().hears(state, receiving) ? Decision.none(receiving)
+                : Channel.hangUp(state, link, "this node has no memory for another HTLC now");
     }
 
     /** A preimage is ours for good the moment it arrives: it travels upstream at once. */

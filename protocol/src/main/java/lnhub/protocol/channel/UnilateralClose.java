@@ -233,7 +233,7 @@ final class UnilateralClose {
         List<Effect.Unbinding> effects = new ArrayList<>();
         int height = context.blockHeight();
         for (Htlc.Received htlc : state.funded().commitments().received().htlcs()) {
-            boolean open = htlc.isCommitted() && htlc.settlement().isEmpty() && !link.isRemoving(htlc.id());
+            boolean open = htlc.isUndecided() && !link.isRemoving(htlc.id());
             if (open && link.isUp() && height >= htlc.cltvExpiry() - context.policy().failUpstreamBlocks()
                     && htlc.assignment().orElse(null) instanceof Assignment.ToChannel to) {
                 effects.add(new Effect.TellExpiring(to.outgoing(), htlc.id(), height));

@@ -82,6 +82,24 @@ class HtlcRoomTest {
         assertThat(pair.outcomes).hasSize(5);
     }
 
+    @Test
+    void heKeepsItHoweverOftenHeComesBack() {
+        pair.bob.node.room = new HtlcRoom(2, 4);
+        for (long payment = 1; payment <= 5; payment++) {
+            sendThroughBob(payment);
+        }
+        pair.alice.sign();
+        pair.exchange();
+        for (int connection = 2; connection <= 10; connection++) {
+            pair.reconnect();
+            assertThat(pair.bob.state().getClass()).as("at connection %d", connection).isEqualTo(Normal.class);
+        }
+
+        pair.bob.node.room = HtlcRoom.AMPLE;
+        pair.reconnect();
+        assertThat(pair.outcomes).hasSize(5);
+    }
+
     @ParameterizedTest
     @CsvSource({"20000, 10", "100000, 50", "965999, 482", "5000000, 483"})
     void aPeerGetsSlotsForWhatHeLocksUp(long capacitySat, int slots) {

@@ -190,6 +190,11 @@ public record Commitments(ChannelParams params, Local local, Remote remote, long
 
     // --- copies ---
 
+    /** Nothing is said to the peer any more: of his HTLCs only those need their onions that have no outcome yet. */
+    public Commitments ended() {
+        return withReceived(received.map(htlc -> htlc.isUndecided() ? htlc : htlc.withoutOnions()));
+    }
+
     /** To be shown only: nothing can be forwarded, failed back or sent again from these. */
     public Commitments withoutOnions() {
         return with(localMsat, remoteMsat, feeratePerKw, fees,

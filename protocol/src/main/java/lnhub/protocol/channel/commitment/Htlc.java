@@ -89,6 +89,10 @@ public sealed interface Htlc {
             return known.orElse(null) instanceof Settlement.Fulfilled f ? Optional.of(f.preimage()) : Optional.empty();
         }
 
+        public boolean isUndecided() {
+            return isCommitted() && settlement.isEmpty();
+        }
+
         /** In both commitments, every earlier one revoked, and not on its way out. */
         public boolean isCommitted() {
             return stage == Stage.IRREVOCABLE && removal.isEmpty();

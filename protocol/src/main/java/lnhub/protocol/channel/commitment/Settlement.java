@@ -21,7 +21,7 @@ public sealed interface Settlement {
     record Rejected(Bytes failure) implements Settlement {
     }
 
-    /** To be shown only. */
+    /** To be shown only, or where no peer is told any more. */
     default Settlement withoutOnion() {
         return this instanceof Failed ? new Failed(Bytes.EMPTY) : this;
     }
