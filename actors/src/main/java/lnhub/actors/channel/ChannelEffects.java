@@ -215,22 +215,30 @@ final class ChannelEffects {
             case Effect.ForgetRevoked forget -> onChain.run(forget);
             case Effect.Alert alert -> onChain.run(alert);
             case Effect.TellExpiring expiring -> tell(expiring.outgoing(),
-                    new Command.UpstreamExpiring(new Origin.Forwarded(ref, expiring.htlcId()), expiring.height()));
+                    new Command.UpstreamExpiring(origin(expiring.htlcId()), expiring.height()));
             case Effect.OfferTo offer -> tell(offer.outgoing(), new Command.OfferHtlc(offer.offer()));
             case Effect.Hold hold -> services.node().deciders().accept(hold.forward());
             case Effect.Deliver deliver -> services.node().payees().deliver(ref, deliver);
             case Effect.TellTaken taken -> taken(taken.origin());
             case Effect.TellRefused refused -> refused(refused);
             case Effect.SettleUpstream settle -> settle(settle);
-            case Effect.AckSettlement ack -> tell(ack.outgoing(),
-                    new Command.SettleAcked(new Origin.Forwarded(ref, ack.htlcId())));
-            case Effect.StoreForwards store ->
-                    services.tables().forwards().tell(new ForwardLog.Store(ref, store.forwards()));
+            case Effect.AckSettlement ack -> tell(ack.outgoing(), new Command.SettleAcked(origin(ack.htlcId())));
+            case Effect.AskFloor ask -> tell(ask.incoming(), new Command.FloorAsked(ref));
+            case Effect.TellFloor told -> tell(told.outgoing(), new Command.FloorTold(ref, told.floor()));
+            case Effect.StoreForwards forwards -> store(forwards);
             case Effect.AnnounceChannel open -> services.node().gossip().tell(new GossipCommand.LocalChannelAnnounced(
                     open.announcement(), open.capacitySat(), open.funding()));
             case Effect.ChannelIdAssigned assigned -> peer.tell(new ConnectionCommand.Route(assigned.channelId(), ref));
             case Effect.Answer answer -> answer(answer.outcome());
         }
+    }
+
+    private Origin origin(long htlcId) {
+        return new Origin.Forwarded(ref, htlcId);
+    }
+
+    private void store(Effect.StoreForwards store) {
+        services.tables().forwards().tell(new ForwardLog.Store(ref, store.forwards()));
     }
 
     /** At once, behind what already waits in the mailbox; or behind what comes within some time. */

@@ -18,7 +18,6 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import lnhub.actors.entity.Backlog;
@@ -65,7 +64,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     /** Until the chain was searched for what happened while we were away nothing is said to the peer. */
     private boolean caughtUp = true;
     /** Nor until it has shown that it is still there. */
-    private Optional<EarlyConnection> early = Optional.empty();
+    private final Unheard unheard;
     private final OpeningDeadline opening;
 
     public static String persistenceId(ChannelRef ref) {
@@ -98,6 +97,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.backlog = backlog;
         this.signer = services.identity().signers().apply(ref);
         this.peer = new PeerLink(ref, context.getSelf(), services.settings().clock());
+        this.unheard = new Unheard(ref, context, services.settings().clock(), backlog::first);
         this.attempts = new EndedAttempts(services.settings().clock());
         this.opening = new OpeningDeadline(timers, services.settings().openWithin());
         this.effects = new ChannelEffects(ref, services, entities, context, timers, peer);
@@ -137,12 +137,14 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                 effects.expect(ask) ? decide(state, ask.command()) : Effect().none();
             case ChannelCommand.PeerConnected connected -> connected(state, connected);
             case ChannelCommand.PeerDisconnected gone when peer.isCurrent(gone.connection()) -> disconnected(state);
-            case ChannelCommand.PeerDisconnected gone when isEarly(gone.connection()) -> heard(this::forgetEarly);
+            case ChannelCommand.PeerDisconnected gone when unheard.isEarly(gone.connection()) ->
+                heard(unheard::forgetConnection);
             case ChannelCommand.PeerDisconnected stale -> Effect().none();
-            case ChannelCommand.Count count when isEarly(count.connection()) -> heard(() -> early.get().keep(count));
+            case ChannelCommand.Count count when unheard.isEarly(count.connection()) ->
+                heard(() -> unheard.keep(count));
             case ChannelCommand.Count count when peer.isCurrent(count.connection()) -> heard(() -> peer.count(count));
             case ChannelCommand.Count stale -> heard(() -> refuse(state, stale.connection()));
-            case ChannelCommand.PeerIsThere there when isEarly(there.connection()) -> answered(state, early.get());
+            case ChannelCommand.PeerIsThere there when unheard.isEarly(there.connection()) -> answered(state);
             case ChannelCommand.PeerIsThere there -> peerIsThere(state, there.connection());
             case ChannelCommand.Query query -> heard(() ->
                     query.replyTo().tell(new ChannelCommand.Snapshot(state.shown(), link.isUp())));
@@ -160,17 +162,17 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     private Effect<Event.Recorded, ChannelState> look(ChannelState state) {
         effects.registerAgain(state);
-        early.ifPresent(EarlyConnection::askAgain);
+        unheard.askAgain();
         pulse.looked(isIdle(state));
-        return decide(state, new Command.PayDebts());
+        return decide(state, unheard.takeDueError(link).orElseGet(Command.PayDebts::new));
     }
 
     private Effect<Event.Recorded, ChannelState> told(ChannelState state, Command command) {
         if (command instanceof Command.Sign && peer.isSilent(link.lowersFee())) {
             return heard(effects::askPeer);
         }
-        if (command instanceof Command.PeerError && early.isPresent()) {
-            return heard(() -> early.get().keepError(new ChannelCommand.Tell(command)));
+        if (command instanceof Command.PeerError error && unheard.keeps(error, state, link)) {
+            return heard(() -> pulse.happened(() -> false));
         }
         caughtUpBy(command);
         if (command instanceof Command.NewBlock) {
@@ -196,41 +198,27 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     }
 
     private Effect<Event.Recorded, ChannelState> connected(ChannelState state, ChannelCommand.PeerConnected connected) {
-        forgetEarly();
+        unheard.forgetConnection();
         context.watchWith(connected.connection(), new ChannelCommand.PeerDisconnected(connected.connection()));
         if (!(state instanceof Live) || peer.isCurrent(connected.connection())) {
             return use(state, connected);
         }
-        early = Optional.of(new EarlyConnection(ref, context.getSelf(), connected, services.settings().clock()));
+        unheard.connected(connected);
         return heard(() -> pulse.happened(() -> false));
     }
 
     private Effect<Event.Recorded, ChannelState> fromUnused(ChannelState state, ChannelCommand.FromPeer from) {
-        if (!isEarly(from.connection())) {
+        if (!unheard.isEarly(from.connection())) {
             refuse(state, from.connection());
-        } else if (early.get().keep(from, state) && caughtUp) {
-            return answered(state, early.get());
+        } else if (unheard.keep(from, state) && caughtUp) {
+            return answered(state);
         }
         return state instanceof Live live ? live.lossProvedBy(from.message(), signer).map(lost -> decide(state, lost))
                 .orElse(Effect().none()) : Effect().none();
     }
 
-    private Effect<Event.Recorded, ChannelState> answered(ChannelState state, EarlyConnection waiting) {
-        waiting.answered();
-        if (!caughtUp) {
-            return Effect().none();
-        }
-        early = Optional.empty();
-        backlog.first(waiting.said());
-        return use(state, waiting.connected());
-    }
-
-    private void forgetEarly() {
-        early.ifPresent(waiting -> {
-            context.unwatch(waiting.connection());
-            backlog.first(waiting.error());
-        });
-        early = Optional.empty();
+    private Effect<Event.Recorded, ChannelState> answered(ChannelState state) {
+        return unheard.answered(caughtUp).map(connected -> use(state, connected)).orElse(Effect().none());
     }
 
     private Effect<Event.Recorded, ChannelState> use(ChannelState state, ChannelCommand.PeerConnected connected) {
@@ -258,18 +246,13 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         if (command instanceof Command.CaughtUp && !caughtUp) {
             caughtUp = true;
             services.node().localEntities().waking().done(ref);
-            early.filter(EarlyConnection::isAnswered).ifPresent(waiting ->
-                    backlog.first(List.of(new ChannelCommand.PeerIsThere(waiting.connection()))));
+            unheard.caughtUp();
         }
-    }
-
-    private boolean isEarly(ActorRef<ConnectionCommand> from) {
-        return early.isPresent() && early.get().connection().equals(from);
     }
 
     private void dropConnection() {
         peer.drop();
-        early.ifPresent(waiting -> waiting.connection().tell(new ConnectionCommand.Close("a channel restarts")));
+        unheard.dropConnection();
     }
 
     /** Effects run only after the events are durable; while they are written other messages wait. */
@@ -324,7 +307,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     }
 
     private boolean isIdle(ChannelState state) {
-        return caughtUp && early.isEmpty() && effects.isRegistered() && state instanceof Normal open
+        return caughtUp && unheard.isEmpty() && effects.isRegistered() && state instanceof Normal open
                 && open.isIdle(link, services.chain().view().height(), services.settings().policy());
     }
 

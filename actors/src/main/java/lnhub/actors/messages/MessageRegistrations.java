@@ -151,6 +151,8 @@ public final class MessageRegistrations {
         table.register(644, Command.OfferRefused.class, 1);
         table.register(645, Command.Settle.class, 1);
         table.register(646, Command.SettleAcked.class, 1);
+        table.register(951, Command.FloorAsked.class, 1);
+        table.register(952, Command.FloorTold.class, 1);
         table.register(647, Command.ForwardsStored.class, 1);
         table.register(648, Command.Sign.class, 1);
         table.register(649, Command.PayDebts.class, 1);

@@ -20,7 +20,6 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -130,7 +129,6 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
 
     /** Here the pong has overtaken the proof as well. */
     @Test
-    @Tag("found")
     void anErrorThatIsRepeatedAfterADayWaitsForTheNumbersOfItsConnection() {
         channel.tell(CAUGHT_UP);
         channel.tell(ERROR);
@@ -139,6 +137,34 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
         channel.tell(ERROR);
         provesThatWeAreBehind();
         assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
+    }
+
+    @Test
+    void alsoForThoseThatTheEndOfItHasOvertaken() {
+        repeatsItsErrorAfterADay();
+        assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
+        provesThatWeAreBehind();
+        assertThat(afterItHasHungUp()).isInstanceOf(DataLost.class);
+    }
+
+    /** It has forgotten the channel, and says so whenever it is asked. */
+    @Test
+    void withoutNumbersItIsBelievedAMinuteLaterHoweverOftenItIsRepeated() {
+        repeatsItsErrorAfterADay();
+        assertThat(afterALook()).isInstanceOf(Normal.class);
+        later = later.plusSeconds(30);
+        channel.tell(ERROR);
+        assertThat(afterALook()).isInstanceOf(Normal.class);
+        later = later.plusSeconds(30);
+        assertThat(afterALook()).isInstanceOf(OnChain.class);
+    }
+
+    /** The peer has failed the channel: it is not to take HTLCs for the rest of that minute. */
+    @Test
+    void behindNumbersThatFitItIsBelievedAtTheNextLook() {
+        repeatsItsErrorAfterADay();
+        says(1, 0, Bytes32.ZEROES, TestStates.key(3));
+        assertThat(afterALook()).isInstanceOf(OnChain.class);
     }
 
     /** It has hung up before the connection knew its channels: the peer's entity passes on what was said. */
@@ -180,6 +206,19 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
         says(0, 0, TestStates.bytes32(1), PublicKey.fromHex("02".repeat(PublicKey.SIZE)));
         channel.tell(ERROR);
         assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
+    }
+
+    private void repeatsItsErrorAfterADay() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(ERROR);
+        comesBackAfterADay();
+        channel.tell(new ChannelCommand.PeerIsThere(connection));
+        channel.tell(ERROR);
+    }
+
+    private ChannelState afterALook() {
+        channel.tell(new ChannelCommand.Tick());
+        return afterItHasHungUp();
     }
 
     private void comesBackAfterADay() {

@@ -41,6 +41,7 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
                     : Decision.recorded(link, new Event.RevokedForgotten());
             case Command.PayDebts again -> payDebts(link);
             case Command.OfferHtlc offer -> answer(offer.offer(), link, context);
+            case Command.FloorAsked asked -> Decision.of(link, new Effect.TellFloor(asked.outgoing(), Long.MAX_VALUE));
             case Command.Settle settle -> Decision.of(link, settle.outgoing().stream()
                     .map(outgoing -> new Effect.AckSettlement(outgoing, settle.htlcId()))
                     .toArray(Effect.Unbinding[]::new));

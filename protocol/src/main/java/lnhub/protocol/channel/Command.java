@@ -238,6 +238,14 @@ public sealed interface Command {
     record SettleAcked(Origin origin) implements Command {
     }
 
+    /** That channel remembers many of our offers, see {@link Floors}. */
+    record FloorAsked(ChannelRef outgoing) implements Command {
+    }
+
+    /** @param floor the lowest HTLC id that that channel may still offer to this one */
+    record FloorTold(ChannelRef incoming, long floor) implements Command {
+    }
+
     record ForwardsStored(List<Long> htlcIds) implements Command {
     }
 

@@ -183,6 +183,12 @@ public sealed interface Effect {
     record AckSettlement(ChannelRef outgoing, long htlcId) implements Unbinding {
     }
 
+    record AskFloor(ChannelRef incoming) implements Unbinding {
+    }
+
+    record TellFloor(ChannelRef outgoing, long floor) implements Unbinding {
+    }
+
     record StoreForwards(List<ForwardRecord> forwards) implements Unbinding {
     }
 

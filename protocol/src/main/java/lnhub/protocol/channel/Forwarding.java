@@ -220,8 +220,7 @@ final class Forwarding {
     }
 
     private static Optional<Htlc.Received> assignedTo(Funded funded, long htlcId, ChannelRef outgoing) {
-        return funded.commitments().received().get(htlcId)
-                .filter(htlc -> htlc.isUndecided())
+        return funded.commitments().received().get(htlcId).filter(Htlc.Received::isUndecided)
                 .filter(htlc -> htlc.assignment().orElse(null) instanceof Assignment.ToChannel to
                         && to.outgoing().equals(outgoing));
     }
@@ -335,6 +334,7 @@ final class Forwarding {
         draft.effect(Live.watch(state.funded()));
         repeatDebts(state, draft, context);
         UnilateralClose.expiring(state, link, context).forEach(draft::effect);
+        Floors.ask(state, draft);
         return draft.decision();
     }
 

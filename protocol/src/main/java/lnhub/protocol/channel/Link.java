@@ -150,6 +150,11 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(patience.refusing(reason, nowMs));
     }
 
+    /** After an error of the peer's. */
+    Link toldOf(String error, long nowMs) {
+        return refusing(Reestablish.oldNumbers(this).orElse(Patience.PEERS_ERROR + error), nowMs);
+    }
+
     /** The peer's channel_reestablish does not fit: it may hold HTLCs of which we know nothing. */
     Link contradicted() {
         return with(acks.contradicted());

@@ -87,7 +87,7 @@ final class OnChainEnd {
      */
     private static boolean awaitsOutcome(ChainClaims.HtlcOutput output, OnChain state, Context context) {
         return state.funded().commitments().received().get(output.htlc().id())
-                .filter(htlc -> htlc.isUndecided())
+                .filter(Htlc.Received::isUndecided)
                 .flatMap(Htlc.Received::assignment)
                 .filter(to -> to instanceof Assignment.ToChannel || context.blocksWaited(0) == 0).isPresent();
     }

@@ -12,6 +12,8 @@ import java.util.Optional;
  */
 public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Optional<Awaited> lowerFee) {
     static final Patience NEW = new Patience(Optional.empty(), Optional.empty(), Optional.empty());
+    static final String PEERS_ERROR = "the peer sent an error: ";
+    private static final long DAY_MS = 24 * 3_600_000L;
 
     /**
      * @param times in a row for this reason
@@ -67,6 +69,10 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
                 .map(last -> new Refusal(reason, last.times + 1, last.sinceMs, last.recent))
                 .orElse(new Refusal(reason, 1, nowMs, true));
         return new Patience(Optional.of(next), answer, lowerFee);
+    }
+
+    boolean hasLastedADay(long nowMs) {
+        return refusal.filter(last -> nowMs - last.sinceMs >= DAY_MS).isPresent();
     }
 
     Patience overANewConnection() {

@@ -31,7 +31,6 @@ import lnhub.protocol.wire.Warning;
 final class UnilateralClose {
     /** A fundee may forget a channel whose funding does not appear for so long (BOLT 2, channel_ready). */
     private static final int FUNDING_TIMEOUT_BLOCKS = 2016;
-    private static final long BELIEVED_AFTER_MS = 24 * 3_600_000L;
     /**
      * So much longer an HTLC that we offered may wait for a peer that has not spoken since we recovered. With the least
      * cltv_expiry_delta of 34 blocks, two transactions have 9 each then instead of 12 (BOLT 2, "cltv_expiry_delta
@@ -59,8 +58,8 @@ final class UnilateralClose {
             return Decision.none(link.shutdown(Link.ShutdownDue.LAST));
         }
         boolean open = state instanceof AwaitingReady || state instanceof Normal || state instanceof NegotiatingClose;
-        String reason = "the peer sent an error: " + text;
-        Link refusing = link.refusing(Reestablish.oldNumbers(link).orElse(reason), context.nowMs());
+        String reason = Patience.PEERS_ERROR + text;
+        Link refusing = link.toldOf(text, context.nowMs());
         if (open && TemporaryErrors.contain(text, link.phase() == Link.Phase.RESUMED)) {
             return peerInTrouble(state, refusing, text);
         }
@@ -91,8 +90,8 @@ final class UnilateralClose {
     private static boolean isTooEarly(Live state, Link refusing, Context context, String text) {
         // Also where the funding does not seem deep: this bitcoind may lack blocks without knowing it.
         boolean mayBeRevoked = state.maySignLater() && !refusing.acks().vouchForPeersWord();
-        return (mayBeRevoked || TemporaryErrors.tellOfSpend(text)) && refusing.patience().refusal()
-                .filter(refusal -> context.nowMs() - refusal.sinceMs() >= BELIEVED_AFTER_MS).isEmpty();
+        return (mayBeRevoked || TemporaryErrors.tellOfSpend(text))
+                && !refusing.patience().hasLastedADay(context.nowMs());
     }
 
     /**

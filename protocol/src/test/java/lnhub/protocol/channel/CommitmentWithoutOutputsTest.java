@@ -18,11 +18,14 @@ import org.junit.jupiter.api.Test;
  * signs. Nothing that a peer sends may end in an exception: he could keep the channel restarting.
  */
 class CommitmentWithoutOutputsTest {
+    /** As so small a channel has them from before slots had a price, or by the operator's wish. */
+    private static final FundeeTerms ALL_SLOTS = new FundeeTerms(0, 0, 0, 483, 0, 0);
 
     @Test
     void aSignatureForACommitmentWithoutOutputsFailsTheChannel() {
         Pair pair = new Pair();
         pair.alice.node.feeratePerKw = 2_500;
+        pair.bob.terms = ALL_SLOTS;
         pair.opened(CommitmentFormat.ANCHORS, 20_000, 0);
         Bytes32 channelId = pair.bob.commitments().params().channelId();
         pair.bob.receive(new UpdateFee(channelId, 253, TlvStream.EMPTY));
@@ -40,6 +43,7 @@ class CommitmentWithoutOutputsTest {
     void soDoesOursForOneWhoseLastOutputWasAnHtlcThatWeFail() {
         Pair pair = new Pair();
         pair.alice.node.feeratePerKw = 2_500;
+        pair.bob.terms = ALL_SLOTS;
         pair.opened(CommitmentFormat.ANCHORS, 20_000, 0);
         pair.hold = true;
         pair.pay(pair.alice, 100, 400_000);

@@ -29,6 +29,8 @@ final class End {
     final List<Effect> effects = new ArrayList<>();
     /** Every message so far, in order. */
     final List<Message> sent = new ArrayList<>();
+    /** What its operator asks of a channel that the peer opens. */
+    FundeeTerms terms = FundeeTerms.AS_ALWAYS;
     boolean signRequested;
     boolean wantsDisconnect;
     /** Up to which of our commitments bitcoin's interpreter has looked. */
@@ -85,7 +87,7 @@ final class End {
     /** A message of the peer's arrives. */
     void receive(Message message) {
         switch (message) {
-            case OpenChannel open -> tell(new Command.Accept(ref, peer.id, open, node.closeScript(ref)));
+            case OpenChannel open -> tell(new Command.Accept(ref, peer.id, open, node.closeScript(ref), terms));
             case ChannelMessage channel -> tell(new Command.FromPeer(channel));
             case ErrorMessage error -> tell(new Command.PeerError(new String(error.data().toArray())));
             case Warning warning -> tell(new Command.PeerWarning(new String(warning.data().toArray())));

@@ -11,7 +11,6 @@ import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -69,10 +68,9 @@ class FloorBehindASleeperTest {
 
     /**
      * The sender holds an offer open himself: he owes a revocation in a channel of his whose name ends as the busy
-     * one's does. Then he sends no more, so nothing raises the floor. Nor would the end of his channel.
+     * one's does. Then he sends no more, so no offer raises the floor.
      */
     @Test
-    @Tag("found")
     void whatWasAnsweredIsForgottenWhenNoOfferIsUnderWay() {
         ChannelRef own = ChannelRef.with(new byte[] {3, 0, 2}, Hashes.sha256(new byte[] {3}));
         Pair slow = Pair.open();
@@ -91,10 +89,86 @@ class FloorBehindASleeperTest {
         }
         failBack(slow, own);
         pair.bob.tell(new Command.PayDebts());
-        next.bob.tell(new Command.PayDebts());
+        look();
         assertThat(pair.bob.commitments().isQuiet()).isTrue();
         assertThat(next.bob.commitments().isQuiet()).isTrue();
         assertThat(next.bob.debts().answered().get(pair.bob.ref).ids().size()).isLessThan(10);
+    }
+
+    @Test
+    void anOfferThatIsUnderWayStaysAboveTheFloorThatIsAskedFor() {
+        Offer late = refusedBehindAnOpenOffer();
+        look();
+        assertThat(window().floor()).isZero();
+        next.bob.tell(new Command.OfferHtlc(late));
+        assertThat(next.bob.entity.link.proposed()).hasSize(1);
+    }
+
+    @Test
+    void whatHasEndedOffersNothingAnyMoreAndWhatComesLateIsRefused() {
+        Offer late = refusedBehindAnOpenOffer();
+        Closed ended = Closed.of((Live) pair.bob.state(), "test");
+        Effect.TellFloor told = (Effect.TellFloor) ended.decide(new Command.FloorAsked(busy), Link.DOWN, null)
+                .effects().getFirst();
+        next.bob.tell(new Command.FloorTold(pair.bob.ref, told.floor()));
+        assertThat(window()).isEqualTo(new AnsweredOffers(Floors.MANY + 1, List.of()));
+        assertThat(next.bob.tell(new Command.OfferHtlc(late)).effects()).singleElement()
+                .isInstanceOf(Effect.TellRefused.class);
+        assertThat(next.bob.tell(new Command.PayDebts()).effects()).noneMatch(Effect.AskFloor.class::isInstance);
+    }
+
+    /** The peer may have the first, by a record that is lost. */
+    @Test
+    void noFloorRisesBeforeThePeerHasSaidWhereTheChannelIs() {
+        refusedBehindAnOpenOffer();
+        End recovered = new End(next.bob.node, next.bob.journal.copy(next.bob.node), next.alice.node);
+        assertThat(recovered.tell(new Command.FloorTold(pair.bob.ref, Long.MAX_VALUE)).events()).isEmpty();
+    }
+
+    @Test
+    void norAheadOfTheRecordThatSignsAnOfferBelowIt() {
+        next.bob.tell(new Command.OfferHtlc(refusedBehindAnOpenOffer()));
+        assertThat(next.bob.tell(new Command.FloorTold(pair.bob.ref, Long.MAX_VALUE)).events()).isEmpty();
+    }
+
+    @Test
+    void aSenderWhoLetsTheFloorCreepGetsNoRecordForEachStep() {
+        refusedBehindAnOpenOffer();
+        assertThat(next.bob.tell(new Command.FloorTold(pair.bob.ref, Floors.MANY)).events()).isEmpty();
+    }
+
+    @Test
+    void anHtlcThatIsNotCommittedYetHoldsTheFloorToo() {
+        pair.pay(pair.alice, 1, AMOUNT);
+        pair.alice.sign();
+        pair.deliver(pair.alice);
+        pair.deliver(pair.alice);
+        assertThat(pair.bob.commitments().nextReceivedId()).isOne();
+        assertThat(pair.bob.tell(new Command.FloorAsked(busy)).effects())
+                .isEqualTo(List.of(new Effect.TellFloor(busy, 0)));
+    }
+
+    /** @return the open one, which the busy channel has not heard of */
+    private Offer refusedBehindAnOpenOffer() {
+        pair.bob.node.relay = TestNode.always(busy);
+        Offer late = pay(1, BUSY).offer();
+        for (int i = 0; i < Floors.MANY; i++) {
+            next.bob.tell(new Command.OfferHtlc(pay(2 + i, BUSY).offer().over()));
+        }
+        assertThat(window().ids()).hasSize(Floors.MANY);
+        return late;
+    }
+
+    private AnsweredOffers window() {
+        return next.bob.debts().answered().get(pair.bob.ref);
+    }
+
+    /** The busy channel looks after its debts, and what it asks the incoming one is answered. */
+    private void look() {
+        assertThat(next.bob.tell(new Command.PayDebts()).effects())
+                .anyMatch(new Effect.AskFloor(pair.bob.ref)::equals);
+        pair.bob.tell(new Command.FloorAsked(busy));
+        next.bob.tell(new Command.FloorTold(pair.bob.ref, pair.bob.last(Effect.TellFloor.class).orElseThrow().floor()));
     }
 
     /** The peer of that channel cannot read the onion. */

@@ -25,6 +25,8 @@ final class Mailing {
                     new Command.SettleAcked(new Origin.Forwarded(from, acked.htlcId())));
             case Effect.TellExpiring expiring -> mail(expiring.outgoing(), new Command.UpstreamExpiring(
                     new Origin.Forwarded(from, expiring.htlcId()), expiring.height()));
+            case Effect.AskFloor ask -> mail(ask.incoming(), new Command.FloorAsked(from));
+            case Effect.TellFloor told -> mail(told.outgoing(), new Command.FloorTold(from, told.floor()));
             case Effect.Deliver d -> note(from, effect);
             case Effect.Hold h -> note(from, effect);
             case Effect.TellTaken t -> note(from, effect);

@@ -119,7 +119,7 @@ class TransitionsTest {
         Origin.Local payment = new Origin.Local(Onions.hash(1), 1);
         add(new Event.LocalRefused(payment, Bytes.EMPTY), new Event.OfferRefused(pair.alice.ref, 0, 0),
                 new Event.UpstreamAcked(List.of(payment)), new Event.HistoryAcked(List.of()),
-                new Event.RevokedStored(0), new Event.RevokedForgotten(),
+                new Event.RevokedStored(0), new Event.RevokedForgotten(), new Event.FloorRaised(pair.alice.ref, 1),
                 new Event.ForwardAssigned(0, new Assignment.ToPayee(Onions.hash(1))),
                 new Event.SettlementRecorded(0, new Settlement.Fulfilled(Onions.preimage(1))));
     }

@@ -1,0 +1,55 @@
+package lnhub.protocol.channel;
+
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.units.ChannelRef;
+
+/**
+ * Floors come with offers, and after the last offer of an incoming channel none would: so whoever remembers many of its
+ * {@link AnsweredOffers} asks for the floor. It asks at each look, so nothing need be kept of a question or its answer.
+ */
+final class Floors {
+    /** Fewer ids are not worth a record. */
+    static final int MANY = 10;
+
+    private Floors() {
+    }
+
+    static void ask(Live state, DecisionDraft draft) {
+        state.funded().debts().answered().forEach((incoming, window) -> {
+            if (window.ids().size() >= MANY && mayRise(state, draft.link(), incoming)) {
+                draft.effect(new Effect.AskFloor(incoming));
+            }
+        });
+    }
+
+    /** An HTLC that is not committed yet is offered when it is. */
+    static Decision tell(Live state, Link link, ChannelRef outgoing) {
+        Commitments commitments = state.funded().commitments();
+        long next = commitments.received().htlcs().stream()
+                .filter(htlc -> !htlc.isCommitted() && htlc.removal().isEmpty())
+                .mapToLong(Htlc.Received::id).min().orElse(commitments.nextReceivedId());
+        return Decision.of(link, new Effect.TellFloor(outgoing, Admission.floor(state.funded(), link, next, outgoing)));
+    }
+
+    /** No higher than it takes to forget: the end of a channel is a record that a database may lose, too. */
+    static Decision raise(Live state, Link link, Command.FloorTold told) {
+        long[] below = state.funded().debts().answered().getOrDefault(told.incoming(), AnsweredOffers.NONE).ids()
+                .stream().mapToLong(Long::longValue).filter(id -> id < told.floor()).sorted().toArray();
+        return below.length >= MANY && mayRise(state, link, told.incoming())
+                ? Decision.recorded(link, new Event.FloorRaised(told.incoming(), below[below.length - 1] + 1))
+                : Decision.none(link);
+    }
+
+    /**
+     * What is below a floor and not known counts as refused. So none rises while the peer may have an HTLC that a
+     * database has lost, nor ahead of the record that signs a proposed one: that record may be lost alone.
+     */
+    private static boolean mayRise(Live state, Link link, ChannelRef incoming) {
+        return state.mayForwardLater() && link.acks().latest() && link.proposed().stream().noneMatch(update ->
+                update instanceof Update.Add add && add.origin().orElseThrow() instanceof Origin.Forwarded from
+                        && from.incoming().equals(incoming));
+    }
+}
