@@ -72,10 +72,10 @@ final class OnChainEnd {
         ChainFacts.Taken taken = state.facts().taken().get(output.outPoint());
         boolean hopeless = preimage(output, state).isEmpty() && state.funded().commitments().received()
                 .get(output.htlc().id()).flatMap(Htlc.Received::settlement).isPresent();
-        // BOLT 5: once it has expired, it is considered irrevocably resolved. He may have named any height for that,
-        // but then nobody has paid it on.
-        long overAt = Math.min(output.htlc().cltvExpiry() + depth,
-                state.facts().spend().orElseThrow().height() + 2 * LONGEST_WAIT);
+        // BOLT 5: once it has expired, it is considered irrevocably resolved. He may have named any height for that:
+        // it is waited for only where somebody here was promised that time.
+        long overAt = Math.min(output.htlc().cltvExpiry() + depth, isHeld(output, state, context) ? Long.MAX_VALUE
+                : state.facts().spend().orElseThrow().height() + 2 * LONGEST_WAIT);
         return hopeless || OfferedOutcomes.isBuried(taken, depth, height)
                 || overAt <= height && preimage(output, state).isEmpty();
     }
@@ -90,6 +90,12 @@ final class OnChainEnd {
                 .filter(Htlc.Received::isUndecided)
                 .flatMap(Htlc.Received::assignment)
                 .filter(to -> to instanceof Assignment.ToChannel || context.blocksWaited(0) == 0).isPresent();
+    }
+
+    /** Whether the operator may still settle it, for a hold invoice, or a program that decides what is forwarded. */
+    private static boolean isHeld(ChainClaims.HtlcOutput output, OnChain state, Context context) {
+        return state.funded().commitments().received().get(output.htlc().id()).filter(Htlc.Received::isUndecided)
+                .filter(htlc -> htlc.assignment().isPresent() || context.relay().mayHoldAgain()).isPresent();
     }
 
     private static Optional<Bytes32> preimage(ChainClaims.HtlcOutput output, OnChain state) {

@@ -1,0 +1,82 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.onion.BuiltOnion;
+import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Test;
+
+/** Alice gives her HTLC six weeks, and closes. Bob's operator, or his program, has the preimage in the fifth. */
+class HeldLongAfterTheCloseTest {
+    private static final int HEIGHT = 1_000;
+    private static final int WEEK = 1_008;
+    private static final long AMOUNT = 2_000_000_000L;
+    private static final long EXPIRY = HEIGHT + 6 * WEEK;
+    private static final Settlement PAID = new Settlement.Fulfilled(Onions.preimage(1));
+
+    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(HEIGHT));
+    private final Pair pair = chained.pair;
+    private boolean programIsThere = true;
+
+    @Test
+    void aHoldInvoiceThatIsSettledInTimeIsPaid() {
+        chained.payAndPart(1, AMOUNT, EXPIRY);
+        closeAndWait();
+        chained.bob.tell(new Command.Settle(0, PAID, Optional.empty()));
+        assertClaimed();
+    }
+
+    @Test
+    void aForwardThatAProgramSettlesBeforeItsAutoFailHeightIsPaid() {
+        askTheProgram();
+        closeAndWait();
+        chained.bob.tell(new Command.EndHeld(0, PAID));
+        assertClaimed();
+    }
+
+    @Test
+    void oneThatNobodyDecidesOnDoesNotKeepTheChannel() {
+        askTheProgram();
+        programIsThere = false;
+        closeAndWait();
+        assertThat(pair.bob.state()).isInstanceOf(Closed.class);
+    }
+
+    private void askTheProgram() {
+        pair.bob.node.relay = new Relay() {
+            @Override
+            public Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused,
+                    int height) {
+                return new Choice.Decline(Forwarding.BUSY);
+            }
+
+            @Override
+            public boolean isHolding() {
+                return programIsThere;
+            }
+        };
+        BuiltOnion onion = Onions.build(1, List.of(
+                Onions.between(pair.bob.node, ShortChannelId.of(1, 2, 3), AMOUNT - 1_000, EXPIRY - 80),
+                Onions.last(new TestNode(5), AMOUNT - 1_000, EXPIRY - 80, 1)));
+        pair.offer(pair.alice, 1, AMOUNT, EXPIRY, onion.onion());
+        pair.exchange();
+        pair.disconnect();
+    }
+
+    private void closeAndWait() {
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.mine(4 * WEEK + 10);
+    }
+
+    private void assertClaimed() {
+        chained.mine(10);
+        assertThat(chained.gainedSat(chained.bob)).isEqualTo(ChainedPair.CAPACITY_SAT / 2 + AMOUNT / 1_000);
+    }
+}
