@@ -137,7 +137,7 @@ public final class Channel {
         if (old && decision instanceof Decision.Recorded recorded) {
             return recordAcknowledgements(state, askedAgain(live, recorded, revoked), context);
         }
-        if (!(decision instanceof Decision.Recorded) && (old || !arePilingUp(acks, debts, revoked))) {
+        if (decision instanceof Decision.Unrecorded && (old || !arePilingUp(live, decision.link(), revoked, context))) {
             return decision;
         }
         List<Origin> paid = acks.paid().stream().filter(debts.upstream()::containsKey).toList();
@@ -160,10 +160,13 @@ public final class Channel {
     /**
      * A peer that takes seconds for each message lets no event follow before acknowledgements are old: without one of
      * their own we would have to remember, and ask for, the outcome of every HTLC that it has ever had.
+     * They count as HTLCs: more than its slots nobody has paid for, and where they fill its room no event would follow.
      */
-    private static boolean arePilingUp(Acks acks, Debts debts, boolean revoked) {
-        return revoked && debts.revoked().isLong() || acks.paid().size() > MOST_ACKNOWLEDGED
-                && acks.paid().stream().filter(debts.upstream()::containsKey).count() > MOST_ACKNOWLEDGED;
+    private static boolean arePilingUp(Live state, Link link, boolean revoked, Context context) {
+        Debts debts = state.funded().debts();
+        long paid = link.acks().paid().stream().filter(debts.upstream()::containsKey).count();
+        return revoked && debts.revoked().isLong() || paid > 0 && context.room().isFull(state, link)
+                || paid > Math.min(MOST_ACKNOWLEDGED, state.funded().params().local().maxAcceptedHtlcs());
     }
 
     /**

@@ -33,6 +33,10 @@ public record HtlcRoom(int carried, int heard) {
         return held(state, link) <= carried;
     }
 
+    boolean isFull(Live state, Link link) {
+        return held(state, link) >= carried;
+    }
+
     boolean hears(Live state, Link link) {
         return held(state, link) <= heard;
     }
