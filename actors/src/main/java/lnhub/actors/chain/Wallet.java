@@ -133,6 +133,12 @@ public interface Wallet extends AutoCloseable {
     CompletionStage<Void> releaseFees(Bytes32 purpose);
 
     /**
+     * The same for some of them, which a replacement has left. One that the mempool spends stays kept: the replacement
+     * is not there yet, or was refused. Those of other purposes are ignored.
+     */
+    CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> coins);
+
+    /**
      * Keeps coins that are confirmed and free out of everything else, over restarts too, until some moment. Asked again
      * by the same name, that is when they are free.
      *

@@ -210,6 +210,7 @@ final class ChannelEffects {
             case Effect.FindWallet find -> onChain.run(find);
             case Effect.ReserveCoins reserve -> onChain.run(reserve);
             case Effect.ReleaseCoins release -> onChain.run(release);
+            case Effect.ReleaseLeftCoins left -> onChain.run(left);
             case Effect.StoreRevoked store -> onChain.run(store);
             case Effect.FindRevokedHtlcs find -> onChain.run(find);
             case Effect.ForgetRevoked forget -> onChain.run(forget);

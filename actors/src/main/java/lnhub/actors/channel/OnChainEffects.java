@@ -20,6 +20,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -48,6 +49,8 @@ final class OnChainEffects {
     private final AtomicBoolean toldOfKeptCoins = new AtomicBoolean();
     /** What the wallet is being asked for. Coins that are given back meanwhile are not kept, whatever it answers. */
     private volatile Optional<Bytes32> asked = Optional.empty();
+    /** Single coins that were given back meanwhile. An answer with one is stale, and the channel asks again. */
+    private final Set<OutPoint> leftSinceAsked = ConcurrentHashMap.newKeySet();
     /** For what there were no coins, said once of each: with few coins many claims wait for their turn. */
     private final Set<Bytes32> lacking = ConcurrentHashMap.newKeySet();
     /** For these the wallet keeps no coins that the channel was not told of, by a crash or an answer that was lost. */
@@ -121,6 +124,7 @@ final class OnChainEffects {
             next = waiting.pollFirstEntry();
             reserving = next != null;
             asked = Optional.ofNullable(next).map(Map.Entry::getKey);
+            leftSinceAsked.clear();
         }
         if (next != null) {
             reserve(next.getValue()).whenComplete((coins, failure) -> reserveNext());
@@ -147,14 +151,20 @@ final class OnChainEffects {
                 // The release may have come first, and what has got no answer may still be done.
                 giveBack(reserve.purpose());
             } else if (failure == null) {
-                self.accept(new Command.CoinsReserved(reserve.purpose(), coins));
-                accounted.add(reserve.purpose());
-                lacking.remove(reserve.purpose());
+                tell(reserve.purpose(), coins);
             } else if (lacking.add(reserve.purpose())) {
                 LOG.error("channel {}: no coins to pay {} sat of fees on chain, it is tried again all the time: {}",
                         ref, reserve.amountSat(), failure.getMessage());
             }
         });
+    }
+
+    private void tell(Bytes32 purpose, List<FeeInput> coins) {
+        if (coins.stream().map(FeeInput::outPoint).noneMatch(leftSinceAsked::contains)) {
+            self.accept(new Command.CoinsReserved(purpose, coins));
+        }
+        accounted.add(purpose);
+        lacking.remove(purpose);
     }
 
     private CompletionStage<List<FeeInput>> coinsFor(Effect.ReserveCoins reserve) {
@@ -197,6 +207,16 @@ final class OnChainEffects {
             asked = asked.filter(purpose -> !purpose.equals(release.purpose()));
         }
         giveBack(release.purpose());
+    }
+
+    void run(Effect.ReleaseLeftCoins left) {
+        leftSinceAsked.addAll(left.coins());
+        services.chain().wallet().releaseLeft(left.purpose(), left.coins()).whenComplete((done, failure) -> {
+            if (failure != null) {
+                LOG.debug("channel {}: coins that a replacement has left are given back with the next look: {}", ref,
+                        failure.getMessage());
+            }
+        });
     }
 
     private void giveBack(Bytes32 purpose) {

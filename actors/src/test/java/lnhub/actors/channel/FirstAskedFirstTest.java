@@ -25,6 +25,7 @@ import lnhub.protocol.channel.CoinTurns;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -172,6 +173,21 @@ class FirstAskedFirstTest {
         assertThat(told).containsExactly(new Command.CoinsReserved(EXPIRED, List.of()));
         assertThat(asked).as("its release, which came too early, the request, and its release again")
                 .containsExactly(DUE, DUE, DUE, EXPIRED);
+    }
+
+    /** Nor is a single one. The claim keeps its others, and hears of them when it asks again. */
+    @Test
+    void anAnswerWithACoinThatWasLeftMeanwhileIsNotTold() {
+        FeeInput left = new FeeInput(new OutPoint(DUE, 0), 40_000, FeeInput.P2WPKH_WITNESS_SIZE);
+        script.complete(Bytes.fromHex("0014" + "00".repeat(20)));
+        ask(DUE);
+        effects.run(new Effect.ReleaseLeftCoins(DUE, List.of(left.outPoint())));
+        answers.getFirst().complete(List.of(left));
+        assertThat(told).isEmpty();
+        assertThat(released).isEmpty();
+        ask(DUE);
+        answers.getLast().complete(List.of(left));
+        assertThat(told).containsExactly(new Command.CoinsReserved(DUE, List.of(left)));
     }
 
     /**

@@ -105,18 +105,29 @@ final class BitcoindFeeCoins {
         return change;
     }
 
+    void release(Bytes32 purpose) throws InterruptedException {
+        stuck.givenBack(purpose);
+        free(purpose, reservedCoins.feeCoins(purpose));
+    }
+
+    void releaseLeft(Bytes32 purpose, List<OutPoint> coins) throws InterruptedException {
+        Set<OutPoint> unspent = new HashSet<>();
+        for (OutPoint coin : coins) {
+            await(chain.spendableOutput(coin)).ifPresent(there -> unspent.add(coin));
+        }
+        unspent.retainAll(reservedCoins.feeCoins(purpose));
+        free(purpose, unspent);
+    }
+
     /**
      * bitcoind takes coins for spent by a claim that its mempool has dropped, until that is abandoned. Another claim
      * may need them before the next block.
      */
-    void release(Bytes32 purpose) throws InterruptedException {
-        stuck.givenBack(purpose);
-        Set<OutPoint> released = reservedCoins.feeCoins(purpose);
-        if (released.isEmpty()) {
-            return;
+    private void free(Bytes32 purpose, Set<OutPoint> released) throws InterruptedException {
+        if (!released.isEmpty()) {
+            locks.release(purpose, released);
+            spends.givenBack(released, await(chain.tip()));
         }
-        locks.release(purpose);
-        spends.givenBack(released, await(chain.tip()));
     }
 
     /** Coins in blocks that nobody has reserved, and that the claim with this purpose spends while it is in none. */

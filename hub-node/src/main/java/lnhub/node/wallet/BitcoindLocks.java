@@ -33,11 +33,13 @@ final class BitcoindLocks {
 
     private final ReservedCoins reservedCoins;
     private final BitcoindWalletRpc rpc;
+    private final Stranded stranded;
     private boolean known;
 
     BitcoindLocks(ReservedCoins reservedCoins, BitcoindWalletRpc rpc) {
         this.reservedCoins = reservedCoins;
         this.rpc = rpc;
+        this.stranded = new Stranded(reservedCoins);
     }
 
     /**
@@ -206,8 +208,8 @@ final class BitcoindLocks {
     }
 
     /**
-     * See there, and as above. bitcoind's wallet knows of a conflict only where it has the very transaction that was
-     * replaced: not of a commitment, nor of what came before a deposit.
+     * See {@link Stranded}, and as above. bitcoind's wallet knows of a conflict only where it has the very transaction
+     * that was replaced: not of a commitment, nor of what came before a deposit.
      */
     void forgetStranded(Chain chain, int tipHeight) throws InterruptedException {
         Set<Bytes32> mined = new HashSet<>();
@@ -218,8 +220,8 @@ final class BitcoindLocks {
             }
         }
         Set<OutPoint> taken = takenByOthers(chain, mined);
-        for (Funded entry : reservedCoins.stranded(
-                coin -> mined.contains(coin.txid()) && !taken.contains(coin), tipHeight)) {
+        for (Funded entry : stranded.find(coin -> mined.contains(coin.txid()) && !taken.contains(coin), tipHeight)
+                .stream().filter(entry -> stranded.isDayOver(entry, tipHeight)).toList()) {
             Map<Bytes32, Optional<Bytes>> parents = new HashMap<>();
             for (OutPoint coin : ReservedCoins.inputs(entry)) {
                 parents.put(coin.txid(), rpc.raw(coin.txid()));
@@ -273,8 +275,8 @@ final class BitcoindLocks {
         set();
     }
 
-    void release(Bytes32 purpose) throws InterruptedException {
-        if (!reservedCoins.release(purpose).isEmpty()) {
+    void release(Bytes32 purpose, Set<OutPoint> coins) throws InterruptedException {
+        if (!reservedCoins.release(purpose, coins::contains).isEmpty()) {
             known = false;
             set();
         }

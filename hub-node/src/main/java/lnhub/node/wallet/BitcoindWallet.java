@@ -142,9 +142,8 @@ public final class BitcoindWallet implements Wallet {
     }
 
     private void publishAgain(WalletState.Funded entry) {
-        chain.publish(entry.tx().raw()).whenComplete((published, failure) ->
-                LOG.info("published {} again: {}", entry.tx().txid().reversed(),
-                        failure == null ? published : failure.getMessage()));
+        chain.publish(entry.tx().raw()).whenComplete((published, failure) -> LOG.info("published {} again: {}",
+                entry.tx().txid().reversed(), failure == null ? published : failure.getMessage()));
     }
 
     @Override
@@ -349,6 +348,11 @@ public final class BitcoindWallet implements Wallet {
     @Override
     public CompletionStage<Void> releaseFees(Bytes32 purpose) {
         return turn.step(() -> fees.release(purpose));
+    }
+
+    @Override
+    public CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> coins) {
+        return turn.step(() -> fees.releaseLeft(purpose, coins));
     }
 
     @Override

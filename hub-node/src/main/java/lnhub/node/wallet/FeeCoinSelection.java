@@ -18,6 +18,10 @@ final class FeeCoinSelection {
         return new FeeInput(outPoint, amountSat, FeeInput.P2WPKH_WITNESS_SIZE);
     }
 
+    static List<FeeInput> of(List<WalletLedger.OwnOutput> coins) {
+        return coins.stream().map(coin -> of(coin.outPoint(), coin.amountSat())).toList();
+    }
+
     /** @throws IllegalArgumentException when the request cannot be meant */
     static void checkRequest(long amountSat, int feeratePerKw) {
         if (amountSat <= 0 || amountSat > BitcoinRules.MAX_MONEY_SAT) {

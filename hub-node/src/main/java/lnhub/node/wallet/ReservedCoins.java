@@ -62,8 +62,6 @@ final class ReservedCoins {
     private final SequencedSet<Bytes32> signed = new LinkedHashSet<>();
     /** The height at which a coin kept for fees was first missed in the chain; a restart counts again. */
     private final Map<OutPoint, Integer> missedSince = new HashMap<>();
-    /** The same for a transaction, of any of its coins. */
-    private final Map<Bytes32, Integer> strandedSince = new HashMap<>();
     /** Since when nobody has asked for what is kept for a purpose; a restart counts again. */
     private final Map<Bytes32, Idle> idleSince = new HashMap<>();
     private final InstantSource clock;
@@ -246,21 +244,6 @@ final class ReservedCoins {
         return funded.values().removeIf(which);
     }
 
-    /**
-     * To be called with each block. What spends a coin that a reorganisation has taken away for good is never buried,
-     * and would keep its other coins for ever. The coin gets a day to come back.
-     *
-     * @param mined whether a block has the coin, spent or not
-     * @return those whose day is over: ask {@link LostCoins} about them
-     */
-    List<Funded> stranded(Predicate<OutPoint> mined, int tipHeight) {
-        Set<Bytes32> stranded = new HashSet<>(funded.keySet());
-        stranded.removeIf(txid -> inputs(funded.get(txid)).stream().allMatch(mined));
-        strandedSince.keySet().retainAll(stranded);
-        stranded.removeIf(txid -> tipHeight - strandedSince.computeIfAbsent(txid, first -> tipHeight) < ABANDONED);
-        return stranded.stream().map(funded::get).toList();
-    }
-
     /** Its request stays known as paid. */
     void forgetStranded(Funded entry) {
         Bytes32 txid = entry.tx().txid();
@@ -350,14 +333,16 @@ final class ReservedCoins {
     }
 
     /** @return the coins that are free again, as far as nothing spends them */
-    List<FeeInput> release(Bytes32 purpose) {
-        List<FeeInput> before = fees.remove(purpose);
-        if (before == null) {
-            return List.of();
+    List<FeeInput> release(Bytes32 purpose, Predicate<OutPoint> which) {
+        List<FeeInput> before = fees.getOrDefault(purpose, List.of());
+        List<FeeInput> released = before.stream().filter(coin -> which.test(coin.outPoint())).toList();
+        if (!released.isEmpty()) {
+            List<FeeInput> rest = before.stream().filter(coin -> !which.test(coin.outPoint())).toList();
+            fees.compute(purpose, (same, all) -> rest.isEmpty() ? null : rest);
+            saveOr(() -> fees.put(purpose, before));
+            released.forEach(coin -> missedSince.remove(coin.outPoint()));
         }
-        saveOr(() -> fees.put(purpose, before));
-        before.forEach(coin -> missedSince.remove(coin.outPoint()));
-        return before;
+        return released;
     }
 
     private boolean isAbandoned(int tipHeight, Idle since) {

@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.ChosenCoins;
 import lnhub.actors.chain.Tip;
@@ -46,6 +47,7 @@ final class SeedCoins {
     /** Until the next block: coins that the mempool spends in a way this wallet has not seen. */
     private final Set<OutPoint> spentElsewhere = new HashSet<>();
     private final ReadBlocks blocks;
+    private final Stranded stranded;
     private WalletLedger ledger;
     private int tipHeight;
     private volatile LongSupplier feeReserve = () -> 0;
@@ -70,6 +72,7 @@ final class SeedCoins {
         this.blocks = new ReadBlocks(keys, content.own());
         blocks.beginning().ifPresent(this::restore);
         this.reservedCoins = new ReservedCoins(state, content, this::own);
+        this.stranded = new Stranded(reservedCoins);
     }
 
     private void restore(WalletState.Read read) {
@@ -139,13 +142,16 @@ final class SeedCoins {
         return ledger.isMined(coin) && ledger.spentAt(coin).isEmpty();
     }
 
-    synchronized void stranded(BiConsumer<WalletState.Funded, Function<Bytes32, Optional<Bytes>>> each) {
-        reservedCoins.stranded(ledger::isMined, tipHeight).forEach(entry -> each.accept(entry, ledger::raw));
+    /** @param isLost asked of each that lacks a coin, given the wallet's transactions by their ids */
+    synchronized <T> List<T> stranded(BiFunction<WalletState.Funded, Function<Bytes32, Optional<Bytes>>, T> isLost) {
+        return stranded.find(ledger::isMined, tipHeight).stream().map(tx -> isLost.apply(tx, ledger::raw)).toList();
     }
 
-    synchronized void forgetStranded(WalletState.Funded entry) {
-        reservedCoins.forgetStranded(entry);
-        ledger.thrownOut(entry.tx().txid());
+    synchronized void judge(WalletState.Funded entry, boolean isLost) {
+        if (stranded.judge(entry, isLost) && stranded.isDayOver(entry, tipHeight)) {
+            reservedCoins.forgetStranded(entry);
+            ledger.thrownOut(entry.tx().txid());
+        }
     }
 
     synchronized void disconnect(Block block) {
@@ -166,8 +172,9 @@ final class SeedCoins {
         }
     }
 
-    synchronized List<OwnOutput> unspent() {
-        return ledger.unspent();
+    /** @param orLost whether with what only a transaction spends that has lost another coin */
+    synchronized List<OwnOutput> unspent(boolean orLost) {
+        return ledger.unspent(txid -> orLost && stranded.isLost(txid));
     }
 
     /** The mempool no longer has them. @return whether there was anything to forget */
@@ -205,29 +212,20 @@ final class SeedCoins {
 
     synchronized Balance balance(List<OwnOutput> unspent) {
         Set<OutPoint> locked = locked();
-        long confirmedSat = 0;
-        long unconfirmedSat = 0;
-        long lockedSat = 0;
-        for (OwnOutput output : unspent) {
-            if (!output.isSpendable(tipHeight)) {
-                unconfirmedSat += output.amountSat();
-            } else if (locked.contains(output.outPoint())) {
-                lockedSat += output.amountSat();
-            } else {
-                confirmedSat += output.amountSat();
-            }
-        }
-        return new Balance(confirmedSat, unconfirmedSat, lockedSat, feeReserve.getAsLong());
+        List<OwnOutput> confirmed = unspent.stream().filter(output -> output.isSpendable(tipHeight)).toList();
+        long lockedSat = sumSat(confirmed.stream().filter(output -> locked.contains(output.outPoint())).toList());
+        return new Balance(sumSat(confirmed) - lockedSat, sumSat(unspent) - sumSat(confirmed), lockedSat,
+                feeReserve.getAsLong());
+    }
+
+    private static long sumSat(List<OwnOutput> outputs) {
+        return outputs.stream().mapToLong(OwnOutput::amountSat).sum();
     }
 
     synchronized List<Shown> shown(List<OwnOutput> unspent) {
         Set<OutPoint> locked = locked();
-        return unspent.stream().map(output -> new Shown(unspent(output), locked.contains(output.outPoint()))).toList();
-    }
-
-    private Unspent unspent(OwnOutput output) {
-        return new Unspent(output.outPoint(), output.amountSat(), output.output().scriptPubkey(), output.height(),
-                output.height() == 0 ? 0 : tipHeight - output.height() + 1);
+        return unspent.stream().map(output -> new Shown(output.at(tipHeight), locked.contains(output.outPoint())))
+                .toList();
     }
 
     /** What our transactions that have not been seen yet spend, and what is kept for fees or leased. */
@@ -237,21 +235,20 @@ final class SeedCoins {
         return locked;
     }
 
-    private List<OwnOutput> free() {
-        Set<OutPoint> locked = locked();
-        return ledger.unspent().stream()
-                .filter(output -> output.isSpendable(tipHeight) && !locked.contains(output.outPoint())).toList();
+    private List<OwnOutput> free(Set<OutPoint> reserved) {
+        return ledger.unspent(stranded::isLost).stream().filter(output -> output.isSpendable(tipHeight)
+                && !reserved.contains(output.outPoint()) && !spentElsewhere.contains(output.outPoint())).toList();
     }
 
     /** Not by Set.copyOf: that takes quadratic time where hash codes are close, and who pays us chooses them. */
-    private Set<OutPoint> freeOutPoints() {
-        return new HashSet<>(free().stream().map(OwnOutput::outPoint).toList());
+    private Set<OutPoint> freeOutPoints(Set<OutPoint> reserved) {
+        return new HashSet<>(free(reserved).stream().map(OwnOutput::outPoint).toList());
     }
 
     // --- transactions ---
 
     private List<OwnOutput> payers(List<OwnOutput> free, CoinChoice choice) {
-        ChosenCoins.check(choice, ledger.unspent().stream().map(this::unspent).toList(), locked());
+        ChosenCoins.check(choice, ledger.unspent().stream().map(coin -> coin.at(tipHeight)).toList(), locked());
         return ChosenCoins.all(choice, free.stream()
                 .filter(coin -> choice.allows(coin.outPoint(), tipHeight - coin.height() + 1)).toList());
     }
@@ -259,7 +256,7 @@ final class SeedCoins {
     /** Chooses coins, signs, and has the reservation stored before it returns. */
     synchronized PaymentTransaction reserve(Bytes script, long amountSat, int feeratePerKw, CoinChoice choice) {
         reservedCoins.requireRoom();
-        List<OwnOutput> free = free();
+        List<OwnOutput> free = free(reservedCoins.all());
         long reserveSat = feeReserve.getAsLong();
         CoinSelection selection = CoinSelection.select(new CoinSelection.Purse(free, payers(free, choice),
                 !choice.coins().isEmpty()), amountSat, script.length(), feeratePerKw, reserveSat);
@@ -299,7 +296,9 @@ final class SeedCoins {
     /** Our own payments that are in no block: a mempool that had them may have thrown them out, or be lost. */
     synchronized List<WalletState.Funded> toPublish(Set<Bytes32> without) {
         return reservedCoins.funded().stream().filter(entry -> !without.contains(entry.tx().txid()))
-                .filter(entry -> entry.publish() && !ledger.isConfirmed(entry.tx().txid())).toList();
+                .filter(entry -> entry.publish() && !ledger.isConfirmed(entry.tx().txid()))
+                // Where a claim has taken the place of what is lost, the ledger must go on showing the claim.
+                .filter(entry -> ledger.has(entry.tx().txid()) || !stranded.isLost(entry.tx().txid())).toList();
     }
 
     synchronized void adopt(Bytes32 txid) {
@@ -325,15 +324,19 @@ final class SeedCoins {
 
     /** @param stuck told of what it may bring back, when the coins do not suffice */
     synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, Optional<StuckCoins> stuck) {
-        List<FeeInput> free = free().stream().map(own -> FeeCoinSelection.of(own.outPoint(), own.amountSat())).toList();
+        List<FeeInput> free = FeeCoinSelection.of(free(reservedCoins.all()));
+        if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
+            // Only then: what has lost a coin may get it back after all.
+            free = FeeCoinSelection.of(free(stranded.keptFromClaims()));
+        }
         boolean lacks = !FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw);
         boolean anew = kept(purpose).isEmpty();
         if (lacks || anew) {
-            reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.all()));
+            reservedCoins.keep(purpose, ledger.payingFor(purpose, stranded.keptFromClaims()));
         }
         if (lacks) {
             stuck.ifPresent(coins -> coins.bringBack(purpose, amountSat, feeratePerKw,
-                    ledger.idle(reservedCoins.all(), coins::isGivenUp)));
+                    ledger.idle(stranded.keptFromClaims(), coins::isGivenUp)));
             stuck.ifPresent(coins -> coins.change().hurry(amountSat, ledger.change(), reservedCoins));
         }
         return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw, anew));
@@ -345,23 +348,22 @@ final class SeedCoins {
 
     /** @return false, and nothing is kept, when one of them is not free any more */
     synchronized boolean keep(Bytes32 purpose, List<FeeInput> coins) {
-        Set<OutPoint> free = freeOutPoints();
-        if (!coins.stream().allMatch(coin -> free.contains(coin.outPoint()))) {
+        if (!freeOutPoints(stranded.keptFromClaims()).containsAll(coins.stream().map(FeeInput::outPoint).toList())) {
             return false;
         }
         reservedCoins.keep(purpose, coins);
         return true;
     }
 
-    synchronized List<FeeInput> releaseFees(Bytes32 purpose) {
-        return reservedCoins.release(purpose);
+    synchronized List<FeeInput> releaseFees(Bytes32 purpose, Predicate<OutPoint> which) {
+        return reservedCoins.release(purpose, which);
     }
 
     // --- coins for programs ---
 
     /** Which of these cannot be leased by that name. */
     synchronized List<OutPoint> taken(Bytes32 name, List<OutPoint> wanted) {
-        Set<OutPoint> free = freeOutPoints();
+        Set<OutPoint> free = freeOutPoints(reservedCoins.all());
         return wanted.stream().filter(coin -> !free.contains(coin) && !reservedCoins.leased().has(name, coin)).toList();
     }
 

@@ -54,6 +54,7 @@ final class SeedFollower implements BlockListener {
         coins.connect(block, caughtUp);
         if (caughtUp) {
             stuck.newBlock();
+            mempool.lookForLost();
             mempool.publishAgain();
             mempool.look();
         }
@@ -68,7 +69,8 @@ final class SeedFollower implements BlockListener {
         if (caughtUp && !ready.isDone()) {
             mempool.publishAgain();
             mempool.look();
-            ready.completeAsync(() -> null);
+            // Else the first claim would be told that there is no coin.
+            mempool.lookForLost().thenRunAsync(() -> ready.complete(null));
         }
     }
 

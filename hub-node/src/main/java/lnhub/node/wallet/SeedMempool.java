@@ -108,14 +108,16 @@ final class SeedMempool {
     /** About all coins. Nobody waits for it. */
     void look() {
         Map<OutPoint, Bytes32> spent = coins.spentUnconfirmed();
-        chain.unconfirmedSpends(Stream.concat(spent.keySet().stream(), coins.unspent().stream()
+        chain.unconfirmedSpends(Stream.concat(spent.keySet().stream(), coins.unspent(true).stream()
                 .map(OwnOutput::outPoint)).collect(Collectors.toSet())).thenAccept(all -> all.forEach(coins::see));
         forgetGone(spent);
-        coins.stranded((entry, known) -> LostCoins.anyOf(entry, chain, known).thenAccept(lost -> {
-            if (lost) {
-                coins.forgetStranded(entry);
-            }
-        }));
+    }
+
+    /** About what lacks a coin since a reorganisation. Never fails: it is asked again with the next block. */
+    CompletionStage<Void> lookForLost() {
+        return CompletableFuture.allOf(coins.stranded((entry, known) -> LostCoins.anyOf(entry, chain, known)
+                .thenAccept(lost -> coins.judge(entry, lost)).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new)).exceptionally(unknown -> null);
     }
 
     /** Whether coins that were given back are whole again: another claim may need them before the next block. */

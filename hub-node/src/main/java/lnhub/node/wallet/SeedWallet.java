@@ -132,7 +132,7 @@ public final class SeedWallet implements Wallet {
      * for before it is shown, and what comes meanwhile is not shown yet. Nor are the smallest of very many.
      */
     private CompletionStage<List<OwnOutput>> present() {
-        List<OwnOutput> all = coins.unspent();
+        List<OwnOutput> all = coins.unspent(false);
         List<OutPoint> unconfirmed = all.stream().filter(coin -> coin.height() == 0)
                 .sorted(Comparator.comparingLong(OwnOutput::amountSat).reversed()).limit(MAX_UNCONFIRMED)
                 .map(OwnOutput::outPoint).toList();
@@ -295,7 +295,13 @@ public final class SeedWallet implements Wallet {
     @Override
     public CompletionStage<Void> releaseFees(Bytes32 purpose) {
         stuck.givenBack(purpose);
-        return inTurn(() -> mempool.lookAt(coins.releaseFees(purpose)));
+        return inTurn(() -> mempool.lookAt(coins.releaseFees(purpose, coin -> true)));
+    }
+
+    @Override
+    public CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> left) {
+        return inTurn(() -> gone(left, () -> { }).thenCompose(spent ->
+                mempool.lookAt(coins.releaseFees(purpose, coin -> left.contains(coin) && !spent.contains(coin)))));
     }
 
     @Override

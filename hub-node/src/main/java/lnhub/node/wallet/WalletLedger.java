@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.Block;
+import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
@@ -71,6 +72,11 @@ final class WalletLedger {
 
         long amountSat() {
             return output.amountSat();
+        }
+
+        Unspent at(int tipHeight) {
+            return new Unspent(outPoint, amountSat(), output.scriptPubkey(), height,
+                    height == 0 ? 0 : tipHeight - height + 1);
         }
 
         boolean isSpendable(int tipHeight) {
@@ -188,7 +194,14 @@ final class WalletLedger {
     }
 
     List<OwnOutput> unspent() {
-        return outputs.values().stream().filter(output -> spenders(output.outPoint).noneMatch(Entry::counts)).toList();
+        return unspent(txid -> false);
+    }
+
+    /** @param lost transactions that do not count, though the wallet publishes them */
+    List<OwnOutput> unspent(Predicate<Bytes32> lost) {
+        return outputs.values().stream().filter(output -> spenders(output.outPoint)
+                .noneMatch(entry -> entry.state == State.MINED || entry.counts() && !lost.test(entry.tx.txid())))
+                .toList();
     }
 
     /** Coins in blocks that a transaction spends which is in none, each with the id of that. */

@@ -189,6 +189,24 @@ abstract class ClaimFeesContract extends WalletFixture {
         assertThat(reserve(PURPOSE, 50_000)).containsExactly(coin);
     }
 
+    /** It is named before the replacement is in the mempool too, and by a purpose that does not have it. */
+    @Test
+    void aCoinThatAReplacementHasLeftIsFreeBeforeTheNextBlock() throws Exception {
+        deposit(40_000, 300_000);
+        Transaction own = reward();
+        FeeInput small = reserve(PURPOSE, 10_000).getFirst();
+        publish(signed(claim(small, own, 10_000)));
+        FeeInput large = reserve(PURPOSE, 100_000).getLast();
+        get(wallet.releaseLeft(PURPOSE, List.of(small.outPoint())));
+        get(wallet.releaseLeft(OTHER_PURPOSE, List.of(large.outPoint())));
+        assertThat(reserve(PURPOSE, 100_000)).containsExactly(small, large);
+        assertThat(publish(signed(claim(large, own, 50_000)))).isInstanceOf(Published.Accepted.class);
+        get(wallet.releaseLeft(PURPOSE, List.of(small.outPoint())));
+        assertThat(reserve(OTHER_PURPOSE, 10_000)).containsExactly(small);
+        restart();
+        assertThat(reserve(PURPOSE, 100_000)).containsExactly(large);
+    }
+
     /** A full mempool throws a claim out, or a peer does, and the same transaction gets into a block after all. */
     @Test
     void aClaimThatWasOutOfTheMempoolForAWhileLeavesOtherCoinsOfUse() throws Exception {

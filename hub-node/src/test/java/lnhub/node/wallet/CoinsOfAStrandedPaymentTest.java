@@ -13,7 +13,6 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,7 +93,6 @@ class CoinsOfAStrandedPaymentTest extends WalletFixture {
         aClaimGetsCoins(false, true);
     }
 
-    @Tag("found")
     @Test
     void andInThatOfTheSeed() throws Exception {
         aClaimGetsCoins(true, true);

@@ -54,7 +54,7 @@ class ReservedCoinsTest {
         reservedCoins.keep(PURPOSE, List.of(ONE));
         open();
         assertThat(reservedCoins.fees(PURPOSE)).containsExactly(TWO, ONE);
-        assertThat(reservedCoins.release(PURPOSE)).containsExactly(TWO, ONE);
+        assertThat(reservedCoins.release(PURPOSE, coin -> true)).containsExactly(TWO, ONE);
         open();
         assertThat(reservedCoins.feeCoins()).isEmpty();
     }
@@ -106,7 +106,8 @@ class ReservedCoinsTest {
         reservedCoins.keep(PURPOSE, List.of(ONE));
         kept.refuse(true);
         assertThatThrownBy(() -> reservedCoins.keep(PURPOSE, List.of(TWO))).isInstanceOf(UncheckedIOException.class);
-        assertThatThrownBy(() -> reservedCoins.release(PURPOSE)).isInstanceOf(UncheckedIOException.class);
+        assertThatThrownBy(() -> reservedCoins.release(PURPOSE, coin -> true))
+                .isInstanceOf(UncheckedIOException.class);
         assertThat(reservedCoins.fees(PURPOSE)).containsExactly(ONE);
     }
 

@@ -1,12 +1,16 @@
 package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import fr.acinq.bitcoin.Transaction;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.TestMoney;
@@ -14,6 +18,7 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -26,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A block is undone, and what it paid to the wallet finds no room in the mempool for a day. It is valid still. */
 class WaitingCoinTest extends SeedWalletFixture {
+    private static final Bytes32 PURPOSE = Bytes32.fromHex("a1".repeat(32));
+    private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
+
     private HikariDataSource database;
     private WalletTransactions table;
 
@@ -167,6 +175,61 @@ class WaitingCoinTest extends SeedWalletFixture {
         regtest.mempoolMinimum(0);
         regtest.submit(payment.signedTx());
         assertThat(paidByTheNextBlockSat()).isEqualTo(5_100_000);
+    }
+
+    /** The payment would come back with its coin, and a funding may have a channel that is in use. */
+    @Test
+    void noClaimGetsTheOtherCoinOfSuchAPayment() throws Exception {
+        deposit(5_000_000);
+        deposit(200_000);
+        get(wallet.send(Wallet.UNNAMED, FUNDING, 5_100_000, 253));
+        regtest.invalidate(regtest.tip().hash());
+        regtest.mempoolMinimum(50_000);
+        regtest.generate(2, TestMoney.SCRIPT);
+        depositDearly(100_000);
+        depositDearly(100_000);
+        balance(shown -> shown.confirmedSat() == 200_000);
+        assertThat(get(wallet.reserveForFees(PURPOSE, 1_000_000, 253))).extracting(FeeInput::amountSat)
+                .containsExactly(100_000L, 100_000L);
+    }
+
+    /** Where its coin cannot be told from one that is gone for good, only a claim that finds no other does. */
+    private FundedTransaction seemsLost(List<Bytes> waiting) throws Exception {
+        deposit(5_000_000);
+        waiting.addAll(depositInTwoSteps(200_000));
+        FundedTransaction payment = get(wallet.send(REQUEST, FUNDING, 5_100_000, 253));
+        regtest.invalidate(regtest.tip().hash());
+        regtest.mempoolMinimum(50_000);
+        regtest.generate(2, TestMoney.SCRIPT);
+        depositDearly(6_000_000);
+        regtest.mempoolMinimum(0);
+        assertThat(table.find(payment.txid())).as("it stays listed").isPresent();
+        assertThatThrownBy(() -> get(wallet.fund(FUNDING, 7_000_000, 253))).hasCauseInstanceOf(InsufficientFunds.class);
+        assertThat(get(wallet.reserveForFees(PURPOSE, 10_000, 253))).extracting(FeeInput::amountSat)
+                .containsExactly(6_000_000L);
+        return payment;
+    }
+
+    @Test
+    void aPaymentThatSeemedLostKeepsItsOtherCoinOnceThatOneIsBack() throws Exception {
+        List<Bytes> waiting = new ArrayList<>();
+        FundedTransaction payment = seemsLost(waiting);
+        waiting.forEach(regtest::submit);
+        depositDearly(50_000);
+        balance(50_000, 100_000 - payment.feeSat(), 6_000_000);
+        assertThat(get(wallet.reserveForFees(Bytes32.ZEROES, 1_000_000, 253))).extracting(FeeInput::amountSat)
+                .containsExactly(50_000L);
+    }
+
+    @Test
+    void whereAClaimHasTakenItsOtherCoinItsRequestSaysSo() throws Exception {
+        seemsLost(new ArrayList<>());
+        FeeInput coin = get(wallet.reserveForFees(Bytes32.ZEROES, 10_000, 253)).getFirst();
+        regtest.submit(get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
+                List.of(TestMoney.input(coin.outPoint())), List.of(TestMoney.pay(4_990_000)), 0)), Optional.empty())));
+        regtest.generate(ReservedCoins.BURIED, TestMoney.SCRIPT);
+        depositDearly(7_000_000);
+        assertThatThrownBy(() -> get(wallet.sent(REQUEST, FUNDING))).hasMessageContaining("no block can have");
     }
 
     private void payAgainUnlessListed(FundedTransaction payment, long amountSat) throws Exception {

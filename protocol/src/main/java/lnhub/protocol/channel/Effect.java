@@ -150,6 +150,10 @@ public sealed interface Effect {
     record ReleaseCoins(Bytes32 purpose) implements Unbinding {
     }
 
+    /** Of what was reserved for this, these coins are free again unless the mempool spends them. The others stay. */
+    record ReleaseLeftCoins(Bytes32 purpose, List<OutPoint> coins) implements Unbinding {
+    }
+
     /** Something that the operator must know: money may be lost (BOLT 5, "General Requirements"). */
     record Alert(String text) implements Unbinding {
     }

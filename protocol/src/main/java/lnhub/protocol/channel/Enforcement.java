@@ -200,6 +200,7 @@ final class Enforcement {
         }
         OnChain before = state;
         state = (OnChain) draft.applyTo(state);
+        LeftCoins.among(reserved, state).filter(left -> plan.spendsReserved()).ifPresent(draft::effect);
         if (!state.claims().equals(before.claims())
                 && LastBlocks.of(plan.planned(), context.blockHeight() + 1).isAnyLeftOutOf(state.claims())) {
             publish(Optional.empty());

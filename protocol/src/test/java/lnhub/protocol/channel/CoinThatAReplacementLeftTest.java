@@ -2,15 +2,13 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two claims give their coins back in a spike, and stay in the mempool. When it is over the first gets its small coin
- * again and the large one, and is replaced with the large one alone. Nothing spends the small one then, but it stays
- * kept for that claim until a block has it: the other, which it would pay for, has no block left.
+ * again and the large one, and is replaced with the large one alone. Nothing spends the small one then. The other,
+ * which it pays for, cannot wait until a block has the first.
  */
-@Tag("found")
 class CoinThatAReplacementLeftTest {
     private static final int EXPIRY = TestNode.HEIGHT + 20;
     private static final int FIRST_PER_KW = 32_000;

@@ -123,6 +123,10 @@ final class SimChain {
                 wallets.get(node).release(release.purpose());
                 yield List.of();
             }
+            case Effect.ReleaseLeftCoins left -> {
+                wallets.get(node).release(left);
+                yield List.of();
+            }
             case Effect.StoreRevoked store -> store(ref, store);
             case Effect.FindRevokedHtlcs find -> List.of(new Command.RevokedHtlcsFound(find.commitmentNumber(),
                     revoked.getOrDefault(ref, List.of()).stream()

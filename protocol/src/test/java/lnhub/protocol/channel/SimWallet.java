@@ -117,6 +117,11 @@ final class SimWallet {
         }
     }
 
+    void release(Effect.ReleaseLeftCoins left) {
+        reserved.getOrDefault(left.purpose(), new ArrayList<>())
+                .removeIf(coin -> left.coins().contains(coin) && ledger.waitingSpends(List.of(coin)).isEmpty());
+    }
+
     /** One that is kept for a claim, and in no block yet. */
     Optional<FeeInput> reservedCoin() {
         Map<OutPoint, Long> coins = book.unspentSat(script);

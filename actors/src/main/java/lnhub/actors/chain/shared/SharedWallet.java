@@ -198,6 +198,11 @@ public final class SharedWallet implements Wallet {
     }
 
     @Override
+    public CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> coins) {
+        return done(new WalletRequest.ReleaseLeft(purpose, List.copyOf(coins)));
+    }
+
+    @Override
     public CompletionStage<List<OutPoint>> lease(Bytes32 name, List<OutPoint> coins, long untilS) {
         return one(new WalletRequest.Lease(name, coins, untilS), WalletAnswer.NotFree.class,
                 WalletAnswer.NotFree::coins);

@@ -48,6 +48,7 @@ final class WalletCall {
             case WalletRequest.SignFeeInputs sign -> wallet.signFeeInputs(sign.transaction(), sign.parent())
                     .thenApply(WalletAnswer.Signed::new).thenApply(List::of);
             case WalletRequest.ReleaseFees release -> done(wallet.releaseFees(release.purpose()));
+            case WalletRequest.ReleaseLeft left -> done(wallet.releaseLeft(left.purpose(), left.coins()));
             case WalletRequest.Lease lease -> wallet.lease(lease.name(), lease.coins(), lease.untilS())
                     .thenApply(WalletAnswer.NotFree::new).thenApply(List::of);
             case WalletRequest.EndLease end -> done(wallet.endLease(end.name(), end.coins()));

@@ -56,6 +56,7 @@ public final class WalletRegistrations {
         table.register(894, WalletRequest.SendFrom.class, 1);
         table.register(911, WalletRequest.Adopt.class, 1);
         table.register(912, WalletRequest.ReserveFreeForFees.class, 1);
+        table.register(940, WalletRequest.ReleaseLeft.class, 1);
     }
 
     private static void answers(KryoRegistry.Builder table) {

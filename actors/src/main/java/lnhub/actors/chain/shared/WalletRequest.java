@@ -57,6 +57,9 @@ sealed interface WalletRequest {
     record ReleaseFees(Bytes32 purpose) implements WalletRequest {
     }
 
+    record ReleaseLeft(Bytes32 purpose, List<OutPoint> coins) implements WalletRequest {
+    }
+
     record Lease(Bytes32 name, List<OutPoint> coins, long untilS) implements WalletRequest {
     }
 
@@ -95,6 +98,7 @@ sealed interface WalletRequest {
             case ReserveFreeForFees reserve -> true;
             case SignFeeInputs sign -> true;
             case ReleaseFees release -> true;
+            case ReleaseLeft left -> true;
             case Lease lease -> true;
             case EndLease end -> true;
             case GetLeases get -> true;

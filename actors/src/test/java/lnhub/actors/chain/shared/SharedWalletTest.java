@@ -95,6 +95,8 @@ class SharedWalletTest {
         get(two.wallet.release(TestWallet.TXID));
         get(two.wallet.releaseFees(PURPOSE));
         assertThat(one.own.released).containsExactly(TestWallet.TXID, PURPOSE);
+        get(two.wallet.releaseLeft(PURPOSE, List.of(outPoint(1))));
+        assertThat(one.own.asked).last().isEqualTo("left " + PURPOSE + " " + List.of(outPoint(1)));
         assertThat(two.wallet.scriptOf(SCRIPT.toHex())).isEqualTo(SCRIPT);
         assertThat(get(two.wallet.lease(PURPOSE, List.of(outPoint(1), outPoint(2)), 77))).containsExactly(outPoint(2));
         get(two.wallet.endLease(PURPOSE, List.of(outPoint(1))));

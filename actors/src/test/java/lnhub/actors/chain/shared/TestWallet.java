@@ -128,6 +128,12 @@ final class TestWallet implements Wallet {
     }
 
     @Override
+    public CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> left) {
+        asked.add("left " + purpose + " " + left);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
     public CompletionStage<List<OutPoint>> lease(Bytes32 name, List<OutPoint> wanted, long untilS) {
         wanted.forEach(coin -> leases.add(new Lease(name, coin, untilS)));
         return CompletableFuture.completedFuture(wanted.subList(1, wanted.size()));
