@@ -227,11 +227,15 @@ final class ChannelEffects {
             case Effect.AskFloor ask -> tell(ask.incoming(), new Command.FloorAsked(ref));
             case Effect.TellFloor told -> tell(told.outgoing(), new Command.FloorTold(ref, told.floor()));
             case Effect.StoreForwards forwards -> store(forwards);
-            case Effect.AnnounceChannel open -> services.node().gossip().tell(new GossipCommand.LocalChannelAnnounced(
-                    open.announcement(), open.capacitySat(), open.funding()));
+            case Effect.AnnounceChannel open -> announce(open);
             case Effect.ChannelIdAssigned assigned -> peer.tell(new ConnectionCommand.Route(assigned.channelId(), ref));
             case Effect.Answer answer -> answer(answer.outcome());
         }
+    }
+
+    private void announce(Effect.AnnounceChannel open) {
+        services.node().gossip().tell(
+                new GossipCommand.LocalChannelAnnounced(open.announcement(), open.capacitySat(), open.funding()));
     }
 
     private Origin origin(long htlcId) {
