@@ -59,7 +59,7 @@ final class BitcoindFeeCoins {
             all.addAll(again);
             if (lacks && bringsBack) {
                 stuck.bringBack(purpose, amountSat, feeratePerKw,
-                        rpc.idle(waiting, reservedCoins.all(), stuck::isGivenUp));
+                        rpc.idle(waiting, StuckCoins.leftAlone(reservedCoins), stuck::isGivenUp));
                 stuck.change().hurry(amountSat, change(waiting), reservedCoins);
             }
         }

@@ -323,13 +323,12 @@ final class BitcoindWalletRpc implements AutoCloseable {
         return true;
     }
 
-    /** Those transactions that spend none of these coins, and are given up or pay the wallet alone. */
-    List<ChainTransaction> idle(List<ChainTransaction> all, Set<OutPoint> without, Predicate<ChainTransaction> givenUp)
-            throws InterruptedException {
+    /** Those transactions that are none of these, and are given up or pay the wallet alone. */
+    List<ChainTransaction> idle(List<ChainTransaction> all, Predicate<ChainTransaction> without,
+            Predicate<ChainTransaction> givenUp) throws InterruptedException {
         Set<OutPoint> own = new HashSet<>();
         unlocked(false).stream().filter(coin -> coin.confirmations() == 0).forEach(coin -> own.add(coin.outPoint()));
-        return all.stream().filter(tx -> tx.inputs().stream().noneMatch(input -> without.contains(input.outPoint()))
-                && (givenUp.test(tx)
+        return all.stream().filter(tx -> !without.test(tx) && (givenUp.test(tx)
                 || IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint).allMatch(own::contains))).toList();
     }
 

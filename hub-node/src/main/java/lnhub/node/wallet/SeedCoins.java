@@ -197,6 +197,10 @@ final class SeedCoins {
         return spent;
     }
 
+    synchronized Set<OutPoint> watched() {
+        return ledger.unspentInBlocks();
+    }
+
     /** The mempool no longer has this transaction, which spent a coin of ours. */
     synchronized void forgetUnlessConfirmed(Bytes32 txid) {
         ledger.thrownOut(txid);
@@ -336,7 +340,7 @@ final class SeedCoins {
         }
         if (lacks) {
             stuck.ifPresent(coins -> coins.bringBack(purpose, amountSat, feeratePerKw,
-                    ledger.idle(stranded.keptFromClaims(), coins::isGivenUp)));
+                    ledger.idle(StuckCoins.leftAlone(reservedCoins), coins::isGivenUp)));
             stuck.ifPresent(coins -> coins.change().hurry(amountSat, ledger.change(), reservedCoins));
         }
         return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw, anew));

@@ -9,12 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet.FundedTransaction;
-import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
@@ -108,8 +106,7 @@ final class SeedMempool {
     /** About all coins. Nobody waits for it. */
     void look() {
         Map<OutPoint, Bytes32> spent = coins.spentUnconfirmed();
-        chain.unconfirmedSpends(Stream.concat(spent.keySet().stream(), coins.unspent(true).stream()
-                .map(OwnOutput::outPoint)).collect(Collectors.toSet())).thenAccept(all -> all.forEach(coins::see));
+        chain.unconfirmedSpends(coins.watched()).thenAccept(all -> all.forEach(coins::see));
         forgetGone(spent);
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
@@ -22,6 +23,7 @@ import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.ReturnTransaction;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -92,6 +94,13 @@ final class StuckCoins {
         givenBack.add(purpose);
     }
 
+    /** Payments, and what spends promised coins. Not an old claim that has taken a payment's place in the mempool. */
+    static Predicate<ChainTransaction> leftAlone(ReservedCoins reserved) {
+        Set<OutPoint> promised = reserved.promised();
+        return tx -> reserved.funded(tx.txid()).isPresent()
+                || tx.inputs().stream().anyMatch(input -> promised.contains(input.outPoint()));
+    }
+
     /** Whether it is a claim that does not want its coins. */
     boolean isGivenUp(ChainTransaction waiting) {
         return givenBack.contains(FeeCoins.purpose(waiting.inputs().getFirst().outPoint()));
@@ -101,7 +110,7 @@ final class StuckCoins {
      * The largest first, and no more than the claim asks for: each costs what the next block does. Nobody waits for it:
      * a claim asks again, and then this is tried again.
      *
-     * @param idle in the mempool; they spend coins of the wallet that nobody has reserved, and pay the wallet alone or
+     * @param idle in the mempool; they spend coins of the wallet that are not promised, and pay the wallet alone or
      *             are given up
      */
     synchronized void bringBack(Bytes32 purpose, long amountSat, int feeratePerKw, List<ChainTransaction> idle) {

@@ -1,6 +1,7 @@
 package lnhub.node.wallet;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -204,6 +205,13 @@ final class WalletLedger {
                 .toList();
     }
 
+    /** Also what our payments spend while they wait: an old claim may take the place of one. */
+    Set<OutPoint> unspentInBlocks() {
+        Set<OutPoint> coins = new HashSet<>(spentUnconfirmed().keySet());
+        unspent().forEach(coin -> coins.add(coin.outPoint()));
+        return coins;
+    }
+
     /** Coins in blocks that a transaction spends which is in none, each with the id of that. */
     Map<OutPoint, Bytes32> spentUnconfirmed() {
         Map<OutPoint, Bytes32> spent = new HashMap<>();
@@ -212,10 +220,10 @@ final class WalletLedger {
         return spent;
     }
 
-    /** What is in no block, spends coins in one but none of these, and is given up or pays the wallet alone. */
-    List<ChainTransaction> idle(Set<OutPoint> without, Predicate<ChainTransaction> givenUp) {
+    /** What is in no block, spends coins in one, is none of these, and is given up or pays the wallet alone. */
+    List<ChainTransaction> idle(Predicate<ChainTransaction> without, Predicate<ChainTransaction> givenUp) {
         return spentUnconfirmed().values().stream().distinct().map(txid -> entries.get(txid).tx)
-                .filter(tx -> inputs(tx).noneMatch(without::contains) && (givenUp.test(tx) || paysUsAlone(tx)))
+                .filter(tx -> !without.test(tx) && (givenUp.test(tx) || paysUsAlone(tx)))
                 .toList();
     }
 

@@ -1,0 +1,156 @@
+package lnhub.node.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import fr.acinq.bitcoin.ByteVector;
+import fr.acinq.bitcoin.ScriptWitness;
+import fr.acinq.bitcoin.Transaction;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Wallet;
+import lnhub.node.bitcoind.BitcoindConfig;
+import lnhub.node.bitcoind.RealBitcoind;
+import lnhub.node.bitcoind.TestMoney;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.bitcoinj.base.BitcoinNetwork;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A block has taken a commitment without our child, which no mempool has any more. Its coin goes into a payment at 1
+ * sat/vB that leaves the fee reserve as its change. Somebody who has kept the child publishes it in the place of
+ * that, at 5 sat/vB. Blocks ask for 10 from then on, and a claim asks for coins.
+ */
+class CoinsOfADisplacedPaymentTest extends WalletFixture {
+    private static final int BLOCKS = 18;
+    private static final int BLOCKS_PER_KW = 2_500;
+    private static final long RESERVE_SAT = 300_000;
+    private static final long ANCHOR_SAT = 330;
+    private static final long CHILD_FEE_SAT = 750;
+
+    private RealBitcoind bitcoind;
+
+    @Override
+    BitcoindConfig node() throws IOException {
+        if (bitcoind == null) {
+            bitcoind = RealBitcoind.start();
+        }
+        return bitcoind.config();
+    }
+
+    @Override
+    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
+        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        if (bitcoind != null) {
+            bitcoind.close();
+        }
+    }
+
+    private void begin(boolean ofTheSeed, long... coinsSat) throws Exception {
+        if (ofTheSeed) {
+            wallet.close();
+            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+                    new MemoryWalletStore().store());
+        }
+        deposit(coinsSat);
+        wallet.feeReserve(() -> RESERVE_SAT);
+    }
+
+    private Bytes oldChild() throws Exception {
+        pay(FUNDING, ANCHOR_SAT);
+        mine(1, TestMoney.ADDRESS);
+        Transaction commitment = TestMoney.of(
+                get(chain.block(get(chain.tip()).height())).orElseThrow().transactions().getLast());
+        FeeInput coin = get(wallet.reserveForFees(PURPOSE, CHILD_FEE_SAT, 253)).getFirst();
+        Bytes child = get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
+                List.of(TestMoney.input(commitment), TestMoney.input(coin.outPoint())),
+                List.of(TestMoney.pay(ANCHOR_SAT + coin.amountSat() - CHILD_FEE_SAT, get(wallet.closingScript()))), 0)
+                .updateWitness(0, new ScriptWitness(List.of(new ByteVector(new byte[] {0x51}))))), Optional.empty()));
+        get(wallet.releaseFees(PURPOSE));
+        return child;
+    }
+
+    private void aClaimGetsCoins(boolean paying, boolean displaced) throws Exception {
+        Bytes child = oldChild();
+        if (paying) {
+            get(wallet.send(Wallet.UNNAMED, FUNDING, 900_000, 253));
+        }
+        if (displaced) {
+            assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
+        }
+        List<FeeInput> coins = ask();
+        for (int block = 0; block < BLOCKS && coins.isEmpty(); block++) {
+            rpc.call("generateblock", TestMoney.ELSEWHERE, payingEnough());
+            coins = ask();
+        }
+        assertThat(coins).as("what a claim gets of %s", get(wallet.balance())).isNotEmpty();
+    }
+
+    /** Again and again, as a channel does: the wallet reads blocks and brings coins back in its own time. */
+    private List<FeeInput> ask() throws Exception {
+        List<FeeInput> coins = List.of();
+        for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
+                coins.isEmpty() && System.nanoTime() < end;) {
+            coins = get(wallet.reserveForFees(OTHER_PURPOSE, 20_000, BLOCKS_PER_KW).exceptionally(none -> List.of()));
+        }
+        return coins;
+    }
+
+    /** All that waits, where some of it pays what blocks ask for: there is only one transaction, and its child. */
+    private List<String> payingEnough() throws Exception {
+        var waiting = rpc.call("getrawmempool");
+        String[] inOrder = new String[waiting.size()];
+        boolean enough = false;
+        for (var txid : waiting) {
+            var paid = get(chain.unmined(Bytes32.fromHex(txid.asText()).reversed())).orElseThrow().withAncestors();
+            enough |= paid.feeSat() * 1000 / paid.weight() >= BLOCKS_PER_KW * 9 / 10;
+            inOrder[rpc.call("getmempoolancestors", txid.asText()).size()] = txid.asText();
+        }
+        return enough ? List.of(inOrder) : List.of();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutThePaymentTheCoinIsTakenOutOfTheChild(boolean ofTheSeed) throws Exception {
+        begin(ofTheSeed, 1_300_000);
+        aClaimGetsCoins(false, true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutTheChildThePaymentIsPaidFor(boolean ofTheSeed) throws Exception {
+        begin(ofTheSeed, 1_300_000);
+        aClaimGetsCoins(true, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withBothTheOnlyCoinComesBack(boolean ofTheSeed) throws Exception {
+        begin(ofTheSeed, 1_300_000);
+        aClaimGetsCoins(true, true);
+    }
+
+    @Test
+    void theOtherCoinOfThePaymentPaysForAClaimInTheWalletOfBitcoind() throws Exception {
+        begin(false, 600_000, 700_000);
+        aClaimGetsCoins(true, true);
+    }
+
+    @Test
+    void andInThatOfTheSeed() throws Exception {
+        begin(true, 600_000, 700_000);
+        aClaimGetsCoins(true, true);
+    }
+}
