@@ -134,11 +134,11 @@ public final class Channel {
         boolean revoked = acks.revokedStored() > debts.revoked().stored();
         boolean old = (revoked || !acks.paid().isEmpty())
                 && context.nowMs() - acks.heardMs() > ACKNOWLEDGED_JUST_NOW_MS;
-        if (old && decision instanceof Decision.Recorded recorded) {
-            return recordAcknowledgements(state, askedAgain(live, recorded, revoked), context);
-        }
-        if (decision instanceof Decision.Unrecorded && (old || !arePilingUp(live, decision.link(), revoked, context))) {
+        if (decision instanceof Decision.Unrecorded && !arePilingUp(live, decision.link(), revoked, context)) {
             return decision;
+        }
+        if (old) {
+            return recordAcknowledgements(state, decision.and(askedAgain(live, decision.link(), revoked)), context);
         }
         List<Origin> paid = acks.paid().stream().filter(debts.upstream()::containsKey).toList();
         if (paid.isEmpty() && acks.stored().isEmpty() && !revoked) {
@@ -175,17 +175,17 @@ public final class Channel {
      *
      * @param revoked whether HTLCs of revoked commitments were stored, too
      */
-    private static Decision askedAgain(Live live, Decision.Recorded recorded, boolean revoked) {
-        List<Effect> effects = new ArrayList<>(recorded.effects());
+    private static Decision askedAgain(Live live, Link link, boolean revoked) {
+        List<Effect.Unbinding> effects = new ArrayList<>();
         live.funded().debts().upstream().forEach((origin, outcome) -> {
-            if (recorded.link().acks().paid().contains(origin)) {
+            if (link.acks().paid().contains(origin)) {
                 effects.add(new Effect.SettleUpstream(origin, outcome));
             }
         });
         if (revoked) {
             effects.addAll(live.funded().debts().revoked().chunks(0));
         }
-        return new Decision.Recorded(recorded.link().unheard(), recorded.events(), effects);
+        return new Decision.Unrecorded(link.unheard(), effects);
     }
 
     static ErrorMessage error(Bytes32 channelId, String reason) {

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
 
@@ -60,5 +61,40 @@ class OutcomesThatKeepTheirRoomTest {
             pair.exchange();
         }
         assertThat(carried).as("forwards taken of ten").isPositive();
+    }
+
+    /** A sender who owes his revocation holds acknowledgements up for two looks, and ends that when he likes. */
+    @Test
+    void acknowledgementsBehindAnOldOneDoNotPileUp() {
+        for (int round = 0; round < 20; round++) {
+            for (int i = 0; i < 5; i++) {
+                pair.failures.put(++payments, Forwarding.BUSY);
+                pair.forward(pair.bob, payments, AMOUNT, TestNode.HEIGHT + 200);
+            }
+            pair.exchange();
+        }
+        List<Effect.SettleUpstream> told = takeWhatBobHasTold();
+        assertThat(pair.bob.debts().upstream()).hasSize(100);
+        acknowledge(told.subList(0, 1));
+        pair.bob.node.nowMs += SLOW_MS;
+        acknowledge(told.subList(1, told.size()));
+        for (int minute = 0; minute < 10; minute++) {
+            acknowledge(takeWhatBobHasTold());
+            pair.bob.node.nowMs += MINUTE_MS;
+            pair.bob.tell(new Command.PayDebts());
+        }
+        assertThat(pair.bob.commitments().isQuiet()).isTrue();
+        assertThat(HtlcRoom.held((Live) pair.bob.state(), pair.bob.entity.link))
+                .isLessThanOrEqualTo(pair.bob.commitments().params().local().maxAcceptedHtlcs());
+    }
+
+    private List<Effect.SettleUpstream> takeWhatBobHasTold() {
+        List<Effect.SettleUpstream> told = pair.bob.effects(Effect.SettleUpstream.class);
+        pair.bob.effects.clear();
+        return told;
+    }
+
+    private void acknowledge(List<Effect.SettleUpstream> told) {
+        told.forEach(outcome -> pair.bob.tell(new Command.SettleAcked(outcome.origin())));
     }
 }
