@@ -173,8 +173,8 @@ final class SeedCoins {
     }
 
     /** @param orLost whether with what only a transaction spends that has lost another coin */
-    synchronized List<OwnOutput> unspent(boolean orLost) {
-        return ledger.unspent(txid -> orLost && stranded.isLost(txid));
+    synchronized List<OwnOutput> unspent() {
+        return ledger.unspent();
     }
 
     /** The mempool no longer has them. @return whether there was anything to forget */
@@ -338,10 +338,10 @@ final class SeedCoins {
         if (lacks || anew) {
             reservedCoins.keep(purpose, ledger.payingFor(purpose, stranded.keptFromClaims()));
         }
-        if (lacks) {
-            stuck.ifPresent(coins -> coins.bringBack(purpose, amountSat, feeratePerKw,
-                    ledger.idle(StuckCoins.leftAlone(reservedCoins), coins::isGivenUp)));
-            stuck.ifPresent(coins -> coins.change().hurry(amountSat, ledger.change(), reservedCoins));
+        if (lacks && stuck.orElse(null) instanceof StuckCoins coins) {
+            coins.bringBack(purpose, amountSat, feeratePerKw,
+                    ledger.idle(StuckCoins.leftAlone(reservedCoins), coins::isGivenUp));
+            coins.change().hurry(amountSat, ledger.change(), reservedCoins);
         }
         return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw, anew));
     }

@@ -132,7 +132,7 @@ public final class SeedWallet implements Wallet {
      * for before it is shown, and what comes meanwhile is not shown yet. Nor are the smallest of very many.
      */
     private CompletionStage<List<OwnOutput>> present() {
-        List<OwnOutput> all = coins.unspent(false);
+        List<OwnOutput> all = coins.unspent();
         List<OutPoint> unconfirmed = all.stream().filter(coin -> coin.height() == 0)
                 .sorted(Comparator.comparingLong(OwnOutput::amountSat).reversed()).limit(MAX_UNCONFIRMED)
                 .map(OwnOutput::outPoint).toList();

@@ -165,7 +165,7 @@ class WalletLossTest extends WalletFixture {
         for (int height = coins.lastRead().orElseThrow().height() + 1; height <= tip; height++) {
             coins.connect(get(chain.block(height)).orElseThrow(), false);
         }
-        assertThat(coins.unspent(false)).hasSameSizeAs(deposits);
+        assertThat(coins.unspent()).hasSameSizeAs(deposits);
         assertThat(coins.caughtUp()).isEmpty();
     }
 
