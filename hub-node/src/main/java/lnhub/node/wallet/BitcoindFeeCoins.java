@@ -133,9 +133,15 @@ final class BitcoindFeeCoins {
     /** Coins in blocks that nobody has reserved, and that the claim with this purpose spends while it is in none. */
     private List<FeeInput> payingFor(Bytes32 purpose, List<ChainTransaction> waiting) throws InterruptedException {
         Set<OutPoint> spent = new HashSet<>();
-        waiting.stream().filter(tx -> FeeCoins.isFor(purpose, tx))
-                .forEach(tx -> tx.inputs().stream().skip(1).forEach(input -> spent.add(input.outPoint())));
-        spent.removeAll(reservedCoins.all());
+        Set<OutPoint> funded = reservedCoins.spent();
+        for (ChainTransaction claim : waiting.stream().filter(tx -> FeeCoins.isFor(purpose, tx)).toList()) {
+            List<OutPoint> inputs = claim.inputs().stream().skip(1).map(ChainTransaction.Input::outPoint).toList();
+            // The coin of a payment or a funding only where the claim has taken its place in the mempool.
+            boolean hasAll = inputs.stream().noneMatch(funded::contains)
+                    || await(chain.unmined(claim.txid())).isPresent();
+            inputs.stream().filter(coin -> hasAll || !funded.contains(coin)).forEach(spent::add);
+        }
+        spent.removeAll(reservedCoins.promised());
         List<FeeInput> coins = new ArrayList<>();
         for (OutPoint input : spent) {
             await(chain.unspentOutput(input)).filter(coin -> FeeCoins.isP2wpkh(coin.scriptPubkey()))

@@ -172,22 +172,16 @@ final class SeedCoins {
         }
     }
 
-    /** @param orLost whether with what only a transaction spends that has lost another coin */
     synchronized List<OwnOutput> unspent() {
         return ledger.unspent();
     }
 
     /** The mempool no longer has them. @return whether there was anything to forget */
     synchronized boolean forgetUnlessConfirmed(Collection<OutPoint> gone) {
-        boolean any = false;
-        for (OutPoint outPoint : gone) {
-            if (ledger.own(outPoint).filter(output -> output.height() == 0).isPresent()
-                    && reservedCoins.funded(outPoint.txid()).isEmpty()) {
-                ledger.thrownOut(outPoint.txid());
-                any = true;
-            }
-        }
-        return any;
+        List<Bytes32> txids = gone.stream().filter(coin -> ledger.own(coin).filter(own -> own.height() == 0).isPresent()
+                && reservedCoins.funded(coin.txid()).isEmpty()).map(OutPoint::txid).distinct().toList();
+        txids.forEach(ledger::thrownOut);
+        return !txids.isEmpty();
     }
 
     /** Coins that only the mempool spends, each with the id of what does so; without what is published again. */
@@ -336,7 +330,7 @@ final class SeedCoins {
         boolean lacks = !FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw);
         boolean anew = kept(purpose).isEmpty();
         if (lacks || anew) {
-            reservedCoins.keep(purpose, ledger.payingFor(purpose, stranded.keptFromClaims()));
+            reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.promised()));
         }
         if (lacks && stuck.orElse(null) instanceof StuckCoins coins) {
             coins.bringBack(purpose, amountSat, feeratePerKw,

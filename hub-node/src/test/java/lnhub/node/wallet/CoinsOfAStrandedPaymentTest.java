@@ -2,19 +2,27 @@ package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import fr.acinq.bitcoin.ByteVector;
+import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -25,6 +33,7 @@ class CoinsOfAStrandedPaymentTest extends WalletFixture {
     /** The default {@code cltv-expiry-delta}: a forward that was under way has expired upstream by then. */
     private static final int BLOCKS = 80;
     private static final long RESERVE_SAT = 300_000;
+    private static final long HTLC_SAT = 500_000;
 
     private RealBitcoind bitcoind;
 
@@ -48,11 +57,13 @@ class CoinsOfAStrandedPaymentTest extends WalletFixture {
         }
     }
 
-    private void strand(boolean undone) throws Exception {
+    /** @return the deposit of the coin with a single confirmation */
+    private Bytes strand(boolean undone) throws Exception {
         deposit(1_000_000);
         Transaction reward = TestMoney.of(
                 get(chain.block(get(chain.tip()).height() - 100)).orElseThrow().transactions().getFirst());
         deposit(900_000);
+        Bytes last = get(chain.block(get(chain.tip()).height())).orElseThrow().transactions().getLast().raw();
         wallet.feeReserve(() -> RESERVE_SAT);
         get(wallet.send(Wallet.UNNAMED, FUNDING, 1_500_000, 253));
         if (undone) {
@@ -60,7 +71,7 @@ class CoinsOfAStrandedPaymentTest extends WalletFixture {
             rpc.call("sendrawtransaction", TestMoney.raw(TestMoney.spend(reward,
                     TestMoney.pay(reward.txOut.getFirst().amount.toLong() - 50_000))).toHex());
         }
-        mine(BLOCKS, TestMoney.ELSEWHERE);
+        return last;
     }
 
     private void aClaimGetsCoins(boolean ofTheSeed, boolean undone) throws Exception {
@@ -70,6 +81,7 @@ class CoinsOfAStrandedPaymentTest extends WalletFixture {
             wallet = ofTheSeed(store);
         }
         strand(undone);
+        mine(BLOCKS, TestMoney.ELSEWHERE);
         wallet.close();
         wallet = ofTheSeed ? ofTheSeed(store) : open(chain, kept);
 
@@ -96,5 +108,63 @@ class CoinsOfAStrandedPaymentTest extends WalletFixture {
     @Test
     void andInThatOfTheSeed() throws Exception {
         aClaimGetsCoins(true, true);
+    }
+
+    /**
+     * It has given the coin back in a spike, and waits in the mempool, where it keeps the payment out. Without the coin
+     * it cannot be raised.
+     */
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aClaimThatStillSpendsThatCoinGetsItAgain(boolean ofTheSeed, boolean otherIsBack) throws Exception {
+        MemoryWalletStore store = new MemoryWalletStore();
+        if (ofTheSeed) {
+            wallet.close();
+            wallet = ofTheSeed(store);
+        }
+        Transaction htlc = htlcInABlock();
+        Bytes32 purpose = StuckCoinsContract.purpose(htlc);
+        Bytes deposit = strand(true);
+        rpc.call("generateblock", TestMoney.ELSEWHERE, List.of());
+        rpc.call("generateblock", TestMoney.ELSEWHERE, List.of());
+        wallet.close();
+        wallet = ofTheSeed ? ofTheSeed(store) : open(chain, kept);
+        FeeInput coin = askedForAWhile(purpose).getFirst();
+        publishClaim(htlc, coin);
+        if (otherIsBack) {
+            rpc.call("generateblock", TestMoney.ELSEWHERE, List.of(deposit.toHex()));
+            wallet.close();
+            wallet = ofTheSeed ? ofTheSeed(store) : open(chain, kept);
+        }
+        get(wallet.releaseFees(purpose));
+
+        assertThat(askedForAWhile(purpose)).contains(coin);
+    }
+
+    private void publishClaim(Transaction htlc, FeeInput coin) throws Exception {
+        Transaction claim = new Transaction(2, List.of(TestMoney.input(htlc), TestMoney.input(coin.outPoint())),
+                List.of(TestMoney.pay(HTLC_SAT + coin.amountSat() - 10_000, get(wallet.closingScript()))), 0)
+                .updateWitness(0, new ScriptWitness(List.of(new ByteVector(new byte[] {0x51}))));
+        assertThat(get(chain.publish(get(wallet.signFeeInputs(TestMoney.raw(claim), Optional.empty())))))
+                .isInstanceOf(Published.Accepted.class);
+    }
+
+    /** As a channel does: the wallet hears of the mempool in its own time. */
+    private List<FeeInput> askedForAWhile(Bytes32 purpose) throws Exception {
+        List<FeeInput> coins = List.of();
+        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); coins.isEmpty() && System.nanoTime() < end;) {
+            coins = get(wallet.reserveForFees(purpose, 20_000, 5_000).exceptionally(none -> List.of()));
+        }
+        return coins;
+    }
+
+    private Transaction htlcInABlock() throws Exception {
+        Transaction reward = TestMoney.of(
+                get(chain.block(get(chain.tip()).height() - 100)).orElseThrow().transactions().getFirst());
+        Transaction htlc = TestMoney.spend(reward, TestMoney.pay(HTLC_SAT, FUNDING),
+                TestMoney.pay(reward.txOut.getFirst().amount.toLong() - HTLC_SAT - 5_000));
+        assertThat(get(chain.publish(TestMoney.raw(htlc)))).isInstanceOf(Published.Accepted.class);
+        mine(1, TestMoney.ADDRESS);
+        return htlc;
     }
 }
