@@ -162,8 +162,8 @@ final class OnChainEffects {
     private void tell(Bytes32 purpose, List<FeeInput> coins) {
         if (coins.stream().map(FeeInput::outPoint).noneMatch(leftSinceAsked::contains)) {
             self.accept(new Command.CoinsReserved(purpose, coins));
+            accounted.add(purpose);
         }
-        accounted.add(purpose);
         lacking.remove(purpose);
     }
 

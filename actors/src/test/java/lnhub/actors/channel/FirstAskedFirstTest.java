@@ -190,6 +190,22 @@ class FirstAskedFirstTest {
         assertThat(told).containsExactly(new Command.CoinsReserved(DUE, List.of(left)));
     }
 
+    /** Another claim of the channel has left it, and the wallet hears of that before it hears this request. */
+    @Test
+    void whatMustWaitGivesBackTheCoinOfAnAnswerThatWasNotTold() {
+        FeeInput left = new FeeInput(new OutPoint(DUE, 0), 40_000, FeeInput.P2WPKH_WITNESS_SIZE);
+        Effect.ReserveCoins expired = new Effect.ReserveCoins(EXPIRED, 1_000, 253, CoinTurns.Need.EXPIRED, 5_000);
+        script.complete(Bytes.fromHex("0014" + "00".repeat(20)));
+        effects.run(expired);
+        effects.run(new Effect.ReleaseLeftCoins(Bytes32.ZEROES, List.of(left.outPoint())));
+        answers.getFirst().complete(List.of(left));
+        effects.run(new Effect.ReserveCoins(DUE, 1_000, 253, CoinTurns.Need.DUE, 3_000_000));
+        answers.getLast().completeExceptionally(new InsufficientFunds(1_000, 0));
+        effects.run(expired);
+        assertThat(told).isEmpty();
+        assertThat(released).containsExactly(EXPIRED);
+    }
+
     /**
      * After an outage a channel asks for a coin while nobody keeps the wallet, and then hears that the HTLC is gone.
      * The wallet reads the chain for longer than anybody waits, and does afterwards what it was asked, in that order:
