@@ -45,7 +45,10 @@ final class BitcoindFeeCoins {
         Set<OutPoint> inChain = inChain(reservedCoins.feeCoins(purpose));
         List<FeeInput> all = new ArrayList<>(reservedCoins.fees(purpose));
         all.removeIf(coin -> !inChain.contains(coin.outPoint()));
-        List<FeeInput> free = locks.freeForFees();
+        List<FeeInput> free = new ArrayList<>(locks.freeForFees());
+        if (!FeeCoins.isEnough(all, free, amountSat, feeratePerKw)) {
+            free.addAll(ofDisplaced());
+        }
         boolean lacks = !FeeCoins.isEnough(all, free, amountSat, feeratePerKw);
         boolean anew = all.isEmpty();
         // Without the coins that it still spends, a claim is taken for gone, and is not outbid.
@@ -67,6 +70,27 @@ final class BitcoindFeeCoins {
         locks.keep(purpose, missing);
         all.addAll(missing);
         return List.copyOf(all);
+    }
+
+    /** The other coins of what a rival has kept out of the mempool. Had bitcoind seen it, it would offer them. */
+    private List<FeeInput> ofDisplaced() throws InterruptedException {
+        Set<OutPoint> inputs = new HashSet<>();
+        for (ChainTransaction tx : unseenPayments()) {
+            Set<OutPoint> own = tx.inputs().stream().map(ChainTransaction.Input::outPoint).collect(Collectors.toSet());
+            // A mempool that is being loaded gives no answer, and the claim must get what is free meanwhile.
+            List<ChainTransaction> spenders = await(chain.unconfirmedSpends(own).exceptionally(unknown -> List.of()));
+            if (spenders.stream().anyMatch(rival -> !rival.txid().equals(tx.txid()))) {
+                inputs.addAll(own);
+            }
+        }
+        inputs.removeAll(reservedCoins.promised());
+        List<FeeInput> coins = new ArrayList<>();
+        for (OutPoint input : inputs) {
+            await(chain.spendableOutput(input))
+                    .filter(coin -> coin.confirmations() > 0 && FeeCoins.isP2wpkh(coin.scriptPubkey()))
+                    .ifPresent(coin -> coins.add(FeeCoinSelection.of(input, coin.amountSat())));
+        }
+        return coins;
     }
 
     /** Also that of payments which no mempool has taken yet: bitcoind knows nothing of them. */

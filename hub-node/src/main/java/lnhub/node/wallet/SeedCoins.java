@@ -325,7 +325,7 @@ final class SeedCoins {
         List<FeeInput> free = FeeCoinSelection.of(free(reservedCoins.all()));
         if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
             // Only then: what has lost a coin may get it back after all.
-            free = FeeCoinSelection.of(free(stranded.keptFromClaims()));
+            free = FeeCoinSelection.of(free(stranded.keptFromClaims(ledger::isDisplaced)));
         }
         boolean lacks = !FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw);
         boolean anew = kept(purpose).isEmpty();
@@ -346,7 +346,8 @@ final class SeedCoins {
 
     /** @return false, and nothing is kept, when one of them is not free any more */
     synchronized boolean keep(Bytes32 purpose, List<FeeInput> coins) {
-        if (!freeOutPoints(stranded.keptFromClaims()).containsAll(coins.stream().map(FeeInput::outPoint).toList())) {
+        Set<OutPoint> free = freeOutPoints(stranded.keptFromClaims(ledger::isDisplaced));
+        if (!free.containsAll(coins.stream().map(FeeInput::outPoint).toList())) {
             return false;
         }
         reservedCoins.keep(purpose, coins);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import lnhub.node.wallet.WalletState.Funded;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 
@@ -49,10 +50,15 @@ final class Stranded {
         return lost.contains(txid);
     }
 
-    /** All reserved coins but those that only what is lost spends. */
-    Set<OutPoint> keptFromClaims() {
+    /**
+     * All reserved coins but those that only what is lost spends, or what was published and is displaced.
+     *
+     * @param displaced whether the mempool or a block has another transaction with one of its coins
+     */
+    Set<OutPoint> keptFromClaims(Predicate<ChainTransaction> displaced) {
         Set<OutPoint> coins = reservedCoins.promised();
         reservedCoins.funded().stream().filter(entry -> !isLost(entry.tx().txid()))
+                .filter(entry -> !entry.publish() || !displaced.test(entry.tx()))
                 .forEach(entry -> coins.addAll(ReservedCoins.inputs(entry)));
         return coins;
     }

@@ -132,6 +132,10 @@ final class WalletLedger {
         return entry(txid).filter(entry -> entry.state == State.MINED).isPresent();
     }
 
+    boolean isDisplaced(ChainTransaction tx) {
+        return rivals(tx).stream().anyMatch(Entry::counts);
+    }
+
     /** Whether a block has an output of ours, spent or not. */
     boolean isMined(OutPoint coin) {
         return own(coin).filter(output -> output.height > 0).isPresent();

@@ -16,12 +16,14 @@ import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -35,6 +37,8 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
     private static final long RESERVE_SAT = 300_000;
     private static final long ANCHOR_SAT = 330;
     private static final long CHILD_FEE_SAT = 750;
+    private static final long SMALL_SAT = 1_500;
+    private static final long LARGE_SAT = 1_300_000;
 
     private RealBitcoind bitcoind;
 
@@ -152,5 +156,55 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
     void andInThatOfTheSeed() throws Exception {
         begin(true, 600_000, 700_000);
         aClaimGetsCoins(true, true);
+    }
+
+    /** As an operator may name them. That of the child is too small to be taken out of it, or to pay for a claim. */
+    private CoinChoice allCoins() throws Exception {
+        return new CoinChoice(get(wallet.utxos()).stream().map(coin -> coin.output().outPoint()).toList(), 1);
+    }
+
+    private void aClaimGetsTheLargeCoinWithin(int blocks) throws Exception {
+        long gotSat = 0;
+        for (int block = 0; block < blocks && gotSat < LARGE_SAT; block++) {
+            rpc.call("generateblock", TestMoney.ELSEWHERE, payingEnough());
+            gotSat = ask().stream().mapToLong(FeeInput::amountSat).sum();
+        }
+        assertThat(gotSat).as("what a claim gets of %s", get(wallet.balance())).isGreaterThanOrEqualTo(LARGE_SAT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aSmallCoinDoesNotHoldTheLargeOne(boolean ofTheSeed, boolean childIsMined) throws Exception {
+        begin(ofTheSeed, SMALL_SAT, LARGE_SAT);
+        Bytes child = oldChild();
+        get(wallet.send(Wallet.UNNAMED, FUNDING, 900_000, 253, allCoins()));
+        assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
+        if (childIsMined) {
+            mine(1, TestMoney.ELSEWHERE);
+        }
+
+        aClaimGetsTheLargeCoinWithin(childIsMined ? ReservedCoins.BURIED - 2 : BLOCKS);
+    }
+
+    /** The peer publishes the child, and then signs. No mempool ever has the funding. */
+    private void aFundingIsKeptOut(boolean ofTheSeed) throws Exception {
+        begin(ofTheSeed, SMALL_SAT, LARGE_SAT);
+        Bytes child = oldChild();
+        Wallet.FundedTransaction funding = get(wallet.fund(FUNDING, 900_000, 253, allCoins()));
+        assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
+        get(wallet.adopt(funding.txid()));
+        assertThat(get(chain.publish(funding.signedTx()))).isInstanceOf(Published.Rejected.class);
+
+        aClaimGetsTheLargeCoinWithin(BLOCKS);
+    }
+
+    @Test
+    void norThatOfAFundingInTheWalletOfTheSeed() throws Exception {
+        aFundingIsKeptOut(true);
+    }
+
+    @Test
+    void norInThatOfBitcoind() throws Exception {
+        aFundingIsKeptOut(false);
     }
 }
