@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -164,9 +165,11 @@ public final class Channel {
      */
     private static boolean arePilingUp(Live state, Link link, boolean revoked, Context context) {
         Debts debts = state.funded().debts();
-        long paid = link.acks().paid().stream().filter(debts.upstream()::containsKey).count();
-        return revoked && debts.revoked().isLong() || paid > 0 && context.room().isFull(state, link)
-                || paid > Math.min(MOST_ACKNOWLEDGED, state.funded().params().local().maxAcceptedHtlcs());
+        Set<Origin> paid = link.acks().paid();
+        int most = !paid.isEmpty() && context.room().isFull(state, link) ? 0
+                : Math.min(MOST_ACKNOWLEDGED, state.funded().params().local().maxAcceptedHtlcs());
+        return revoked && debts.revoked().isLong()
+                || paid.size() > most && paid.stream().filter(debts.upstream()::containsKey).count() > most;
     }
 
     /**
