@@ -22,6 +22,7 @@ import lnhub.node.sandbox.processes.LoadBalancer;
 import lnhub.node.sandbox.processes.LocalPostgres;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Epoch;
+import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,7 +127,7 @@ class SeveralServersInTheUrlTest {
             promote(promoted);
             goOnWith(promoted);
             try (HikariDataSource tables = open("jdbc:postgresql://127.0.0.1:" + promoted + "/postgres", "postgres")) {
-                assertThat(Epoch.advanceOrMark(tables, new Epoch.Seen(2, 7), 7)).isEmpty();
+                assertThat(Epoch.advanceOrMark(tables, Identity.owner(tables), new Epoch.Seen(2, 7), 7)).isEmpty();
             }
             assertThat(portBehind(url(port("postgres"), promoted))).as("the server taken; the old one has %d",
                     port("postgres")).isEqualTo(promoted);

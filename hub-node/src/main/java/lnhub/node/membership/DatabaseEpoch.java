@@ -27,6 +27,7 @@ import lnhub.ops.access.DataFiles;
 import lnhub.persistence.journal.LatestDatabase;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Epoch.Seen;
+import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Processes;
 import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
@@ -53,6 +54,7 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     private final Path file;
     private final DataSource tables;
+    private final Optional<Identity.Owner> owner;
     private final Set<String> lost;
     private final Consumer<String> older;
     private volatile Noted last;
@@ -70,9 +72,11 @@ public final class DatabaseEpoch implements AutoCloseable {
     private record Noted(Seen seen, boolean adopted, boolean brief) {
     }
 
-    private DatabaseEpoch(Path file, DataSource tables, Noted last, Set<String> lost, Consumer<String> older) {
+    private DatabaseEpoch(Path file, DataSource tables, Optional<Identity.Owner> owner, Noted last, Set<String> lost,
+            Consumer<String> older) {
         this.file = file;
         this.tables = tables;
+        this.owner = owner;
         this.last = last;
         this.lost = lost;
         this.older = older;
@@ -92,12 +96,13 @@ public final class DatabaseEpoch implements AutoCloseable {
         if (policy == OlderDatabase.RECOVER) {
             recoverUnlessVouchedFor(tables, noted.adopted() ? 0 : known.epoch());
         }
+        Optional<Identity.Owner> owner = Identity.owner(tables);
         long run = Epoch.newRun(new SecureRandom());
         Optional<Seen> next = Epoch.advance(tables, known, run);
         while (next.isEmpty()) {
             String finding = finding(tables, known.epoch());
             // Others may not have noticed: they must not go on with it.
-            Epoch.advanceOrMark(tables, known, run);
+            Epoch.advanceOrMark(tables, owner, known, run);
             judge(tables, policy, finding, known.epoch());
             next = Epoch.advance(tables, known, run);
         }
@@ -108,7 +113,7 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
         Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0), true);
         replace(file, tables, noted, now);
-        DatabaseEpoch epoch = new DatabaseEpoch(file, tables, now, Epoch.lost(tables), older);
+        DatabaseEpoch epoch = new DatabaseEpoch(file, tables, owner, now, Epoch.lost(tables), older);
         epoch.timer.scheduleWithFixedDelay(epoch::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
         return epoch;
@@ -217,7 +222,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     /** Both, the database's first; but neither in an older database, which the next start would take for the latest. */
     synchronized void advance() {
         try {
-            Optional<Seen> next = Epoch.advanceOrMark(tables, last.seen(), last.seen().run());
+            Optional<Seen> next = Epoch.advanceOrMark(tables, owner, last.seen(), last.seen().run());
             if (next.isEmpty()) {
                 timer.shutdown();
                 older.accept("the database lacks what this process had written to it: a standby that was behind has "

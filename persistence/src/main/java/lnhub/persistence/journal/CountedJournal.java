@@ -71,7 +71,7 @@ public final class CountedJournal extends DefaultJournalDao {
     private void compileQueries(Materializer streams) {
         CompletableFuture.supplyAsync(() -> super.writeJournalRows(List$.MODULE$.empty()), Thread::startVirtualThread)
                 .thenCompose(FutureConverters::asJava)
-                .thenCompose(_ -> messagesWithBatch("", 1, 1, 1, Option.empty()).asJava().run(streams))
+                .thenCompose(_ -> messagesWithBatch("", 1, 0, 1, Option.empty()).asJava().run(streams))
                 .exceptionally(failed -> {
                     LOG.debug("the journal's queries are compiled when they are needed", failed);
                     return Done.getInstance();
@@ -156,10 +156,15 @@ public final class CountedJournal extends DefaultJournalDao {
     /**
      * Events are deleted while somebody reads them when he was frozen after he had read the snapshot before them, and
      * others have gone on. He would take the rest for all, and with the latest number the journal lets him write.
+     * So it does whoever gets the events from an older database than the one that has told him the last number.
      */
     @Override
     public Source<Try<Tuple2<PersistentRepr, Object>>, NotUsed> messages(String id, long from, long to, long max) {
-        return super.messages(id, from, to, max).asJava().zipWithIndex()
+        long due = Math.min(max, to - from + 1);
+        Try<Tuple2<PersistentRepr, Object>> end = new Failure<>(new IllegalStateException("the events of " + id
+                + " end before " + to + ": they were deleted while they were to be read, or the database lacks them"));
+        return super.messages(id, from, to, max).asJava().concat(Source.single(end)).zipWithIndex()
+                .filter(next -> next.second() < due)
                 .map(next -> numbered(next.first(), from + next.second())).asScala();
     }
 

@@ -75,9 +75,15 @@ public final class Epoch {
      * For a process that has worked with the latest database: an older one that took its place is marked as such. The
      * node's other processes may not have seen what it lacks, and what they add would soon make it pass for the latest.
      * So they find it out too, as does whoever starts.
+     *
+     * @param owner of the database that the caller has worked with. Another node's is left as it is: a mark ends that
      */
-    public static Optional<Seen> advanceOrMark(DataSource dataSource, Seen seen, long run) throws SQLException {
+    public static Optional<Seen> advanceOrMark(DataSource dataSource, Optional<Identity.Owner> owner, Seen seen,
+            long run) throws SQLException {
         return Sql.transaction(dataSource, connection -> {
+            if (!Identity.owner(connection).equals(owner)) {
+                return Optional.empty();
+            }
             Optional<Seen> next = advance(connection, seen, run);
             if (next.isEmpty()) {
                 Sql.update(connection, "UPDATE hub_epoch SET epoch = LEAST(epoch, ?) WHERE id = 1",

@@ -2,8 +2,7 @@ package lnhub.persistence.tables;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Arrays;
-import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
@@ -18,6 +17,10 @@ public final class Identity {
 
     private static final String EXISTS = "SELECT 1 FROM information_schema.tables "
             + "WHERE table_schema = CURRENT_SCHEMA AND LOWER(table_name) = '" + TABLE.name() + "'";
+
+    /** The node whose database it is. */
+    public record Owner(PublicKey nodeId, Bytes32 chainHash) {
+    }
 
     private Identity() {
     }
@@ -42,19 +45,29 @@ public final class Identity {
         }
     }
 
-    private static void verify(Connection connection, PublicKey nodeId, Bytes32 chainHash) throws SQLException {
-        Sql.query(connection, "SELECT node_id, chain_hash FROM hub_identity WHERE id = 1",
-                row -> List.of(row.getBytes(1), row.getBytes(2)))
-                .forEach(stored -> verify(stored.getFirst(), stored.getLast(), nodeId, chainHash));
+    /** @return empty where nobody has claimed it */
+    public static Optional<Owner> owner(DataSource dataSource) throws SQLException {
+        try (Connection connection = dataSource.getConnection()) {
+            return owner(connection);
+        }
     }
 
-    private static void verify(byte[] storedNode, byte[] storedChain, PublicKey nodeId, Bytes32 chainHash) {
-        if (!Arrays.equals(storedNode, nodeId.unsafeArray())) {
-            throw new IllegalStateException("the database belongs to node " + PublicKey.wrap(storedNode)
+    static Optional<Owner> owner(Connection connection) throws SQLException {
+        return Sql.query(connection, "SELECT node_id, chain_hash FROM hub_identity WHERE id = 1",
+                row -> new Owner(PublicKey.wrap(row.getBytes(1)), Bytes32.wrap(row.getBytes(2)))).stream().findFirst();
+    }
+
+    private static void verify(Connection connection, PublicKey nodeId, Bytes32 chainHash) throws SQLException {
+        owner(connection).ifPresent(stored -> verify(stored, nodeId, chainHash));
+    }
+
+    private static void verify(Owner stored, PublicKey nodeId, Bytes32 chainHash) {
+        if (!stored.nodeId().equals(nodeId)) {
+            throw new IllegalStateException("the database belongs to node " + stored.nodeId()
                     + ", this node is " + nodeId + ": check the seed and the database's address");
         }
-        if (!Arrays.equals(storedChain, chainHash.unsafeArray())) {
-            throw new IllegalStateException("the database belongs to the chain " + Bytes32.wrap(storedChain)
+        if (!stored.chainHash().equals(chainHash)) {
+            throw new IllegalStateException("the database belongs to the chain " + stored.chainHash()
                     + ", this node is configured for " + chainHash);
         }
     }

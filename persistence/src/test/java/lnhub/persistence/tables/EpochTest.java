@@ -107,7 +107,7 @@ class EpochTest {
     }
 
     private static Optional<Long> advanceOrMark(HikariDataSource tables, long seen) throws SQLException {
-        return Epoch.advanceOrMark(tables, new Seen(seen), RUN).map(Seen::epoch);
+        return Epoch.advanceOrMark(tables, Optional.empty(), new Seen(seen), RUN).map(Seen::epoch);
     }
 
     private static void insert(HikariDataSource tables, String persistenceId) throws SQLException {
