@@ -86,12 +86,15 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
                 Math.max(wanted.feeratePerKw(), dayPerKw), wanted.budgetSat());
     }
 
-    private ClaimRequest.Unconfirmed unconfirmed(ChainTransaction close) {
-        long feeSat = funded.params().capacitySat()
+    private long feeSat(ChainTransaction close) {
+        return funded.params().capacitySat()
                 - close.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+    }
+
+    private ClaimRequest.Unconfirmed unconfirmed(ChainTransaction close) {
         int weight = ClosingTransaction.weight(close.outputs().stream()
                 .map(ChainTransaction.Output::scriptPubkey).toArray(Bytes[]::new));
-        return new ClaimRequest.Unconfirmed(weight, feeSat);
+        return new ClaimRequest.Unconfirmed(weight, feeSat(close));
     }
 
     /** Whether it has an output to the script that the channel was opened with, which a child could spend. */
@@ -132,7 +135,9 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
     public ChannelState applyHere(Event event) {
         return switch (event) {
             case Event.ClosingSignedSent sent -> this;
-            // Any close that both have signed will do; the latest is the one the peer knows.
+            // Any close that both have signed will do, but mempools keep the one that pays most.
+            case Event.ClosingAgreed agreed when feeSat(ChainTransaction.parse(agreed.transaction()))
+                    <= feeSat(ChainTransaction.parse(transaction)) -> this;
             case Event.ClosingAgreed agreed -> new Closing(funded, agreed.transaction());
             case Event.FundingSpent spent -> OnChain.spent(this, Optional.of(transaction), false, spent);
             default -> Live.impossible(this, event);

@@ -2,15 +2,17 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Over a new connection another close may be agreed on. Only the last is kept, but a block may take either. */
+/** Over a new connection another close may be agreed on. Only the dearest is kept, but a block may take either. */
 class TwoAgreedClosesTest {
     private static final int MINED = 1_010;
+    private static final int USUAL_PER_KW = 12_500;
 
     private final Pair pair = Pair.open();
 
@@ -21,7 +23,7 @@ class TwoAgreedClosesTest {
         pair.alice.tell(new Command.Close());
         pair.exchange();
         Bytes first = ((Closing) hub.state()).transaction();
-        pair.alice.node.feeratePerKw /= 2;
+        pair.alice.node.mempoolMinimum = 2 * pair.alice.node.feeratePerKw;
         pair.disconnect();
         pair.reconnect();
         pair.exchange();
@@ -40,5 +42,55 @@ class TwoAgreedClosesTest {
         assertThat(hub.state()).isInstanceOf(Closed.class);
         assertThat(hub.effects(Effect.Alert.class)).isEmpty();
         assertThat(hub.effects(Effect.PublishTx.class)).isEmpty();
+    }
+
+    /**
+     * Both are honest. The estimate dips while they connect anew, and is back an hour later. Mempools keep the first
+     * close, which pays enough: a child of the second would replace it for nothing.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noChildPaysForACheaperOneWhileTheFirstPaysEnough(boolean funder) {
+        End hub = funder ? pair.alice : pair.bob;
+        Bytes first = agreedAgainInADip(hub);
+        hub.tell(new Command.PayDebts());
+        for (int block = 0; block < 6; block++) {
+            hub.tell(new Command.NewBlock(++hub.node.height));
+        }
+        assertThat(hub.last(Effect.PublishClaimAgain.class).map(child -> feeSat(child.publication())))
+                .as("what a child pays").isEmpty();
+        assertThat(hub.last(Effect.PublishAgain.class).orElseThrow().transaction()).isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void hasteIsForTheOneThatMempoolsHave(boolean funder) {
+        End hub = funder ? pair.alice : pair.bob;
+        Bytes first = agreedAgainInADip(hub);
+        hub.tell(new Command.Hasten(2 * USUAL_PER_KW, 50_000));
+        assertThat(hub.last(Effect.PublishClaimAgain.class).orElseThrow().publication().parent()).contains(first);
+    }
+
+    /** @return the first close */
+    private Bytes agreedAgainInADip(End hub) {
+        estimate(USUAL_PER_KW);
+        pair.alice.tell(new Command.Close());
+        pair.exchange();
+        Bytes first = ((Closing) hub.state()).transaction();
+        estimate(USUAL_PER_KW * 4 / 5);
+        pair.reconnect();
+        estimate(USUAL_PER_KW);
+        return first;
+    }
+
+    private void estimate(int perKw) {
+        pair.alice.node.feeratePerKw = perKw;
+        pair.bob.node.feeratePerKw = perKw;
+    }
+
+    private static long feeSat(Publication child) {
+        ChainTransaction made = ChainTransaction.parse(child.transaction());
+        return ChainTransaction.parse(child.parent().orElseThrow()).outputs()
+                .get(made.inputs().getFirst().outPoint().index()).amountSat() - made.outputs().getFirst().amountSat();
     }
 }
