@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import lnhub.protocol.units.ShortChannelId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +69,8 @@ final class MemberSyncs {
         int tries;
         /** It has answered what we ask now, but too early. */
         boolean lags;
+        /** For that the rest of the graph is left to a later comparison. */
+        boolean leftOut;
 
         Comparison(Member member) {
             this.member = member;
@@ -201,6 +204,11 @@ final class MemberSyncs {
         comparison.filter(running -> !running.merging && running.askedMs <= before).ifPresent(running -> {
             if (++running.tries < MAX_TRIES) {
                 compare(running);
+            } else if (running.lags && !running.leftOut) {
+                // What was said of our private channels depends on no block, and no peer tells it.
+                running.leftOut = true;
+                running.at = new GossipCursor.UnannouncedChannels(new ShortChannelId(0));
+                goOn(running);
             } else {
                 putOff(running);
             }
@@ -209,14 +217,14 @@ final class MemberSyncs {
     }
 
     private void putOff(Comparison running) {
-        LOG.warn(running.lags ? "{} lacks blocks that this process has: look at its bitcoind"
+        LOG.warn(running.leftOut ? "{} lacks blocks that this process has: look at its bitcoind"
                 : "{} does not tell what it knows", running.member.ref.path());
         // Behind those that have not had their turn yet.
         all.remove(running.member.ref);
         all.put(running.member.ref, running.member);
         running.member.comparedMs = 0;
         comparison = Optional.empty();
-        if (running.lags) {
+        if (running.leftOut) {
             // That may last: what it accepts meanwhile does not wait, nor do comparisons with others.
             follow(running.member);
         }
@@ -255,7 +263,10 @@ final class MemberSyncs {
     }
 
     private void goOn(Comparison running) {
-        if (running.at instanceof GossipCursor.End) {
+        if (running.at instanceof GossipCursor.End && running.leftOut) {
+            putOff(running);
+            next();
+        } else if (running.at instanceof GossipCursor.End) {
             LOG.info("took over what {} knows: now {} channels", running.member.ref.path(),
                     digests.graph().channelCount());
             comparison = Optional.empty();
