@@ -295,10 +295,13 @@ public record NegotiatingClose(Funded funded) implements Live {
         return feeSat(context.feerates().mempoolMinimum());
     }
 
-    /** As funder, the least that we take where {@code feeSat} is our proposal: all of it, if the operator chose it. */
+    /**
+     * As funder, the least that we take where {@code feeSat} is our proposal: what the operator chose, if anything. We
+     * may have offered far more since to a peer that was only slow to answer.
+     */
     private long lowestSat(long feeSat, Context context) {
-        return funded.chosenClosingPerKw().isPresent() ? feeSat
-                : Math.min(feeSat, feeSat(context.feerates().feerateWithin(BLOCKS_PER_DAY)));
+        int leastPerKw = funded.chosenClosingPerKw().orElse(context.feerates().feerateWithin(BLOCKS_PER_DAY));
+        return Math.min(feeSat, Math.max(relayingSat(context), feeSat(leastPerKw)));
     }
 
     /** As funder, the most that we pay: what the operator allows, too. While that is not relayed we wait. */
