@@ -9,8 +9,11 @@ import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.GossipSigning;
+import lnhub.routing.gossip.IgnoreReason;
 import lnhub.routing.gossip.NetworkView;
 import lnhub.routing.gossip.Outcome;
+import lnhub.routing.graph.Direction;
+import lnhub.routing.graph.Graph;
 
 /**
  * What a peer says of channels of its own that we do not know yet: its channel_update follows its channel_ready at
@@ -21,6 +24,16 @@ final class EarlyUpdates {
     private static final int MAX = 32;
 
     private final SequencedMap<ShortChannelId, ChannelUpdate> held = new LinkedHashMap<>();
+
+    /** Of a channel that the graph has by now only its end is heard, and what is not for all only where it is ours. */
+    static boolean mayCountLater(ChannelUpdate m, IgnoreReason reason, PublicKey sender, PublicKey us, Graph graph) {
+        boolean unknown = reason == IgnoreReason.UNKNOWN_CHANNEL;
+        int direction = Direction.of(m);
+        return (unknown || reason == IgnoreReason.NOT_FOR_US) && graph.channel(m.shortChannelId())
+                .map(known -> known.nodeId(direction).equals(sender)
+                        && (unknown || known.nodeId(1 - direction).equals(us)))
+                .orElse(true);
+    }
 
     /** Only what the peer has signed itself is kept, or all that it passes on would crowd that out. */
     static Outcome judge(ChannelUpdate m, PublicKey sender, NetworkView view) {

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
@@ -208,7 +209,8 @@ final class UnilateralClose {
         if (due.isPresent()) {
             return fail(state, link, context, due.get());
         }
-        return Channel.then(state.decideHere(new Command.NewBlock(height), link, context),
+        // What is known to be taken is offered again at the next look: a failover may have lost that it was.
+        return Channel.then(state.decideHere(new Command.NewBlock(height), link.keepingTaken(Set.of()), context),
                 expiring(state, link, context).toArray(Effect.Unbinding[]::new));
     }
 
