@@ -85,15 +85,18 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
             return withChange(chosen, alone.get().amountSat(), amountSat, scriptLength, feeratePerKw);
         }
         long totalSat = 0;
-        for (WalletLedger.OwnOutput coin : available.stream().sorted(bySize.reversed()).limit(MAX_COINS).toList()) {
+        List<WalletLedger.OwnOutput> useful = available.stream()
+                .filter(coin -> coin.amountSat() > INPUT_WEIGHT * feeratePerKw / 1000).toList();
+        for (WalletLedger.OwnOutput coin : useful.stream().sorted(bySize.reversed()).limit(MAX_COINS).toList()) {
             chosen.add(coin);
             totalSat += coin.amountSat();
             if (totalSat >= amountSat + feeSat(chosen.size(), feeratePerKw, scriptLength)) {
                 return withChange(chosen, totalSat, amountSat, scriptLength, feeratePerKw);
             }
         }
-        throw new InsufficientFunds(amountSat + feeSat(Math.max(chosen.size(), 1), feeratePerKw, scriptLength),
-                sumSat(available));
+        // Who sends all takes off what is missing. Coins that cost more than they bring count as nothing, not as less.
+        throw new InsufficientFunds(amountSat + feeSat(Math.max(chosen.size(), 1), feeratePerKw, scriptLength)
+                + sumSat(available) - sumSat(useful), sumSat(available));
     }
 
     /** With these outputs to the wallet itself, taken from the change. */

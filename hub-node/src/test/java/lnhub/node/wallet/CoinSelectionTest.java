@@ -1,8 +1,10 @@
 package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import lnhub.actors.chain.InsufficientFunds;
@@ -12,6 +14,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -32,6 +35,20 @@ class CoinSelectionTest {
 
     private static long sum(List<OwnOutput> coins) {
         return coins.stream().mapToLong(OwnOutput::amountSat).sum();
+    }
+
+    /** As `sendcoins --sweepall` asks: for the balance, and then for so much less as was missing. */
+    @Example
+    void crumbsThatAnybodyCanSendTakeNothingFromAllThatIsSent() {
+        List<Long> amounts = new ArrayList<>(Collections.nCopies(499, 300L));
+        amounts.add(1_000_000L);
+        List<OwnOutput> available = coins(amounts);
+        CoinSelection.Purse purse = new CoinSelection.Purse(available, available, false);
+        InsufficientFunds lacking = catchThrowableOfType(InsufficientFunds.class,
+                () -> CoinSelection.select(purse, sum(available), 34, 5_000, 0));
+        long allSat = sum(available) - (lacking.neededSat() - lacking.availableSat());
+        assertThat(allSat).isGreaterThan(997_000);
+        assertThat(CoinSelection.select(purse, allSat, 34, 5_000, 0).changeSat()).isZero();
     }
 
     /** Nothing is lost, no coin is used twice, the change is not dust, and the fee is what the weight asks for. */
