@@ -204,16 +204,15 @@ final class Forwarding {
         if (assigned.isEmpty() || link.isRemoving(refused.htlcId()) || !link.acks().latest()) {
             return Decision.none(link);
         }
-        Htlc.Received htlc = assigned.get();
         DecisionDraft draft = new DecisionDraft(link);
-        switch (Admission.again(htlc, refused, state.funded(), link, context)) {
+        switch (Admission.again(assigned.get(), refused, state.funded(), link, context)) {
             case Admission.Forward forward -> {
-                draft.event(new Event.ForwardAssigned(htlc.id(), forward.assignment()));
+                draft.event(new Event.ForwardAssigned(refused.htlcId(), forward.assignment()));
                 draft.effect(forward.offer());
             }
             case Admission.Here here -> throw new IllegalStateException("a forward cannot end here");
             case Admission.Wait wait -> throw new IllegalStateException("what was let go does not wait again");
-            case Admission.Reject reject -> remove(state, htlc.id(), reject.settlement(), draft);
+            case Admission.Reject reject -> remove(state, refused.htlcId(), reject.settlement(), draft);
         }
         requestSign(state.funded().commitments(), draft);
         return draft.decision();
@@ -243,6 +242,7 @@ final class Forwarding {
         } else if (found.isPresent() && found.get().isCommitted() && found.get().assignment().isPresent()
                 && !draft.link().isRemoving(settle.htlcId()) && !isAnothersFailure(state.funded(), settle)) {
             Assignment assignment = found.get().assignment().get();
+            draft.link(draft.link().taking(settle.htlcId()));
             remove(state, settle.htlcId(), Admission.encrypted(settle.settlement(), assignment.sharedSecret()), draft);
             requestSign(state.funded().commitments(), draft);
         }

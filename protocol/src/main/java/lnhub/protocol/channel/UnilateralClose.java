@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.Set;
 import java.util.function.LongPredicate;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;

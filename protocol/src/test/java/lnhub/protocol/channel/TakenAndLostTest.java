@@ -3,6 +3,9 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,16 @@ class TakenAndLostTest {
         block();
         assertThat(out.bob.commitments().received().htlcs()).hasSize(1);
         assertThat(in.bob.commitments().received().htlcs()).hasSize(1);
+    }
+
+    /** The news calls a failure that was not taken a refusal of this node's. On chain they come with a block. */
+    @Test
+    void whatFailsBeforeItIsOfferedAgainWasTaken() {
+        taken();
+        in.bob.tell(new Command.NewBlock(++in.bob.node.height));
+        in.bob.tell(new Command.Settle(0, new Settlement.Rejected(
+                new FailureMessage.PermanentChannelFailure().encode()), Optional.of(out.alice.ref)));
+        assertThat(in.bob.tell(new Command.Sign()).link().acks().taken()).containsExactly(0L);
     }
 
     private void taken() {
