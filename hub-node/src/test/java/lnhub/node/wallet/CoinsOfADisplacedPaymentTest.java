@@ -17,6 +17,7 @@ import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -184,6 +185,40 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
         }
 
         aClaimGetsTheLargeCoinWithin(childIsMined ? ReservedCoins.BURIED - 2 : BLOCKS);
+    }
+
+    /** The peer spends the anchor himself, and pays with a coin of his own. */
+    private void outbid(Bytes child) throws Exception {
+        Transaction reward = TestMoney.of(
+                get(chain.block(get(chain.tip()).height() - 100)).orElseThrow().transactions().getFirst());
+        Transaction his = new Transaction(2,
+                List.of(Transaction.read(child.toArray()).txIn.getFirst(), TestMoney.input(reward)),
+                List.of(TestMoney.pay(reward.txOut.getFirst().amount.toLong() - 5_000)), 0);
+        assertThat(get(chain.publish(TestMoney.raw(TestMoney.sign(his, 1, reward)))))
+                .isInstanceOf(Published.Accepted.class);
+    }
+
+    /** So its payer must not pay anew before a block has what took its coin. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void thePaymentIsMadeAfterAllWhereNeitherClaimGetsIntoABlock(boolean ofTheSeed) throws Exception {
+        begin(ofTheSeed, SMALL_SAT, LARGE_SAT);
+        Bytes child = oldChild();
+        Wallet.FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 900_000, 253, allCoins()));
+        assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
+        aClaimGetsTheLargeCoinWithin(BLOCKS);
+        assertThat(get(chain.unmined(payment.txid()))).isEmpty();
+
+        outbid(child);
+        get(wallet.releaseFees(OTHER_PURPOSE));
+        rpc.call("generateblock", TestMoney.ELSEWHERE, List.of());
+
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (get(chain.unmined(payment.txid())).isEmpty()) {
+            assertThat(System.nanoTime()).as("until the wallet has published it again").isLessThan(end);
+        }
+        mine(1, TestMoney.ELSEWHERE);
+        assertThat(get(chain.unspentOutput(new OutPoint(payment.txid(), payment.outputIndex())))).isPresent();
     }
 
     /** The peer publishes the child, and then signs. No mempool ever has the funding. */
