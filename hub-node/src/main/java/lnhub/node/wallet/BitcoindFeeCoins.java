@@ -79,7 +79,7 @@ final class BitcoindFeeCoins {
             Set<OutPoint> own = tx.inputs().stream().map(ChainTransaction.Input::outPoint).collect(Collectors.toSet());
             // A mempool that is being loaded gives no answer, and the claim must get what is free meanwhile.
             List<ChainTransaction> spenders = await(chain.unconfirmedSpends(own).exceptionally(unknown -> List.of()));
-            if (spenders.stream().anyMatch(rival -> !rival.txid().equals(tx.txid()))) {
+            if (spenders.stream().anyMatch(rival -> !rival.txid().equals(tx.txid())) || isAnySpentInABlock(own)) {
                 inputs.addAll(own);
             }
         }
@@ -91,6 +91,16 @@ final class BitcoindFeeCoins {
                     .ifPresent(coin -> coins.add(FeeCoinSelection.of(input, coin.amountSat())));
         }
         return coins;
+    }
+
+    /** Not a coin that a reorganisation has taken away: that may come back, see {@link Stranded}. */
+    private boolean isAnySpentInABlock(Set<OutPoint> coins) throws InterruptedException {
+        for (OutPoint coin : coins) {
+            if (await(chain.unspentOutput(coin)).isEmpty() && rpc.confirmations(coin.txid()).orElse(0) > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Also that of payments which no mempool has taken yet: bitcoind knows nothing of them. */

@@ -222,24 +222,34 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
     }
 
     /** The peer publishes the child, and then signs. No mempool ever has the funding. */
-    private void aFundingIsKeptOut(boolean ofTheSeed) throws Exception {
+    private void aFundingIsKeptOut(boolean ofTheSeed, boolean childIsMined) throws Exception {
         begin(ofTheSeed, SMALL_SAT, LARGE_SAT);
         Bytes child = oldChild();
         Wallet.FundedTransaction funding = get(wallet.fund(FUNDING, 900_000, 253, allCoins()));
         assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
         get(wallet.adopt(funding.txid()));
         assertThat(get(chain.publish(funding.signedTx()))).isInstanceOf(Published.Rejected.class);
+        if (childIsMined) {
+            mine(1, TestMoney.ELSEWHERE);
+        }
 
         aClaimGetsTheLargeCoinWithin(BLOCKS);
     }
 
     @Test
     void norThatOfAFundingInTheWalletOfTheSeed() throws Exception {
-        aFundingIsKeptOut(true);
+        aFundingIsKeptOut(true, false);
     }
 
     @Test
     void norInThatOfBitcoind() throws Exception {
-        aFundingIsKeptOut(false);
+        aFundingIsKeptOut(false, false);
+    }
+
+    /** bitcoind tells of no conflict with what it has never had, and its mempool has no rival any more. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void norOnceABlockHasWhatKeptTheFundingOut(boolean ofTheSeed) throws Exception {
+        aFundingIsKeptOut(ofTheSeed, true);
     }
 }
