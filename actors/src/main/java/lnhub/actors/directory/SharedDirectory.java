@@ -212,6 +212,8 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
         OtherMember member = members.remove(gone);
         if (member != null) {
             member.removed();
+            // It may have stored some and not told of it any more.
+            load();
         }
         forget(gone);
     }

@@ -20,7 +20,12 @@ public record HostedChannel(ChannelRef ref, Optional<NodeChannel> open, boolean 
     }
 
     public boolean shows(HostedChannel before) {
-        return anchors == before.anchors && open.equals(before.open);
+        return anchors == before.anchors && isRecorded() == before.isRecorded() && open.equals(before.open);
+    }
+
+    /** One that has recorded nothing wakes up nowhere. */
+    boolean isRecorded() {
+        return revision > 0;
     }
 
     HostedChannel with(Optional<NodeChannel> now, long nowRevision) {

@@ -349,8 +349,8 @@ public final class NodeChannels {
     public Optional<HostedChannel> hosted(ChannelRef ref) {
         Seen known = seen.get(ref);
         if (known != null) {
-            return Optional.of(new HostedChannel(ref, Optional.ofNullable(open.get(ref)), known.hasAnchors(),
-                    known.revision()));
+            return Optional.of(new HostedChannel(ref, Optional.ofNullable(open.get(ref)),
+                    known.hasAnchors() || funding.contains(ref), known.revision()));
         }
         return funding.contains(ref) ? Optional.of(new HostedChannel(ref, Optional.empty(), true, 0))
                 : Optional.empty();

@@ -95,9 +95,8 @@ public final class RemoteChannels {
         claims.computeIfPresent(ref, (key, known) -> {
             List<Claim> rest = without(known, member);
             keep(member, claimWeights.getOrDefault(member, 0L));
-            // One that has recorded nothing wakes up nowhere.
             if (rest.isEmpty() && known.stream().anyMatch(claim -> claim.channel.anchors()
-                    && claim.channel.revision() > 0)) {
+                    && claim.channel.isRecorded())) {
                 moves(ref);
             }
             return rest.isEmpty() ? null : rest;

@@ -298,6 +298,22 @@ class ChannelEntityTest extends ChannelEntityFixture {
         assertThat(sent(connection)).isInstanceOf(CommitmentSigned.class);
     }
 
+    /** Another process may keep the wallet, and with it the reserve for this channel's end. */
+    @Test
+    void othersAreToldOfAConnectedChannelThatTheWalletIsAskedFor() {
+        ChannelRef ref = new ChannelRef(TestStates.bytes32(80));
+        ActorRef<ChannelCommand> fresh = spawned(ref);
+        TestProbe<ChannelCommand.Snapshot> answered = kit.createTestProbe();
+        fresh.tell(new ChannelCommand.PeerConnected(kit.createTestProbe(ConnectionCommand.class).ref(),
+                new Command.PeerFeatures(true, true, true, true)));
+        fresh.tell(new ChannelCommand.Query(answered.ref()));
+        answered.receiveMessage(SOON);
+
+        directory.funding(ref);
+
+        assertThat(directory.hosted(ref)).hasValueSatisfying(told -> assertThat(told.anchors()).isTrue());
+    }
+
     /** Whoever is told that there is no channel may open another: the peer must not agree to both. */
     @Test
     void anOpeningThatThePeerDoesNotAnswerIsGivenUpAndThenRefused() {

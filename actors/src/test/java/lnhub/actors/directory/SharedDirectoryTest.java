@@ -159,6 +159,21 @@ class SharedDirectoryTest {
         probe.awaitAssert(() -> assertThat(reads).hasValue(3));
     }
 
+    /** It may have died between storing one and telling of it, and never come back. */
+    @Test
+    void policiesAreReadWhenAProcessIsGone() {
+        AtomicInteger reads = new AtomicInteger();
+        channels.onPoliciesStored(() -> CompletableFuture.runAsync(reads::incrementAndGet));
+        start(new DirectoryTiming(SHORT, LONG, LONG));
+        everything(1, 0, 1);
+        TestProbe<Void> probe = kit.createTestProbe();
+        probe.awaitAssert(Duration.ofSeconds(20), () -> assertThat(reads).hasValue(1));
+
+        other.stop();
+
+        probe.awaitAssert(Duration.ofSeconds(20), () -> assertThat(reads).hasValue(2));
+    }
+
     // --- telling ---
 
     private DirectoryMessage.Everything listen() {
@@ -192,6 +207,30 @@ class SharedDirectoryTest {
         assertThat(next(DirectoryMessage.Changes.class).left()).containsExactly(TestStates.ref(1));
         channels.policiesStored();
         assertThat(next(DirectoryMessage.Changes.class).policies()).isTrue();
+    }
+
+    /** Else it would not be missed while it moves: lists would lack it, and the wallet keep nothing for it. */
+    @Test
+    void thatAnOpeningWasRecordedIsNews() {
+        channels.funding(TestStates.ref(1));
+        start(new DirectoryTiming(LONG, LONG, LONG));
+        NodeChannels picture = new NodeChannels(DEFAULTS);
+        OtherMember host = new OtherMember(kit.createTestProbe(DirectoryMessage.class).ref(), other.ref(),
+                picture.remote(), System::nanoTime);
+        host.reachable(true);
+        host.told(listen());
+
+        channels.update(TestStates.ref(1), TestStates.awaitingReady(1), true, 2);
+        directory.tell(new DirectoryMessage.Tell());
+        shown();
+        channels.left(TestStates.ref(1));
+        directory.tell(new DirectoryMessage.Tell());
+        while (picture.isHosted(TestStates.ref(1))) {
+            host.told(next(DirectoryMessage.Changes.class));
+        }
+
+        assertThat(picture.missesOne()).isTrue();
+        assertThat(picture.withAnchors()).isEqualTo(1);
     }
 
     @Test
