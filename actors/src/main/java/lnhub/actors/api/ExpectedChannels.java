@@ -4,7 +4,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lnhub.actors.forward.NodeChannels;
@@ -16,8 +15,6 @@ import lnhub.protocol.units.ChannelRef;
  * already, so that what they may need to end on chain is not spent on opening them.
  */
 final class ExpectedChannels {
-    /** Whoever keeps the wallet hears of them in a moment. */
-    private static final long HEARD_WITHIN_MS = 500;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private ExpectedChannels() {
@@ -27,9 +24,8 @@ final class ExpectedChannels {
     static <T> CompletionStage<T> count(ApiServices services, int channels, Supplier<CompletionStage<T>> task) {
         NodeChannels all = services.channels().all();
         List<ChannelRef> expected = Stream.generate(ExpectedChannels::anyRef).limit(channels).toList();
-        expected.forEach(all::funding);
-        return CompletableFuture.runAsync(() -> { },
-                        CompletableFuture.delayedExecutor(HEARD_WITHIN_MS, TimeUnit.MILLISECONDS))
+        return CompletableFuture.allOf(expected.stream().map(all::funding).map(CompletionStage::toCompletableFuture)
+                        .toArray(CompletableFuture<?>[]::new))
                 .thenCompose(heard -> task.get())
                 .whenComplete((done, failure) -> expected.forEach(all::notFunding));
     }

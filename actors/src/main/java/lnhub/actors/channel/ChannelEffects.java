@@ -277,9 +277,9 @@ final class ChannelEffects {
     }
 
     private void fund(Effect.FundChannel fund) {
-        services.node().channels().funding(ref);
-        context.pipeToSelf(services.chain().publisher().fund(
-                fund.script(), fund.amountSat(), fund.feeratePerKw(), fund.coins()), (funded, failure) -> {
+        // Another process may keep the wallet, and must keep this channel's fee reserve too.
+        context.pipeToSelf(services.node().channels().funding(ref).thenCompose(heard -> services.chain().publisher()
+                .fund(fund.script(), fund.amountSat(), fund.feeratePerKw(), fund.coins())), (funded, failure) -> {
                     if (failure == null) {
                         return new ChannelCommand.Tell(new Command.FundingPrepared(funded.signedTx(),
                                 new OutPoint(funded.txid(), funded.outputIndex())));

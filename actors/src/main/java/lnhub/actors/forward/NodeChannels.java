@@ -120,10 +120,11 @@ public final class NodeChannels {
         return Optional.ofNullable(seen.get(ref));
     }
 
-    /** The wallet is asked for a channel's funding: until it is live or {@link #notFunding} it counts as one. */
-    public void funding(ChannelRef ref) {
+    /** Until it is live or {@link #notFunding} it counts as a channel. @return when the wallet may be asked for it */
+    public CompletionStage<Void> funding(ChannelRef ref) {
         funding.add(ref);
         changed.add(ref, false);
+        return changed.heard();
     }
 
     public void notFunding(ChannelRef ref) {

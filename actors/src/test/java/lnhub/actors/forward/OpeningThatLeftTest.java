@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import lnhub.actors.api.TestStates;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,5 +47,14 @@ class OpeningThatLeftTest {
         } else {
             other.remote().left("host", ref);
         }
+    }
+
+    @Test
+    void theWalletIsAskedForAnOpeningOnlyOnceOthersCanHaveHeardOfIt() {
+        assertThat(host.funding(REF)).as("alone").isCompleted();
+        host.share(true);
+        long began = System.nanoTime();
+        host.funding(TestStates.ref(2)).toCompletableFuture().join();
+        assertThat(System.nanoTime() - began).isGreaterThan(400_000_000L);
     }
 }

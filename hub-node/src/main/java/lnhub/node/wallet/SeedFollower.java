@@ -70,7 +70,7 @@ final class SeedFollower implements BlockListener {
             mempool.publishAgain();
             mempool.look();
             // Else the first claim would be told that there is no coin.
-            mempool.lookForLost().thenRunAsync(() -> ready.complete(null));
+            mempool.lookForLost().thenRun(() -> ready.completeAsync(() -> null));
         }
     }
 
