@@ -54,11 +54,13 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
 
     /**
      * Who asks first may get the only coin: what somebody else can take for good, soon or now; then HTLCs of ours that
-     * have expired, for which there is time until those upstream do; then what has more time than that.
+     * have expired, for which there is time until those upstream do; then what has more time than that. Of the
+     * expired ones those are first that should be back by now: else larger ones that expire later take every coin.
      */
     static Comparator<List<Claim>> byNeed(int nextHeight) {
         return Comparator.<List<Claim>>comparingInt(batch -> isExpired(batch.getFirst(), nextHeight) ? 1
                 : FeePolicy.blocksLeft(batch, nextHeight) < UPSTREAM_LEFT ? 0 : 2)
+                .thenComparing(batch -> !FeePolicy.shouldBeBack(batch.getFirst(), nextHeight))
                 .thenComparing(List::getFirst, BY_WORTH);
     }
 

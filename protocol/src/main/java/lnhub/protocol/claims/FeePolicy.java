@@ -60,9 +60,17 @@ public final class FeePolicy {
      * @param blocksLeft until the deadline that was chosen for its race: the time upstream runs out with them
      */
     public static int upstreamWithin(Claim claim, int blocksLeft) {
-        long backBy = claim.lockTime() + (long) RACES * claim.urgency().raceBlocks();
         return claim.lockTime() > 0 && isRace(claim)
-                ? (int) Math.max(1, backBy - (deadline(claim) - blocksLeft)) : RELAXED_TARGET;
+                ? (int) Math.max(1, backBy(claim) - (deadline(claim) - blocksLeft)) : RELAXED_TARGET;
+    }
+
+    /** Whether it takes back an HTLC of ours that expired so long ago that the one upstream soon will. */
+    public static boolean shouldBeBack(Claim claim, int nextHeight) {
+        return claim.lockTime() > 0 && isRace(claim) && backBy(claim) <= nextHeight;
+    }
+
+    private static long backBy(Claim claim) {
+        return claim.lockTime() + (long) RACES * claim.urgency().raceBlocks();
     }
 
     static boolean isRace(Claim claim) {
