@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import lnhub.actors.chain.Chain;
 import lnhub.protocol.claims.ChainTransaction;
@@ -75,8 +76,8 @@ final class BitcoindFeeCoins {
     /** The other coins of what a rival has kept out of the mempool. Had bitcoind seen it, it would offer them. */
     private List<FeeInput> ofDisplaced() throws InterruptedException {
         Set<OutPoint> inputs = new HashSet<>();
-        for (ChainTransaction tx : unseenPayments()) {
-            Set<OutPoint> own = tx.inputs().stream().map(ChainTransaction.Input::outPoint).collect(Collectors.toSet());
+        for (ChainTransaction tx : unseen(entry -> true)) {
+            Set<OutPoint> own = inputs(tx);
             // A mempool that is being loaded gives no answer, and the claim must get what is free meanwhile.
             List<ChainTransaction> spenders = await(chain.unconfirmedSpends(own).exceptionally(unknown -> List.of()));
             if (spenders.stream().anyMatch(rival -> !rival.txid().equals(tx.txid())) || isAnySpentInABlock(own)) {
@@ -91,6 +92,10 @@ final class BitcoindFeeCoins {
                     .ifPresent(coin -> coins.add(FeeCoinSelection.of(input, coin.amountSat())));
         }
         return coins;
+    }
+
+    private static Set<OutPoint> inputs(ChainTransaction tx) {
+        return tx.inputs().stream().map(ChainTransaction.Input::outPoint).collect(Collectors.toSet());
     }
 
     /** Not a coin that a reorganisation has taken away: that may come back, see {@link Stranded}. */
@@ -117,11 +122,21 @@ final class BitcoindFeeCoins {
                 .toList();
     }
 
-    /** What the wallet publishes with each block, and bitcoind has never had. */
+    /** What the wallet publishes with each block, bitcoind has never had, and a block can still take. */
     List<ChainTransaction> unseenPayments() throws InterruptedException {
+        List<ChainTransaction> possible = new ArrayList<>();
+        for (ChainTransaction tx : unseen(WalletState.Funded::publish)) {
+            if (!isAnySpentInABlock(inputs(tx))) {
+                possible.add(tx);
+            }
+        }
+        return possible;
+    }
+
+    private List<ChainTransaction> unseen(Predicate<WalletState.Funded> which) throws InterruptedException {
         List<ChainTransaction> unseen = new ArrayList<>();
         for (WalletState.Funded entry : reservedCoins.funded()) {
-            if (entry.publish() && rpc.confirmations(entry.tx().txid()).isEmpty()) {
+            if (which.test(entry) && rpc.confirmations(entry.tx().txid()).isEmpty()) {
                 unseen.add(entry.tx());
             }
         }

@@ -51,14 +51,14 @@ final class Stranded {
     }
 
     /**
-     * All reserved coins but those that only what is lost spends, or what was published and is displaced.
+     * All reserved coins but those that only what is lost spends, or what is displaced.
      *
      * @param displaced whether the mempool or a block has another transaction with one of its coins
      */
     Set<OutPoint> keptFromClaims(Predicate<ChainTransaction> displaced) {
         Set<OutPoint> coins = reservedCoins.promised();
         reservedCoins.funded().stream().filter(entry -> !isLost(entry.tx().txid()))
-                .filter(entry -> !entry.publish() || !displaced.test(entry.tx()))
+                .filter(entry -> !displaced.test(entry.tx()))
                 .forEach(entry -> coins.addAll(ReservedCoins.inputs(entry)));
         return coins;
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Publisher;
 import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.RealBitcoind;
@@ -251,5 +252,34 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
     @ValueSource(booleans = {false, true})
     void norOnceABlockHasWhatKeptTheFundingOut(boolean ofTheSeed) throws Exception {
         aFundingIsKeptOut(ofTheSeed, true);
+    }
+
+    /** He waits for a block before he signs: then the funding is not refused for its fee, and nobody adopts it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void norWhereThePeerSignsOnlyAfterThatBlock(boolean ofTheSeed) throws Exception {
+        begin(ofTheSeed, SMALL_SAT, LARGE_SAT);
+        Bytes child = oldChild();
+        Publisher publisher = new Publisher(chain, wallet);
+        Wallet.FundedTransaction funding = get(publisher.fund(FUNDING, 900_000, 253, allCoins()));
+        assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
+        mine(1, TestMoney.ELSEWHERE);
+        get(publisher.publish(funding.signedTx()));
+
+        aClaimGetsTheLargeCoinWithin(ReservedCoins.BURIED - 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theChangeOfAFundingThatIsKeptOutDoesNotCount(boolean ofTheSeed) throws Exception {
+        begin(ofTheSeed, LARGE_SAT);
+        Bytes child = oldChild();
+        Wallet.FundedTransaction funding = get(wallet.fund(FUNDING, 100_000, 253));
+        assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
+        get(wallet.adopt(funding.txid()));
+        mine(1, TestMoney.ELSEWHERE);
+        wallet.feeReserve(() -> 0);
+
+        balance(LARGE_SAT + ANCHOR_SAT - CHILD_FEE_SAT, 0, 0);
     }
 }
