@@ -56,11 +56,16 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
      * Who asks first may get the only coin: what somebody else can take for good, soon or now; then HTLCs of ours that
      * have expired, for which there is time until those upstream do; then what has more time than that. Of the
      * expired ones those are first that should be back by now: else larger ones that expire later take every coin.
+     * Not where the wallet does not pay for all that ask: it would be spent on the oldest, whatever they are worth.
      */
-    static Comparator<List<Claim>> byNeed(int nextHeight) {
+    static Comparator<List<Claim>> byNeed(List<ClaimBatch> asking, OnChain state, Context context) {
+        int nextHeight = context.blockHeight() + 1;
+        long allSat = asking.stream().mapToLong(batch -> batch.weight(1)).sum()
+                * context.feerateWithin().applyAsInt(1) / 1000;
+        boolean paysForAll = asking.size() < 2 || allSat <= context.feerates().claimSat(ClaimWeight.of(state));
         return Comparator.<List<Claim>>comparingInt(batch -> isExpired(batch.getFirst(), nextHeight) ? 1
                 : FeePolicy.blocksLeft(batch, nextHeight) < UPSTREAM_LEFT ? 0 : 2)
-                .thenComparing(batch -> !FeePolicy.shouldBeBack(batch.getFirst(), nextHeight))
+                .thenComparing(batch -> !(paysForAll && FeePolicy.shouldBeBack(batch.getFirst(), nextHeight)))
                 .thenComparing(List::getFirst, BY_WORTH);
     }
 

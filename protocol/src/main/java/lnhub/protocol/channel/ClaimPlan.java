@@ -317,8 +317,8 @@ final class ClaimPlan {
 
     /** When all is planned: who asks first may get the only coin, whether or not something waits for it already. */
     void ask() {
-        asks.sort(Map.Entry.comparingByKey(draft.link().chain().failedLast(context)
-                .thenComparing(ClaimBatch::claims, ClaimBatch.byNeed(context.blockHeight() + 1))));
+        asks.sort(Map.Entry.comparingByKey(draft.link().chain().failedLast(context).thenComparing(ClaimBatch::claims,
+                ClaimBatch.byNeed(asks.stream().map(Map.Entry::getKey).toList(), state, context))));
         draft.link(draft.link().asking(asks.stream().map(Map.Entry::getKey).toList(), context));
         asks.forEach(ask -> draft.effect(ask.getValue()));
     }

@@ -33,6 +33,7 @@ class ExpiredBehindLaterOnesTest {
     @ValueSource(ints = {6, 12})
     void whatHasWaitedLongestIsTakenBackBeforeItIsFailedUpstream(int roomEvery) {
         world.earn(1, WALLET_SAT);
+        world.countsCoins = true;
         Pair pair = holding(EARLY_TOGETHER);
         world.close(pair);
 

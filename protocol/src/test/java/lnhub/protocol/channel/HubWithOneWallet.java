@@ -22,6 +22,8 @@ final class HubWithOneWallet {
     boolean deafToWallet;
     /** Whether its estimates follow what blocks have asked for, as with a bitcoind. */
     boolean readsBlocks;
+    /** Whether it knows after each block what fees have left of its coins, all of which one channel may have. */
+    boolean countsCoins;
     private final List<Pair> pairs = new ArrayList<>();
 
     void earn(int coins, long coinSat) {
@@ -121,6 +123,10 @@ final class HubWithOneWallet {
                 hub.blocksAsked.addFirst((int) chain.ledger.fullBelowPerKw);
             }
             chain.book.mined(hub.height, mined);
+            if (countsCoins) {
+                hub.walletSat = chain.wallet(hub).inBlocksSat();
+                hub.claimSat = hub.walletSat;
+            }
             for (Pair pair : pairs) {
                 chain.mined(pair.bob.ref, hub.height, mined);
                 chain.news(pair.bob.ref, false).forEach(news -> tell(pair, news));

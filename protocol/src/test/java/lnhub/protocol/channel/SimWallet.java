@@ -44,6 +44,10 @@ final class SimWallet {
         return given.isEmpty() ? Optional.empty() : Optional.of(new Command.CoinsReserved(wanted.purpose(), given));
     }
 
+    long inBlocksSat() {
+        return book.unspentSat(script).values().stream().mapToLong(Long::longValue).sum();
+    }
+
     /** The same coins as before, unless they are spent, and more while they are not enough and there are any. */
     private List<FeeInput> reserve(Effect.ReserveCoins wanted) {
         Map<OutPoint, Long> coins = book.unspentSat(script);
