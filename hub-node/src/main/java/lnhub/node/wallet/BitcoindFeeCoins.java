@@ -87,9 +87,13 @@ final class BitcoindFeeCoins {
         inputs.removeAll(reservedCoins.promised());
         List<FeeInput> coins = new ArrayList<>();
         for (OutPoint input : inputs) {
-            await(chain.spendableOutput(input))
+            await(FeeCoinSelection.dueNow(chain, input))
                     .filter(coin -> coin.confirmations() > 0 && FeeCoins.isP2wpkh(coin.scriptPubkey()))
                     .ifPresent(coin -> coins.add(FeeCoinSelection.of(input, coin.amountSat())));
+        }
+        if (!coins.isEmpty()) {
+            // bitcoind does not lock what it takes for spent by a claim that its mempool has dropped.
+            spends.givenBack(coins.stream().map(FeeInput::outPoint).collect(Collectors.toSet()), await(chain.tip()));
         }
         return coins;
     }

@@ -1,8 +1,15 @@
 package lnhub.node.wallet;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.StageFailure;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
@@ -47,5 +54,15 @@ final class FeeCoinSelection {
             throw new InsufficientFunds(amountSat, 0);
         }
         return missing;
+    }
+
+    /**
+     * A small bitcoind loads its mempool for an hour after a start, and an HTLC may be due before. What that may have
+     * which spends the same coin is a program's transaction, and can be made again.
+     */
+    static CompletionStage<Optional<Unspent>> dueNow(Chain chain, OutPoint coin) {
+        return chain.spendableOutput(coin).exceptionallyCompose(failure ->
+                StageFailure.cause(failure) instanceof ChainException busy && busy.kind() == ChainException.Kind.BUSY
+                        ? chain.unspentOutput(coin) : CompletableFuture.failedFuture(failure));
     }
 }

@@ -16,9 +16,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
@@ -267,7 +265,7 @@ public final class SeedWallet implements Wallet {
         SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw,
                 bringsBack ? Optional.of(stuck) : Optional.empty());
         List<OutPoint> added = fees.missing().stream().map(FeeInput::outPoint).toList();
-        return gone(added, () -> { }, this::dueNow).thenCompose(gone -> {
+        return gone(added, () -> { }, coin -> FeeCoinSelection.dueNow(chain, coin)).thenCompose(gone -> {
             coins.avoid(gone);
             // While they were looked up, another may have got them.
             return coins.keep(purpose, fees.missing())
@@ -275,16 +273,6 @@ public final class SeedWallet implements Wallet {
                             Stream.concat(fees.kept().stream(), fees.missing().stream()).toList())
                     : keep(purpose, amountSat, feeratePerKw, bringsBack);
         });
-    }
-
-    /**
-     * A small bitcoind loads its mempool for an hour after a start, and an HTLC may be due before. What that may have
-     * which spends the same coin is a program's transaction, and can be made again.
-     */
-    private CompletionStage<Optional<Unspent>> dueNow(OutPoint coin) {
-        return chain.spendableOutput(coin).exceptionallyCompose(failure ->
-                StageFailure.cause(failure) instanceof ChainException busy && busy.kind() == ChainException.Kind.BUSY
-                        ? chain.unspentOutput(coin) : CompletableFuture.failedFuture(failure));
     }
 
     @Override

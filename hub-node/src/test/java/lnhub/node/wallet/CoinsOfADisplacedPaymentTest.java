@@ -6,10 +6,14 @@ import fr.acinq.bitcoin.ByteVector;
 import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Publisher;
 import lnhub.actors.chain.Wallet;
@@ -41,8 +45,10 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
     private static final long CHILD_FEE_SAT = 750;
     private static final long SMALL_SAT = 1_500;
     private static final long LARGE_SAT = 1_300_000;
+    private static final Set<String> OF_THE_MEMPOOL = Set.of("spendableOutput", "unconfirmedSpends");
 
     private RealBitcoind bitcoind;
+    private volatile boolean mempoolLoads;
 
     @Override
     BitcoindConfig node() throws IOException {
@@ -54,7 +60,14 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
 
     @Override
     Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
+        return BitcoindWallet.open(loading(on), bitcoind.config(), "hub", kept.store());
+    }
+
+    private Chain loading(Chain real) {
+        return (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, args) -> mempoolLoads && OF_THE_MEMPOOL.contains(method.getName())
+                        ? CompletableFuture.failedFuture(new ChainException(ChainException.Kind.BUSY, "still loading"))
+                        : method.invoke(real, args));
     }
 
     @AfterEach
@@ -75,17 +88,21 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
     }
 
     private Bytes oldChild() throws Exception {
+        Bytes child = child(CHILD_FEE_SAT);
+        get(wallet.releaseFees(PURPOSE));
+        return child;
+    }
+
+    private Bytes child(long feeSat) throws Exception {
         pay(FUNDING, ANCHOR_SAT);
         mine(1, TestMoney.ADDRESS);
         Transaction commitment = TestMoney.of(
                 get(chain.block(get(chain.tip()).height())).orElseThrow().transactions().getLast());
-        FeeInput coin = get(wallet.reserveForFees(PURPOSE, CHILD_FEE_SAT, 253)).getFirst();
-        Bytes child = get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
+        FeeInput coin = get(wallet.reserveForFees(PURPOSE, feeSat, 253)).getFirst();
+        return get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
                 List.of(TestMoney.input(commitment), TestMoney.input(coin.outPoint())),
-                List.of(TestMoney.pay(ANCHOR_SAT + coin.amountSat() - CHILD_FEE_SAT, get(wallet.closingScript()))), 0)
+                List.of(TestMoney.pay(ANCHOR_SAT + coin.amountSat() - feeSat, get(wallet.closingScript()))), 0)
                 .updateWitness(0, new ScriptWitness(List.of(new ByteVector(new byte[] {0x51}))))), Optional.empty()));
-        get(wallet.releaseFees(PURPOSE));
-        return child;
     }
 
     private void aClaimGetsCoins(boolean paying, boolean displaced) throws Exception {
@@ -281,5 +298,40 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
         wallet.feeReserve(() -> 0);
 
         balance(LARGE_SAT + ANCHOR_SAT - CHILD_FEE_SAT, 0, 0);
+    }
+
+    @Test
+    void aClaimGetsTheCoinOfADeadFundingWhileTheMempoolIsLoaded() throws Exception {
+        aFundingIsKeptOut(false, true);
+        get(wallet.releaseFees(OTHER_PURPOSE));
+        pay(get(wallet.closingScript()), 10_000);
+        mine(1, TestMoney.ADDRESS);
+        mempoolLoads = true;
+
+        assertThat(get(wallet.reserveForFees(OTHER_PURPOSE, 20_000, BLOCKS_PER_KW)))
+                .extracting(FeeInput::amountSat).contains(LARGE_SAT);
+    }
+
+    /** By its age here; a full mempool does the same. */
+    private void theMempoolDropsAll() throws Exception {
+        rpc.call("setmocktime", rpc.call("getblockchaininfo").path("time").asLong() + TimeUnit.DAYS.toSeconds(15));
+        pay(FUNDING, ANCHOR_SAT);
+    }
+
+    /** bitcoind takes the coin for spent by that claim, and refuses to lock it. */
+    @Test
+    void andAgainWhenTheMempoolHasDroppedAClaimThatGaveItBack() throws Exception {
+        aFundingIsKeptOut(false, true);
+        get(wallet.releaseFees(OTHER_PURPOSE));
+        pay(get(wallet.closingScript()), 10_000);
+        mine(1, TestMoney.ADDRESS);
+        Bytes claim = child(20_000);
+        assertThat(get(chain.publish(claim))).isInstanceOf(Published.Accepted.class);
+        get(wallet.releaseFees(PURPOSE));
+        theMempoolDropsAll();
+        assertThat(get(chain.unmined(TestMoney.txid(Transaction.read(claim.toArray()))))).isEmpty();
+
+        assertThat(get(wallet.reserveForFees(OTHER_PURPOSE, 20_000, BLOCKS_PER_KW)))
+                .extracting(FeeInput::amountSat).contains(LARGE_SAT);
     }
 }
