@@ -2,14 +2,8 @@ package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.Wallet;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,30 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * While the database is away no channel asks for its coins, so that the wallet takes them back; and that cannot be
  * stored either. They must not stay locked in bitcoind.
  */
-class AbandonedCoinsUnstoredTest extends WalletFixture {
+class AbandonedCoinsUnstoredTest extends RealBitcoindFixture {
     private static final long COIN_SAT = 500_000;
-
-    private RealBitcoind bitcoind;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
-    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
-    }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

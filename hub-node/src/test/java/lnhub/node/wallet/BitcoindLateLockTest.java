@@ -2,50 +2,22 @@ package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.List;
-import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.Wallet;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * bitcoind carries out a call that the hub has given up. lockunspent waits for its wallet to have read all blocks and
  * listlockunspent does not: so the locks may have been compared before.
  */
-class BitcoindLateLockTest extends WalletFixture {
-    private RealBitcoind bitcoind;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
-    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
-    }
-
+class BitcoindLateLockTest extends RealBitcoindFixture {
     @Test
     void theCoinPaysForAClaimAfterTheNextBlock() throws Exception {
         deposit(500_000);
         OutPoint coin = get(wallet.utxos()).getFirst().output().outPoint();
-        try (BitcoindWalletRpc own = new BitcoindWalletRpc(bitcoind.config(), "hub")) {
+        try (BitcoindWalletRpc own = new BitcoindWalletRpc(bitcoind.config(), WALLET_NAME)) {
             own.lock(List.of(coin));
         }
         mine(1, TestMoney.ADDRESS);

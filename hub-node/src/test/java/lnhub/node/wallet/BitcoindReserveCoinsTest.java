@@ -2,49 +2,22 @@ package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * The reserve is in a hundred coins, beside one that pays for the channel alone. Left to itself bitcoind draws
  * coins at random, the more the lower the fee rate is.
  */
-class BitcoindReserveCoinsTest extends WalletFixture {
+class BitcoindReserveCoinsTest extends RealBitcoindFixture {
     private static final long RESERVE_SAT = 5_000_000;
     private static final long LARGE_SAT = 10_000_000;
 
-    private RealBitcoind bitcoind;
-
     private record Cost(int inputs, long feeSat, long leftSat) {
-    }
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
-    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
     }
 
     /** Of several fundings, each given up before the next. */

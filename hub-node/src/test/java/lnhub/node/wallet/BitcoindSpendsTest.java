@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import fr.acinq.bitcoin.Transaction;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
@@ -12,32 +11,20 @@ import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** bitcoind takes the coin of a lost claim for spent for ever, unless the wallet remembers that it has signed that. */
-class BitcoindSpendsTest extends WalletFixture {
+class BitcoindSpendsTest extends RealBitcoindFixture {
     private static final long COIN_SAT = 500_000;
 
-    private RealBitcoind bitcoind;
     /** What is asked of the wallet after this was told of a block comes after its look at that. */
     private BlockListener follower;
     private Transaction funding;
     private Transaction commitment;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
 
     @Override
     Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
@@ -48,7 +35,7 @@ class BitcoindSpendsTest extends WalletFixture {
                     }
                     return method.invoke(on, arguments);
                 });
-        return BitcoindWallet.open(followed, bitcoind.config(), "hub", kept.store());
+        return super.open(followed, kept);
     }
 
     @BeforeEach
@@ -57,13 +44,6 @@ class BitcoindSpendsTest extends WalletFixture {
         deposit(COIN_SAT);
         funding = TestMoney.of(get(chain.block(1)).orElseThrow().transactions().getFirst());
         commitment = commitment(200);
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
     }
 
     private Transaction commitment(long feeSat) throws Exception {
@@ -110,7 +90,7 @@ class BitcoindSpendsTest extends WalletFixture {
         FeeInput coin = reserve();
         assertThat(get(chain.publish(child(coin, 10_000)))).isInstanceOf(Published.Accepted.class);
         wallet.close();
-        try (BitcoindWalletRpc own = new BitcoindWalletRpc(bitcoind.config(), "hub")) {
+        try (BitcoindWalletRpc own = new BitcoindWalletRpc(bitcoind.config(), WALLET_NAME)) {
             WalletState state = own.state(kept.store());
             BitcoindSpends spends = new BitcoindSpends(own,
                     new ReservedCoins(state, state.take(), () -> WalletState.Own.NEW));

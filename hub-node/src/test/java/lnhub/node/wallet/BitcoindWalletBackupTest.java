@@ -3,46 +3,18 @@ package lnhub.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
-import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.BitcoindRpc;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of bitcoind's wallet looks past 1,000 addresses that were never paid, and most channels stay open. */
-class BitcoindWalletBackupTest extends WalletFixture {
-    private static final String NAME = "hub";
+class BitcoindWalletBackupTest extends RealBitcoindFixture {
     private static final int KEYPOOL = 1_000;
-
-    private RealBitcoind bitcoind;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
-    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), NAME, kept.store());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
-    }
 
     @Test
     @Timeout(900)
@@ -93,7 +65,7 @@ class BitcoindWalletBackupTest extends WalletFixture {
 
     private String backUp(Path folder) throws InterruptedException {
         String backup = folder.resolve("wallet.dat").toString();
-        try (BitcoindRpc own = rpcOf(NAME)) {
+        try (BitcoindRpc own = rpcOf(WALLET_NAME)) {
             own.call("keypoolrefill", KEYPOOL);
             own.call("backupwallet", backup);
         }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import fr.acinq.bitcoin.ByteVector;
 import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +16,6 @@ import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Publisher;
 import lnhub.actors.chain.Wallet;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
@@ -26,7 +23,6 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * sat/vB that leaves the fee reserve as its change. Somebody who has kept the child publishes it in the place of
  * that, at 5 sat/vB. Blocks ask for 10 from then on, and a claim asks for coins.
  */
-class CoinsOfADisplacedPaymentTest extends WalletFixture {
+class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
     private static final int BLOCKS = 18;
     private static final int BLOCKS_PER_KW = 2_500;
     private static final long RESERVE_SAT = 300_000;
@@ -47,20 +43,11 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
     private static final long LARGE_SAT = 1_300_000;
     private static final Set<String> OF_THE_MEMPOOL = Set.of("spendableOutput", "unconfirmedSpends");
 
-    private RealBitcoind bitcoind;
     private volatile boolean mempoolLoads;
 
     @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
     Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(loading(on), bitcoind.config(), "hub", kept.store());
+        return super.open(loading(on), kept);
     }
 
     private Chain loading(Chain real) {
@@ -68,13 +55,6 @@ class CoinsOfADisplacedPaymentTest extends WalletFixture {
                 (proxy, method, args) -> mempoolLoads && OF_THE_MEMPOOL.contains(method.getName())
                         ? CompletableFuture.failedFuture(new ChainException(ChainException.Kind.BUSY, "still loading"))
                         : method.invoke(real, args));
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
     }
 
     private void begin(boolean ofTheSeed, long... coinsSat) throws Exception {

@@ -5,21 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import fr.acinq.bitcoin.ByteVector;
 import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,33 +24,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A payment leaves the fee reserve as its change. One of its coins has a single confirmation, and the block that takes
  * the place of that one has a rival. No block can have the payment, and its other coin is all that the wallet has.
  */
-class CoinsOfAStrandedPaymentTest extends WalletFixture {
+class CoinsOfAStrandedPaymentTest extends RealBitcoindFixture {
     /** The default {@code cltv-expiry-delta}: a forward that was under way has expired upstream by then. */
     private static final int BLOCKS = 80;
     private static final long RESERVE_SAT = 300_000;
     private static final long HTLC_SAT = 500_000;
-
-    private RealBitcoind bitcoind;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
-    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
-    }
 
     /** @return the deposit of the coin with a single confirmation */
     private Bytes strand(boolean undone) throws Exception {

@@ -2,45 +2,15 @@ package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.transactions.OutPoint;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** bitcoind's wallet publishes by itself what its mempool has dropped: whenever it is loaded, and once a day or so. */
-class DroppedFundingTest extends WalletFixture {
-    private static final String NAME = "hub";
-
-    private RealBitcoind bitcoind;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
-    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), NAME, kept.store());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
-    }
-
+class DroppedFundingTest extends RealBitcoindFixture {
     /** Its channel has lost its data, and the peer was told to end it: nobody could take back what it pays. */
     @Test
     void oneThatIsReleasedIsNotPublishedAgain() throws Exception {
@@ -56,7 +26,7 @@ class DroppedFundingTest extends WalletFixture {
 
         get(wallet.release(funding.txid()));
         wallet.close();
-        rpc.call("unloadwallet", NAME);
+        rpc.call("unloadwallet", WALLET_NAME);
         wallet = open(chain, kept);
         mine(1, TestMoney.ADDRESS);
 

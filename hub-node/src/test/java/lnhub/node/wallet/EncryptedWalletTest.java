@@ -4,49 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import fr.acinq.bitcoin.Transaction;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.BitcoindRpc;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A wallet of bitcoind's with a passphrase signs nothing after bitcoind's next start: no HTLC may count on it. */
-class EncryptedWalletTest extends WalletFixture {
+class EncryptedWalletTest extends RealBitcoindFixture {
     private static final String PASSPHRASE = "secret";
-
-    private RealBitcoind bitcoind;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
-    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
-    }
 
     private void operator(String method, Object... params) throws InterruptedException {
         BitcoindConfig config = bitcoind.config();
-        try (BitcoindRpc own = new BitcoindRpc(config.withUri(config.uri().resolve("/wallet/hub")))) {
+        try (BitcoindRpc own = new BitcoindRpc(config.withUri(config.uri().resolve("/wallet/" + WALLET_NAME)))) {
             own.call(method, params);
         }
     }

@@ -6,53 +6,32 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import fr.acinq.bitcoin.ByteVector;
 import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real bitcoind has a claim that pays more than enough, and no block takes it: the miners have a rival. */
 @Tag("proof")
-class PassedOverClaimTest extends WalletFixture {
+class PassedOverClaimTest extends RealBitcoindFixture {
     private static final long COIN_SAT = 140_000;
     private static final long HTLC_SAT = 150_000;
     private static final int LOOKS = 30;
 
-    private RealBitcoind bitcoind;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
     @Override
     Wallet open(Chain on, MemoryWalletStore kept) {
         return SeedWallet.open(on, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
     }
 
     @ParameterizedTest
@@ -60,7 +39,7 @@ class PassedOverClaimTest extends WalletFixture {
     void itsCoinComesBackWhenAnotherLacksIt(boolean seed, long feeSat) throws Exception {
         if (!seed) {
             wallet.close();
-            wallet = BitcoindWallet.open(chain, bitcoind.config(), "hub", new MemoryWalletStore().store());
+            wallet = super.open(chain, new MemoryWalletStore());
         }
         deposit(COIN_SAT);
         Transaction claim = claim(feeSat);

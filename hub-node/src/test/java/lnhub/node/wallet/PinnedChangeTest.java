@@ -7,7 +7,6 @@ import fr.acinq.bitcoin.ByteVector;
 import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
 import fr.acinq.bitcoin.TxOut;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,8 +20,6 @@ import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
@@ -30,7 +27,6 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * The payee has given that payment all the descendants that bitcoind allows. It makes room for one more child.
  */
 @Tag("proof")
-class PinnedChangeTest extends WalletFixture {
+class PinnedChangeTest extends RealBitcoindFixture {
     private static final Bytes32 NAME = Bytes32.fromHex("b1".repeat(32));
     private static final int MOST_DESCENDANTS = 24;
     private static final long PAID_SAT = 10_000;
@@ -47,15 +43,6 @@ class PinnedChangeTest extends WalletFixture {
     private static final long FEE_SAT = 200;
 
     private final CompletableFuture<Object> answerToChild = new CompletableFuture<>();
-    private RealBitcoind bitcoind;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
 
     @Override
     Wallet open(Chain on, MemoryWalletStore kept) {
@@ -68,13 +55,6 @@ class PinnedChangeTest extends WalletFixture {
                     return answer;
                 });
         return SeedWallet.open(heard, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
     }
 
     @Test

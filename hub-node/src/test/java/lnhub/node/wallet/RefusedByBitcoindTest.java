@@ -3,53 +3,32 @@ package lnhub.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The mempool refuses a payment of bitcoind's wallet, which forgets it: nobody may be told that it was made. */
-class RefusedByBitcoindTest extends WalletFixture {
+class RefusedByBitcoindTest extends RealBitcoindFixture {
     private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
 
-    private RealBitcoind bitcoind;
     private volatile Runnable afterTheAnswer = () -> { };
 
     @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
     Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open((Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(),
+        return super.open((Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(),
                 new Class<?>[] {Chain.class}, (proxy, method, arguments) -> method.getName().equals("publish")
-                        ? refused((Bytes) arguments[0]) : method.invoke(on, arguments)),
-                bitcoind.config(), "hub", kept.store());
+                        ? refused((Bytes) arguments[0]) : method.invoke(on, arguments)), kept);
     }
 
     private CompletionStage<Published> refused(Bytes payment) throws InterruptedException {
         rpc.call("prioritisetransaction", rpc.call("decoderawtransaction", payment.toHex()).path("txid").asText(),
                 0, -100_000);
         return chain.publish(payment).whenComplete((answer, failure) -> afterTheAnswer.run());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
     }
 
     private void isRefused() throws Exception {

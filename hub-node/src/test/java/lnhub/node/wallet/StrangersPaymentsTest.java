@@ -4,20 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import fr.acinq.bitcoin.Transaction;
 import fr.acinq.bitcoin.TxOut;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
-import lnhub.actors.chain.Wallet;
-import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,38 +19,17 @@ import org.junit.jupiter.api.Test;
  * Whoever begins to open a channel learns an address of the wallet. bitcoind lists all that he has ever offered to
  * that, also what no block will have: he chooses how long its answers are.
  */
-class StrangersPaymentsTest extends WalletFixture {
+class StrangersPaymentsTest extends RealBitcoindFixture {
     private static final long COIN_SAT = 500_000;
     private static final long DUST_SAT = 294;
 
-    private RealBitcoind bitcoind;
     private Bytes address;
-
-    @Override
-    BitcoindConfig node() throws IOException {
-        if (bitcoind == null) {
-            bitcoind = RealBitcoind.start();
-        }
-        return bitcoind.config();
-    }
-
-    @Override
-    Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), "hub", kept.store());
-    }
 
     @BeforeEach
     void fill() throws Exception {
         mine(20, TestMoney.ADDRESS);
         deposit(COIN_SAT);
         address = get(wallet.closingScript());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        if (bitcoind != null) {
-            bitcoind.close();
-        }
     }
 
     private Transaction reward(int height) throws Exception {

@@ -8,7 +8,6 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.crypto.Hashes;
-import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
@@ -70,18 +69,7 @@ class BothDirectionsShareTheWalletTest {
     @Test
     void htlcsThatAreHeldCount() {
         estimates(3_750);
-        hub.end.node.relay = new Relay() {
-            @Override
-            public Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused,
-                    int height) {
-                return new Choice.Decline(Forwarding.BUSY);
-            }
-
-            @Override
-            public boolean isHolding() {
-                return true;
-            }
-        };
+        hub.end.node.relay = HeldForwards.relay(() -> true);
         for (int payment = 1; payment <= 30; payment++) {
             pair.offer(pair.alice, payment, 250_000_000, EXPIRY, Onions.build(payment, List.of(
                     Onions.between(pair.bob.node, ShortChannelId.of(1, 2, 3), 249_000_000, EXPIRY - 80),

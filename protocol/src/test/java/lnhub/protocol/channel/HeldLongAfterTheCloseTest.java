@@ -2,15 +2,9 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
-import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.onion.BuiltOnion;
-import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.transactions.CommitmentFormat;
-import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Test;
 
 /** Alice gives her HTLC six weeks, and closes. Bob's operator, or his program, has the preimage in the fifth. */
@@ -50,23 +44,8 @@ class HeldLongAfterTheCloseTest {
     }
 
     private void askTheProgram() {
-        pair.bob.node.relay = new Relay() {
-            @Override
-            public Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused,
-                    int height) {
-                return new Choice.Decline(Forwarding.BUSY);
-            }
-
-            @Override
-            public boolean isHolding() {
-                return programIsThere;
-            }
-        };
-        BuiltOnion onion = Onions.build(1, List.of(
-                Onions.between(pair.bob.node, ShortChannelId.of(1, 2, 3), AMOUNT - 1_000, EXPIRY - 80),
-                Onions.last(new TestNode(5), AMOUNT - 1_000, EXPIRY - 80, 1)));
-        pair.offer(pair.alice, 1, AMOUNT, EXPIRY, onion.onion());
-        pair.exchange();
+        pair.bob.node.relay = HeldForwards.relay(() -> programIsThere);
+        HeldForwards.sendToBob(pair, AMOUNT, EXPIRY, EXPIRY - 80);
         pair.disconnect();
     }
 

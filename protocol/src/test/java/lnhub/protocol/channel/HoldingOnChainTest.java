@@ -2,14 +2,8 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.onion.BuiltOnion;
-import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.transactions.CommitmentFormat;
-import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,23 +18,8 @@ class HoldingOnChainTest {
 
     @BeforeEach
     void anHtlcWaitsForHim() {
-        pair.bob.node.relay = new Relay() {
-            @Override
-            public Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused,
-                    int height) {
-                return new Choice.Decline(Forwarding.BUSY);
-            }
-
-            @Override
-            public boolean isHolding() {
-                return true;
-            }
-        };
-        BuiltOnion onion = Onions.build(1, List.of(
-                Onions.between(pair.bob.node, ShortChannelId.of(1, 2, 3), AMOUNT - 1_000, EXPIRY - 40),
-                Onions.last(new TestNode(5), AMOUNT - 1_000, EXPIRY - 40, 1)));
-        pair.offer(pair.alice, 1, AMOUNT, EXPIRY, onion.onion());
-        pair.exchange();
+        pair.bob.node.relay = HeldForwards.relay(() -> true);
+        HeldForwards.sendToBob(pair, AMOUNT, EXPIRY, EXPIRY - 40);
     }
 
     private int askedInAMinute() {

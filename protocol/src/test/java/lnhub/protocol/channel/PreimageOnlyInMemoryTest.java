@@ -2,14 +2,11 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
-import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,13 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A standby takes over under a running process, and lacks one record: the incoming channel's of a preimage. That
  * channel has it in memory until it next writes, and the outgoing one must not forget it on such a word.
  */
-class PreimageOnlyInMemoryTest {
-    private static final long AMOUNT = 100_000_000;
+class PreimageOnlyInMemoryTest extends ForwardFixture {
     private static final long EXPIRY = TestNode.HEIGHT + 200;
-
-    private final Pair in = Pair.open();
-    private final Pair out = new Pair(in.bob.node, new TestNode(2), 1)
-            .opened(in.bob.commitments().params().format(), Pair.CAPACITY_SAT, 0);
 
     @Test
     void whatWasPaidOnIsCollectedFromAPayerWhoComesBackLater() {
@@ -170,7 +162,7 @@ class PreimageOnlyInMemoryTest {
     /** The state may be an old one, in which nobody would pay us for that HTLC. */
     @Test
     void toAskForItBeginsNoHtlc() {
-        forwarded();
+        forwarded(EXPIRY);
         in.bob.effects.clear();
         in.bob.crash();
         in.bob.node.height = (int) EXPIRY - in.bob.node.policy.fulfillSafetyBlocks();
@@ -189,39 +181,13 @@ class PreimageOnlyInMemoryTest {
     }
 
     private void paidOn() {
-        forwarded();
+        forwarded(EXPIRY);
         carry();
         out.exchange();
     }
 
-    private void forwarded() {
-        out.hold = true;
-        in.bob.node.relay = TestNode.always(out.alice.ref);
-        Bytes onion = Onions.build(1, List.of(
-                Onions.between(in.bob.node, ShortChannelId.of(1, 2, 3), AMOUNT - 1_000, EXPIRY - 40),
-                Onions.last(out.bob.node, AMOUNT - 1_000, EXPIRY - 40, 1))).onion();
-        in.offer(in.alice, 1, AMOUNT, EXPIRY, onion);
-        in.exchange();
-    }
-
-    /** What the hub's two channels have to tell each other arrives. */
-    private void carry() {
-        while (!in.bob.effects.isEmpty() || !out.alice.effects.isEmpty()) {
-            switch ((in.bob.effects.isEmpty() ? out.alice : in.bob).effects.removeFirst()) {
-                case Effect.OfferTo to -> out.alice.tell(new Command.OfferHtlc(to.offer()));
-                case Effect.AckSettlement ack -> out.alice.tell(
-                        new Command.SettleAcked(new Origin.Forwarded(in.bob.ref, ack.htlcId())));
-                case Effect.SettleUpstream settle ->
-                        tellIncoming(new Command.Settle(0, settle.settlement(), Optional.of(out.alice.ref)));
-                case Effect.TellTaken taken -> tellIncoming(new Command.OfferTaken(0, out.alice.ref));
-                case Effect.TellRefused refused ->
-                        tellIncoming(new Command.OfferRefused(0, out.alice.ref, refused.failure()));
-                default -> { }
-            }
-        }
-    }
-
-    private void tellIncoming(Command command) {
+    @Override
+    void tellIncoming(Command command) {
         try {
             in.bob.tell(command);
         } catch (IllegalStateException fenced) {

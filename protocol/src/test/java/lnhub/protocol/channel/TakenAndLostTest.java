@@ -2,25 +2,17 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.onion.FailureMessage;
-import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Test;
 
 /**
  * The outgoing channel has said that it carries an HTLC. Its process dies before the next peer has the signature, and
  * a standby takes over that lacks its record. The incoming channel runs on elsewhere, and has lost nothing.
  */
-class TakenAndLostTest {
-    private static final long AMOUNT = 100_000_000;
+class TakenAndLostTest extends ForwardFixture {
     private static final long EXPIRY = TestNode.HEIGHT + 1_000;
-
-    private final Pair in = Pair.open();
-    private final Pair out = new Pair(in.bob.node, new TestNode(2), 1)
-            .opened(in.bob.commitments().params().format(), Pair.CAPACITY_SAT, 0);
 
     @Test
     void thePayerWaitsForOneBlock() {
@@ -60,13 +52,7 @@ class TakenAndLostTest {
     }
 
     private void taken() {
-        out.hold = true;
-        in.bob.node.relay = TestNode.always(out.alice.ref);
-        Bytes onion = Onions.build(1, List.of(
-                Onions.between(in.bob.node, ShortChannelId.of(1, 2, 3), AMOUNT - 1_000, EXPIRY - 40),
-                Onions.last(out.bob.node, AMOUNT - 1_000, EXPIRY - 40, 1))).onion();
-        in.offer(in.alice, 1, AMOUNT, EXPIRY, onion);
-        in.exchange();
+        forwarded(EXPIRY);
         carry();
         out.alice.sign();
         assertThat(out.alice.last(Effect.TellTaken.class)).isPresent();
@@ -80,18 +66,5 @@ class TakenAndLostTest {
         out.exchange();
         carry();
         in.exchange();
-    }
-
-    /** What the hub's two channels have to tell each other arrives. */
-    private void carry() {
-        while (!in.bob.effects.isEmpty() || !out.alice.effects.isEmpty()) {
-            switch ((in.bob.effects.isEmpty() ? out.alice : in.bob).effects.removeFirst()) {
-                case Effect.OfferTo to -> out.alice.tell(new Command.OfferHtlc(to.offer()));
-                case Effect.TellTaken taken -> in.bob.tell(new Command.OfferTaken(0, out.alice.ref));
-                case Effect.TellRefused refused ->
-                        in.bob.tell(new Command.OfferRefused(0, out.alice.ref, refused.failure()));
-                default -> { }
-            }
-        }
     }
 }
