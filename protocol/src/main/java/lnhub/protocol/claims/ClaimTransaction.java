@@ -29,6 +29,11 @@ public final class ClaimTransaction implements ClaimResult {
     private static final long LEAST_HALF_SAT = 50_000;
     /** And each of them is worth at least so many times what the second output costs. */
     private static final long TIMES_ITS_FEE = 100;
+    /**
+     * HTLCs of ours want a coin for each expiry, and there may be one with each block. Their halves may be smaller by
+     * so much: with too few coins some wait until they have expired upstream, in whatever order they ask.
+     */
+    private static final long SMALLER_FOR_EXPIRED = 4;
 
     private final ClaimRequest request;
     private final TransactionForm form;
@@ -94,8 +99,10 @@ public final class ClaimTransaction implements ClaimResult {
         long feeSat = requiredFeeSat(request, weight);
         long moreSat = feeSat - whole.feeSat;
         long halfSat = (restSat - moreSat) / 2;
-        if (request.feeInputs().isEmpty() || halfSat < Math.max(LEAST_HALF_SAT, TIMES_ITS_FEE * moreSat)
-                || feeSat > request.budgetSat() || weight > MAX_STANDARD_WEIGHT) {
+        long leastSat = Math.max(LEAST_HALF_SAT, TIMES_ITS_FEE * moreSat)
+                / (request.claims().getFirst().kind() == Claim.Kind.HTLC_TIMEOUT ? SMALLER_FOR_EXPIRED : 1);
+        if (request.feeInputs().isEmpty() || halfSat < leastSat || feeSat > request.budgetSat()
+                || weight > MAX_STANDARD_WEIGHT) {
             return whole;
         }
         outputs.set(outputs.size() - 2, new TransactionOutput(restSat - moreSat - halfSat, request.scriptPubkey()));

@@ -26,9 +26,7 @@ class DueBeforeExpiredTest {
     @ParameterizedTest
     @ValueSource(longs = {5_000, 150_000})
     void theOnlyCoinIsForWhatThePeerTakesNext(long expiredSat) {
-        ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(HEIGHT),
-                new TestWallet(1, 100_000, true), ChannelPolicy.DEFAULT);
-        chained.pair.hold = true;
+        ChainedPair chained = withOneCoin();
         chained.pair.pay(chained.pair.alice, 1, LARGE_SAT * 1000, EXPIRY);
         for (int i = 0; i < EXPIRED; i++) {
             chained.pair.pay(chained.pair.bob, 2 + i, expiredSat * 1000, FIRST_EXPIRED + i);
@@ -67,11 +65,18 @@ class DueBeforeExpiredTest {
                 .extracting(Effect.ReserveCoins::purpose).isEqualTo(ClaimBatch.purpose(due.outPoint()));
     }
 
+    /** It is too small to come back in halves, and fees are so low that it pays for all. */
+    private static ChainedPair withOneCoin() {
+        ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(HEIGHT),
+                new TestWallet(1, 25_000, true), ChannelPolicy.DEFAULT);
+        chained.pair.hold = true;
+        chained.bob.end.node.feeratePerKw = 625;
+        return chained;
+    }
+
     /** All HTLCs have, the peer's by a block. */
     private static ChainedPair expired() {
-        ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(HEIGHT),
-                new TestWallet(1, 100_000, true), ChannelPolicy.DEFAULT);
-        chained.pair.hold = true;
+        ChainedPair chained = withOneCoin();
         chained.pair.pay(chained.pair.alice, 1, 140_000_000, EXPIRY);
         for (int i = 0; i < EXPIRED; i++) {
             chained.pair.pay(chained.pair.bob, 2 + i, 150_000_000, EXPIRY - EXPIRED + i);

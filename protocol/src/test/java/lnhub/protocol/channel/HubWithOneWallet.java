@@ -22,8 +22,10 @@ final class HubWithOneWallet {
     boolean deafToWallet;
     /** Whether its estimates follow what blocks have asked for, as with a bitcoind. */
     boolean readsBlocks;
-    /** Whether it knows after each block what fees have left of its coins, all of which one channel may have. */
+    /** Whether it knows after each block what fees have left of its coins: a channel has its process's part. */
     boolean countsCoins;
+    /** That share the wallet, with as many channels each. Those of the others are idle. */
+    int processes = 1;
     private final List<Pair> pairs = new ArrayList<>();
 
     void earn(int coins, long coinSat) {
@@ -125,7 +127,7 @@ final class HubWithOneWallet {
             chain.book.mined(hub.height, mined);
             if (countsCoins) {
                 hub.walletSat = chain.wallet(hub).inBlocksSat();
-                hub.claimSat = hub.walletSat;
+                hub.claimSat = hub.walletSat / processes;
             }
             for (Pair pair : pairs) {
                 chain.mined(pair.bob.ref, hub.height, mined);
