@@ -51,6 +51,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     private static final String FILE = "epoch";
     private static final String ADOPTED = "adopted";
     private static final String BRIEF = "brief";
+    private static final String AT = "at=";
 
     private final Path file;
     private final DataSource tables;
@@ -94,7 +95,7 @@ public final class DatabaseEpoch implements AutoCloseable {
         Seen known = noted.seen();
         long found = Epoch.current(tables);
         if (policy == OlderDatabase.RECOVER) {
-            recoverUnlessVouchedFor(tables, noted.adopted() ? 0 : known.epoch());
+            recoverUnlessVouchedFor(tables, noted.adopted() ? new Seen(0) : known);
         }
         Optional<Identity.Owner> owner = Identity.owner(tables);
         long run = Epoch.newRun(new SecureRandom());
@@ -103,7 +104,7 @@ public final class DatabaseEpoch implements AutoCloseable {
             String finding = finding(tables, known.epoch());
             // Others may not have noticed: they must not go on with it.
             Epoch.advanceOrMark(tables, owner, known, run);
-            judge(tables, policy, finding, known.epoch());
+            judge(tables, policy, finding, known);
             next = Epoch.advance(tables, known, run);
         }
         boolean recovered = policy == OlderDatabase.RECOVER && Epoch.wasAccepted(found, next.get().epoch());
@@ -133,13 +134,13 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
     }
 
-    /** @param known the epoch up to which the data folder can vouch for the database */
-    private static void recoverUnlessVouchedFor(DataSource tables, long known) throws SQLException {
-        if (Epoch.current(tables) > (known == 0 ? 0 : known + STOPPED_TOGETHER) && isAlone(tables)) {
+    /** @param known up to which the data folder can vouch for the database */
+    private static void recoverUnlessVouchedFor(DataSource tables, Seen known) throws SQLException {
+        if (Epoch.current(tables) > (known.epoch() == 0 ? 0 : known.epoch() + STOPPED_TOGETHER) && isAlone(tables)) {
             declareLost(tables, "this data folder is younger than the database, or the node has gone on without it, "
                     + "and it cannot tell whether the database is the latest one", known);
         }
-        if (known == 0 && Epoch.current(tables) == 0) {
+        if (known.epoch() == 0 && Epoch.current(tables) == 0) {
             // Else a folder that comes back later finds it older, and gives up the channels that were opened since.
             Epoch.accept(tables, known);
         }
@@ -178,7 +179,7 @@ public final class DatabaseEpoch implements AutoCloseable {
                 : "the database is at epoch " + stored + ", but this node has seen it at " + known;
     }
 
-    private static void judge(DataSource tables, OlderDatabase policy, String finding, long known) throws SQLException {
+    private static void judge(DataSource tables, OlderDatabase policy, String finding, Seen known) throws SQLException {
         switch (policy) {
             case REFUSE -> throw new IllegalStateException(finding + ": it was restored from an older backup, or is"
                     + " another one. To publish an old channel state would lose the channel's money. Bring the latest"
@@ -192,7 +193,7 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
     }
 
-    private static void declareLost(DataSource tables, String finding, long known) throws SQLException {
+    private static void declareLost(DataSource tables, String finding, Seen known) throws SQLException {
         LOG.error("{}: all channels in it are only closed by their peers from now on", finding);
         Epoch.declareLost(tables, Entities.CHANNEL.name() + "|", known);
     }
@@ -204,8 +205,10 @@ public final class DatabaseEpoch implements AutoCloseable {
         List<String> words = List.of(Files.readString(file, StandardCharsets.US_ASCII).strip().split(" "));
         try {
             long epoch = Long.parseLong(words.getFirst());
-            // Builds before named no run.
-            return new Noted(words.size() == 1 ? new Seen(epoch) : new Seen(epoch, Long.parseLong(words.get(1))),
+            // Builds before named no run, or no time.
+            long at = words.stream().filter(word -> word.startsWith(AT))
+                    .mapToLong(word -> Long.parseLong(word.substring(AT.length()))).findFirst().orElse(0);
+            return new Noted(words.size() == 1 ? new Seen(epoch) : new Seen(epoch, Long.parseLong(words.get(1)), at),
                     words.contains(ADOPTED), words.contains(BRIEF));
         } catch (NumberFormatException damaged) {
             throw new IOException(file + " is damaged: expected a number. Without it an older database would not be"
@@ -214,8 +217,8 @@ public final class DatabaseEpoch implements AutoCloseable {
     }
 
     private static void write(Path file, Noted noted) throws IOException {
-        String text = noted.seen().epoch() + " " + noted.seen().run() + (noted.adopted() ? " " + ADOPTED : "")
-                + (noted.brief() ? " " + BRIEF : "");
+        String text = noted.seen().epoch() + " " + noted.seen().run() + " " + AT + noted.seen().at()
+                + (noted.adopted() ? " " + ADOPTED : "") + (noted.brief() ? " " + BRIEF : "");
         DataFiles.write(file, text.getBytes(StandardCharsets.US_ASCII), false);
     }
 

@@ -2,6 +2,7 @@ package lnhub.persistence.tables;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -21,9 +22,19 @@ public final class Epoch {
     /** More than the processes of a node can differ by, however long one of them was off. */
     private static final long YEARS = 1_000_000_000;
     private static final int RETIRED_KEPT = 1_000;
+    /** By which the clocks of two databases may differ. */
+    private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(10);
 
-    /** What the epoch has been, and the run of a process that has made it so. */
-    public record Seen(long epoch, long run) {
+    /**
+     * What the epoch has been, and the run of a process that has made it so.
+     *
+     * @param at when, in seconds since 1970 by that database's clock; 0 where it is not known
+     */
+    public record Seen(long epoch, long run, long at) {
+        public Seen(long epoch, long run) {
+            this(epoch, run, 0);
+        }
+
         /** By nobody in particular. */
         public Seen(long epoch) {
             this(epoch, NODE);
@@ -86,7 +97,8 @@ public final class Epoch {
             }
             Optional<Seen> next = advance(connection, seen, run);
             if (next.isEmpty()) {
-                Sql.update(connection, "UPDATE hub_epoch SET epoch = LEAST(epoch, ?) WHERE id = 1",
+                // It may be the higher one: the next jump must be one for those who have run with it too.
+                Sql.update(connection, "UPDATE hub_epoch SET epoch = LEAST(epoch, ? - epoch, ?) WHERE id = 1", OLDER,
                         OLDER - seen.epoch());
             }
             return next;
@@ -95,12 +107,24 @@ public final class Epoch {
 
     private static Optional<Seen> advance(Connection connection, Seen seen, long run) throws SQLException {
         long now = locked(connection);
-        if (!has(connection, now, seen) && !wasAccepted(seen.epoch(), now)) {
+        if (!has(connection, now, seen) && !wasAcceptedAfter(connection, now, seen)) {
             return Optional.empty();
         }
         Sql.put(connection, TABLE, NODE, now + 1);
         Sql.put(connection, TABLE, run, now + 1);
-        return Optional.of(new Seen(now + 1, run));
+        return Optional.of(new Seen(now + 1, run, time(connection)));
+    }
+
+    /** The operator has not spoken of what was done with another database afterwards. Builds before noted no time. */
+    private static boolean wasAcceptedAfter(Connection connection, long now, Seen seen) throws SQLException {
+        return wasAccepted(seen.epoch(), now) && Sql.query(connection,
+                "SELECT 1 FROM hub_epoch WHERE id = 1 AND accepted_at < ?", row -> true,
+                seen.at() - CLOCKS_DIFFER.toSeconds()).isEmpty();
+    }
+
+    private static long time(Connection connection) throws SQLException {
+        return Sql.query(connection, "SELECT " + Dialect.of(connection).now(),
+                row -> row.getTimestamp(1).toInstant().getEpochSecond()).getFirst();
     }
 
     private static long locked(Connection connection) throws SQLException {
@@ -146,18 +170,20 @@ public final class Epoch {
 
     /**
      * The operator's word that an older database is to be used. It holds for the node's other processes too, which may
-     * have seen more than this one has.
+     * have seen more than this one has, until now. That is no earlier than what the caller has seen, nor than the word
+     * before, whatever this database's clock says.
      */
-    public static void accept(DataSource dataSource, long seen) throws SQLException {
+    public static void accept(DataSource dataSource, Seen seen) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
-            accept(connection, seen);
+            accept(connection, seen.epoch(), seen.at());
         }
     }
 
-    private static void accept(Connection connection, long seen) throws SQLException {
+    private static void accept(Connection connection, long seen, long at) throws SQLException {
         Sql.insertIfAbsent(connection, TABLE, NODE, 0L);
-        Sql.update(connection, "UPDATE hub_epoch SET epoch = GREATEST(epoch, ?, ? - epoch) WHERE id = 1", seen + YEARS,
-                YEARS);
+        Sql.update(connection, "UPDATE hub_epoch SET epoch = GREATEST(epoch, ?, ? - epoch), "
+                + "accepted_at = GREATEST(COALESCE(accepted_at, 0), ?) WHERE id = 1", seen + YEARS, YEARS,
+                Math.max(time(connection), at));
     }
 
     /**
@@ -165,7 +191,7 @@ public final class Epoch {
      * {@linkplain #accept accepted}: both or neither. Where it is no older one and nothing is news the epoch stays:
      * processes that start together would end each other again and again.
      */
-    public static void declareLost(DataSource dataSource, String prefix, long seen) throws SQLException {
+    public static void declareLost(DataSource dataSource, String prefix, Seen seen) throws SQLException {
         // Akka's names are lower case in every database: H2 finds them only in quotes, and PostgreSQL also then.
         String known = """
                 INSERT INTO hub_lost_channel (persistence_id)
@@ -179,8 +205,8 @@ public final class Epoch {
             boolean news = Sql.update(connection, known, prefix + "%") > 0;
             long now = current(connection);
             // A new folder cannot know what others have seen, though no channel is news. This holds only once.
-            if (news || now < seen || seen == 0 && now < YEARS) {
-                accept(connection, Math.max(now, seen));
+            if (news || now < seen.epoch() || seen.epoch() == 0 && now < YEARS) {
+                accept(connection, Math.max(now, seen.epoch()), seen.at());
             }
             return null;
         });

@@ -45,7 +45,7 @@ class EpochTest {
             assertThat(advanceOrMark(tables, 40)).isEmpty();
             assertThat(advance(tables, 1)).as("what others may do with one that is marked").isEmpty();
             assertThat(advance(tables, 0)).as("what a new one may do with it").isEmpty();
-            Epoch.accept(tables, 40);
+            Epoch.accept(tables, new Seen(40));
             assertThat(advanceOrMark(tables, 40)).isPresent();
             assertThat(advanceOrMark(tables, 4_000)).as("a process that has seen more").isPresent();
         }
@@ -60,10 +60,10 @@ class EpochTest {
             insert(tables, "channel|bb");
             insert(tables, "peer|aa");
             assertThat(Epoch.lost(tables)).isEmpty();
-            Epoch.declareLost(tables, "channel|", 0);
+            Epoch.declareLost(tables, "channel|", new Seen(0));
             insert(tables, "channel|cc");
             assertThat(Epoch.lost(tables)).containsExactlyInAnyOrder("channel|aa", "channel|bb");
-            Epoch.declareLost(tables, "channel|", 0);
+            Epoch.declareLost(tables, "channel|", new Seen(0));
             assertThat(Epoch.lost(tables)).hasSize(3);
         }
     }
@@ -99,6 +99,19 @@ class EpochTest {
             assertThat(Epoch.follows(connection, absent)).isTrue();
             assertThat(Epoch.follows(connection, new Seen(2, 10))).isFalse();
             assertThat(Epoch.follows(connection, new Seen(3, 11))).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void theOperatorsWordHoldsForWhatWasSeenBeforeItGiveOrTakeTenMinutes(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
+            Schema.migrate(tables);
+            long before = Epoch.advance(tables, new Seen(0), RUN).orElseThrow().at();
+            Epoch.accept(tables, new Seen(40));
+            long after = Epoch.advance(tables, new Seen(0), RUN).orElseThrow().at();
+            assertThat(Epoch.advance(tables, new Seen(400, RUN + 1, before + 600), RUN)).isPresent();
+            assertThat(Epoch.advance(tables, new Seen(400, RUN + 1, after + 601), RUN)).isEmpty();
         }
     }
 
