@@ -107,6 +107,26 @@ class SeveralServersInTheUrlTest {
         }
     }
 
+    /** A restore is rehearsed on it: the operator's word puts its epoch years ahead of the primary's. */
+    @Test
+    void norOneThatWasTrustedWhileItWasTriedOut() throws Exception {
+        try (LocalPostgres postgres = new LocalPostgres(folder)) {
+            postgres.addStandby();
+            int promoted = port("standby-");
+            promote(promoted);
+            goOnWith(promoted);
+            try (HikariDataSource tables = open("jdbc:postgresql://127.0.0.1:" + promoted + "/postgres", "postgres")) {
+                Epoch.accept(tables, new Epoch.Seen(2));
+                Epoch.advance(tables, new Epoch.Seen(2), 8);
+            }
+            for (int i = 0; i < 5; i++) {
+                goOnWith(port("postgres"));
+            }
+            assertThatThrownBy(() -> portBehind(url(port("postgres"), promoted)))
+                    .hasStackTraceContaining("two servers of the URL can write");
+        }
+    }
+
     /** It was cut off and not shut off, and can be reached again. The node has gone on with the standby. */
     @Test
     void aProcessThatStartsDoesNotTakeAnOldPrimaryThatHasNeverStopped() throws Exception {

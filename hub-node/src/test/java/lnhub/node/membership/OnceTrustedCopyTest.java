@@ -71,6 +71,16 @@ class OnceTrustedCopyTest {
         run(node, copy, OlderDatabase.REFUSE, 0);
     }
 
+    /** The machine is lost, and the copy is all there is: no channel in it is news any more. */
+    @Test
+    void recoverFromANewFolderHoldsThoughItWasRehearsedOnThatCopy() throws Exception {
+        run(copy, copy, OlderDatabase.RECOVER, 0);
+        anHourPasses();
+        run(node, node, OlderDatabase.REFUSE, 5);
+        run(other, copy, OlderDatabase.RECOVER, 0);
+        run(node, copy, OlderDatabase.REFUSE, 0);
+    }
+
     /** The copy's epoch is far above the node's: a jump from the node's would be none for whoever runs with it. */
     @ParameterizedTest
     @EnumSource(names = {"TRUST", "RECOVER"})

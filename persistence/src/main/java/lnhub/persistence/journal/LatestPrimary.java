@@ -67,8 +67,16 @@ public final class LatestPrimary extends org.postgresql.Driver {
     record Answer(Server server, Instant writableAfter, long epoch, Connection connection) {
         /** The other has not stopped for it, and the node has not gone on here: so it has not taken over. */
         boolean isCopyOf(Answer other) {
-            return server.succeeds(other.server) && other.server.started().isBefore(writableAfter)
-                    && epoch <= other.epoch;
+            return wasPromotedBeside(other) && epoch <= other.epoch;
+        }
+
+        /** The operator's word makes the epoch jump in a rehearsal too: then it says nothing of where the node is. */
+        boolean mayBeCopyOf(Answer other) {
+            return wasPromotedBeside(other) && (epoch == other.epoch || Epoch.wasAccepted(other.epoch, epoch));
+        }
+
+        private boolean wasPromotedBeside(Answer other) {
+            return server.succeeds(other.server) && other.server.started().isBefore(writableAfter);
         }
     }
 
@@ -163,7 +171,7 @@ public final class LatestPrimary extends org.postgresql.Driver {
     /** Two standbys that were promoted can have the same timeline: the node goes on where it has come further. */
     static Optional<Answer> best(List<Answer> answers, Optional<Server> before) throws SQLException {
         if (answers.stream().noneMatch(answer -> before.equals(Optional.of(answer.server()))) && answers.stream()
-                .anyMatch(one -> answers.stream().anyMatch(other -> one.isCopyOf(other) && one.epoch == other.epoch))) {
+                .anyMatch(one -> answers.stream().anyMatch(one::mayBeCopyOf))) {
             throw new SQLException("two servers of the URL can write, and nothing tells whether the later one has taken"
                     + " over or is a copy: shut one off, or take it out of the URL",
                     PSQLState.CONNECTION_UNABLE_TO_CONNECT.getState());

@@ -24,6 +24,7 @@ public final class Epoch {
     private static final int RETIRED_KEPT = 1_000;
     /** By which the clocks of two databases may differ. */
     private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(10);
+    private static final String DATED = "accepted_at = GREATEST(COALESCE(accepted_at, 0), ?)";
 
     /**
      * What the epoch has been, and the run of a process that has made it so.
@@ -182,14 +183,13 @@ public final class Epoch {
     private static void accept(Connection connection, long seen, long at) throws SQLException {
         Sql.insertIfAbsent(connection, TABLE, NODE, 0L);
         Sql.update(connection, "UPDATE hub_epoch SET epoch = GREATEST(epoch, ?, ? - epoch), "
-                + "accepted_at = GREATEST(COALESCE(accepted_at, 0), ?) WHERE id = 1", seen + YEARS, YEARS,
-                Math.max(time(connection), at));
+                + DATED + " WHERE id = 1", seen + YEARS, YEARS, Math.max(time(connection), at));
     }
 
     /**
      * From now on every persistent entity whose id begins so is lost, see {@link #lost}, and the database is
      * {@linkplain #accept accepted}: both or neither. Where it is no older one and nothing is news the epoch stays:
-     * processes that start together would end each other again and again.
+     * processes that start together would end each other again and again. A new folder dates the word anew.
      */
     public static void declareLost(DataSource dataSource, String prefix, Seen seen) throws SQLException {
         // Akka's names are lower case in every database: H2 finds them only in quotes, and PostgreSQL also then.
@@ -207,6 +207,9 @@ public final class Epoch {
             // A new folder cannot know what others have seen, though no channel is news. This holds only once.
             if (news || now < seen.epoch() || seen.epoch() == 0 && now < YEARS) {
                 accept(connection, Math.max(now, seen.epoch()), seen.at());
+            } else if (seen.epoch() == 0) {
+                Sql.update(connection, "UPDATE hub_epoch SET " + DATED + " WHERE id = 1",
+                        Math.max(time(connection), seen.at()));
             }
             return null;
         });
