@@ -32,8 +32,9 @@ public final class ClaimTransaction implements ClaimResult {
     /**
      * HTLCs of ours want a coin for each expiry, and there may be one with each block. Their halves may be smaller by
      * so much: with too few coins some wait until they have expired upstream, in whatever order they ask.
+     * No smaller: in a spike each would cost about what it is worth, and the reserve would pay for no claim.
      */
-    private static final long SMALLER_FOR_EXPIRED = 4;
+    private static final long SMALLER_FOR_EXPIRED = 2;
 
     private final ClaimRequest request;
     private final TransactionForm form;
