@@ -140,7 +140,7 @@ final class Enforcement {
     /**
      * Nothing is known of the fate of what was in these blocks. The mutual close or the peer's commitment that had
      * closed the channel is published again: ours would be a rival to it, and may be revoked if the database has lost
-     * records.
+     * records. So is what we do not know, as a close to an address that was in those records.
      */
     Decision undone(int fromHeight) {
         if (!state.facts().isUndoneFrom(fromHeight)) {
@@ -148,7 +148,7 @@ final class Enforcement {
         }
         List<PublishedClaim> before = state.claims();
         Optional<Bytes> former = state.facts().spend().filter(spend -> spend.kind() instanceof FundingSpend.Peers
-                || spend.kind() instanceof FundingSpend.MutualClose)
+                || spend.kind() instanceof FundingSpend.MutualClose || spend.kind() instanceof FundingSpend.Unknown)
                 .map(ChainFacts.Spend::transaction).filter(transaction -> !transaction.isEmpty());
         record(new Event.BlocksUndone(fromHeight));
         releaseFormer(before);

@@ -45,6 +45,11 @@ final class WalletAsker extends AbstractBehavior<AskerMessage> {
         private final List<WalletAnswer> parts = new ArrayList<>();
         /** To this owner or to one before, which may have done it. */
         private boolean sent;
+        /**
+         * A payment whose owner has died. The next one may read the chain for hours, and would pay then, when the payer
+         * has long looked for it in vain: so it is asked for something harmless first, which waits for the same.
+         */
+        private boolean heldBack;
 
         private Pending(AskerMessage.Request request) {
             this.request = request.request();
@@ -105,7 +110,8 @@ final class WalletAsker extends AbstractBehavior<AskerMessage> {
 
     private void send(long id, Pending made) {
         made.sent = true;
-        owner.tell(new OwnerMessage.Ask(id, made.request, getContext().getSelf()));
+        WalletRequest request = made.heldBack ? new WalletRequest.GetLeases() : made.request;
+        owner.tell(new OwnerMessage.Ask(id, request, getContext().getSelf()));
     }
 
     // --- the owner ---
@@ -138,6 +144,7 @@ final class WalletAsker extends AbstractBehavior<AskerMessage> {
         for (Pending made : before) {
             if (made.request.isRepeatable()) {
                 made.parts.clear();
+                made.heldBack = made.request.isPayment();
                 add(made);
             } else {
                 timers.cancel(made);
@@ -153,6 +160,11 @@ final class WalletAsker extends AbstractBehavior<AskerMessage> {
     private Behavior<AskerMessage> reply(AskerMessage.Reply reply) {
         Pending made = pending.get(reply.id());
         if (made == null) {
+            return this;
+        }
+        if (made.heldBack && !(reply.answer() instanceof WalletAnswer.Failure)) {
+            made.heldBack = false;
+            add(pending.remove(reply.id()));
             return this;
         }
         if (reply.part() != made.parts.size()) {

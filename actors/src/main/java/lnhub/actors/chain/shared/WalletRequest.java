@@ -80,6 +80,11 @@ sealed interface WalletRequest {
         return this instanceof Fund || this instanceof FundFrom;
     }
 
+    /** Whether the wallet publishes it by itself. */
+    default boolean isPayment() {
+        return this instanceof Send || this instanceof SendFrom || this instanceof Pay;
+    }
+
     /** Whether asking once more does no harm when nobody knows whether it was done: at worst a key is skipped. */
     default boolean isRepeatable() {
         return switch (this) {

@@ -1,0 +1,45 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Shutdown;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The database of the hub, Bob, has lost the end of a negotiation, in which the peer named another address and he
+ * revoked his commitment for a last fee rate. The close is in a block, and a reorganisation undoes that.
+ */
+class UndoneCloseToAForgottenAddressTest {
+    private static final Bytes FIRST_ADDRESS = Bytes.fromHex("0014" + "11".repeat(20));
+
+    private final Pair pair = new Pair();
+
+    @Test
+    void theCloseIsPublishedAgainAndNotHisRevokedCommitment() {
+        // Without upfront_shutdown_script, as the peer chooses.
+        pair.features = new Command.PeerFeatures(true, false, true, true);
+        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
+        pair.bob.receive(new Shutdown(pair.bob.commitments().params().channelId(), FIRST_ADDRESS, TlvStream.EMPTY));
+        Journal older = pair.bob.journal.copy(pair.bob.node);
+        pair.alice.tell(new Command.Close());
+        pair.alice.propose(new Update.Fee(2_000));
+        pair.alice.sign();
+        pair.deliver(pair.alice);
+        pair.exchange();
+        Bytes close = ((Closing) pair.bob.state()).transaction();
+        pair.disconnect();
+        End old = new End(pair.bob.node, older, pair.alice.node);
+        assertThat(old.commitments().local().number()).isLessThan(pair.bob.commitments().local().number());
+
+        old.tell(new Command.OutputSpent(pair.funding, close, pair.bob.node.height, Bytes32.ZEROES));
+        old.tell(new Command.BlocksUndone(pair.bob.node.height));
+
+        assertThat(old.effects(Effect.PublishTx.class)).extracting(Effect.PublishTx::transaction)
+                .containsExactly(close);
+    }
+}
