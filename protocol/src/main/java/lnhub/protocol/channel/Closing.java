@@ -59,9 +59,10 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
     private Effect.Unbinding[] child(Optional<Command.Hasten> haste, Context context) {
         ChainTransaction close = ChainTransaction.parse(transaction);
         int dayPerKw = (int) FeePolicy.lowestPerKw(context.feerateWithin());
-        boolean allowed = dayPerKw <= funded.highestClosingPerKw().orElse(dayPerKw);
-        Optional<Bytes> usual = ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), dayPerKw)
-                .filter(child -> allowed && isBehind(unconfirmed(close), dayPerKw, context));
+        int perKw = wantedPerKw(dayPerKw, context);
+        boolean allowed = perKw <= funded.highestClosingPerKw().orElse(perKw);
+        Optional<Bytes> usual = ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), perKw)
+                .filter(child -> allowed && isBehind(unconfirmed(close), perKw, context));
         // Who asks for haste with a small budget must not get less than who asks for nothing.
         return Stream.concat(haste.flatMap(wanted -> hastyChild(wanted, dayPerKw)).stream(), usual.stream())
                 .min(Comparator.comparingLong(child -> ChainTransaction.parse(child).outputs().getFirst().amountSat()))
@@ -69,10 +70,17 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
                 .stream().toArray(Effect.Unbinding[]::new);
     }
 
+    /** Who has chosen a lower rate than a day costs, and allows no higher one, has time: while mempools keep that. */
+    private int wantedPerKw(int dayPerKw, Context context) {
+        int chosenPerKw = funded.chosenClosingPerKw().orElse(dayPerKw);
+        return funded.highestClosingPerKw().isPresent() || chosenPerKw < context.feerates().mempoolMinimum()
+                ? dayPerKw : Math.min(dayPerKw, chosenPerKw);
+    }
+
     /** A child costs two thirds of the close for its own weight: not for less than a tenth, or what was rounded off. */
-    private static boolean isBehind(ClaimRequest.Unconfirmed close, int dayPerKw, Context context) {
+    private static boolean isBehind(ClaimRequest.Unconfirmed close, int wantedPerKw, Context context) {
         long paidPerKw = (close.feeSat() + 1) * 1000 / close.weight();
-        return ClaimBatch.leastStep(paidPerKw) <= dayPerKw || paidPerKw < context.feerates().mempoolMinimum();
+        return ClaimBatch.leastStep(paidPerKw) <= wantedPerKw || paidPerKw < context.feerates().mempoolMinimum();
     }
 
     /**

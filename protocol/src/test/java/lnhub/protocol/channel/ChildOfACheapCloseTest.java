@@ -3,7 +3,6 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import java.util.OptionalInt;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -79,7 +78,8 @@ class ChildOfACheapCloseTest {
 
     private static End closedAt(int feeratePerKw) {
         Pair pair = Pair.open(CommitmentFormat.ANCHORS, CAPACITY_SAT, CAPACITY_SAT / 2 * 1000);
-        pair.alice.tell(new Command.Close(OptionalInt.of(feeratePerKw)));
+        pair.alice.node.feeratePerKw = feeratePerKw;
+        pair.alice.tell(new Command.Close());
         pair.exchange();
         return pair.alice;
     }

@@ -104,6 +104,38 @@ class ClosingLimitTest {
         assertThat(paidSatAfterAnHour(pair.alice)).as("the operator is in a hurry after all").isGreaterThan(20_000);
     }
 
+    /** The operator is in no hurry, and names a rate but no limit. Bob is honest, and no estimate moves. */
+    @ParameterizedTest
+    @ValueSource(ints = {50, 500})
+    void aLowRateThatWasChosenCostsNoMoreThanChoosingNone(int satPerVbyte) {
+        int dayPerKw = satPerVbyte * TEN_PER_VBYTE / 10;
+        long usualSat = paidSatAfterAnHour(closed(new Command.Close(), dayPerKw));
+
+        End thrifty = closed(new Command.Close(OptionalInt.of(dayPerKw / 5)), dayPerKw);
+
+        assertThat(paidSatAfterAnHour(thrifty)).isLessThanOrEqualTo(usualSat);
+    }
+
+    @Test
+    void itIsPaidForOnceMempoolsDropIt() {
+        End thrifty = closed(new Command.Close(OptionalInt.of(TEN_PER_VBYTE)), 5 * TEN_PER_VBYTE);
+        thrifty.node.mempoolMinimum = 2 * TEN_PER_VBYTE;
+
+        assertThat(paidSatAfterAnHour(thrifty)).isGreaterThan(10_000);
+    }
+
+    private static End closed(Command.Close close, int dayPerKw) {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 0);
+        for (End end : List.of(pair.alice, pair.bob)) {
+            end.node.feeratePerKw = dayPerKw;
+            end.node.mempoolMinimum = dayPerKw / 10;
+        }
+        pair.alice.tell(close);
+        pair.exchange();
+        pair.alice.tell(new Command.PayDebts());
+        return pair.alice;
+    }
+
     /** Each horizon is estimated by itself: that of a day may still be of a spike which the next block has left. */
     @Test
     void noChildPaysMoreForADayThanTheNextBlockCosts() {
