@@ -310,7 +310,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         try {
             StreamWatch.Look look = watch.looked(answer);
             look.shown().ifPresent(channel -> state(channel.state()));
-            look.ended().ifPresent(ended -> ended(""));
+            look.ended().ifPresent(ended -> ended("has ended"));
         } catch (Refused refused) {
             feed.failed(refused);
         }
@@ -345,16 +345,15 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private void state(ChannelState state) {
         switch (state) {
             case Normal normal -> opened();
-            case Closed closed -> ended(" (" + closed.how() + ")");
-            case Live live when ClosingTransactions.known(live).isPresent() ->
-                    feed.failed(Refusals.precondition("the channel is being closed"));
+            case Closed closed -> ended("has ended (" + closed.how() + ")");
+            case Live live when ClosingTransactions.known(live).isPresent() -> ended("is being closed");
             default -> { }
         }
     }
 
     /** Anybody who has kept its transaction can still publish it, and the peer then has what was pushed. */
     private void ended(String how) {
-        feed.failed(Refusals.precondition("the channel has ended" + how + ": before you open another, see whether "
+        feed.failed(Refusals.precondition("the channel " + how + ": before you open another, see whether "
                 + funding.orElseThrow() + " is in a block or can still get into one"));
     }
 

@@ -86,6 +86,25 @@ class PaymentRepeatedToASuccessorTest extends SeedWalletFixture {
         assertThat(get(wallet.sent(NAME, FUNDING)).map(FundedTransaction::txid)).as("what was paid").isEmpty();
     }
 
+    /** The API has asked the first owner for the name, and then waited for channels to wake. */
+    @Test
+    void norIsOneThatTheFirstOwnerNeverGot() throws Exception {
+        deposit(1_000_000);
+        Wallet ready = wallet;
+        first.join(first).wallet("wallet", takenOver -> ready, failure -> { });
+        Wallet shared = second.join(first).wallet("wallet", takenOver -> slow(), failure -> { });
+        assertThat(get(shared.sent(NAME, FUNDING))).isEmpty();
+        first.die(second);
+        ready.close();
+        Runnable read = get(reading);
+        assertThatThrownBy(() -> get(shared.send(NAME, FUNDING, 250_000, 253)))
+                .hasMessageContaining("may have happened or not");
+
+        read.run();
+
+        assertThat(get(wallet.sent(NAME, FUNDING)).map(FundedTransaction::txid)).as("what was paid").isEmpty();
+    }
+
     @Test
     void itIsMadeWhileHeWaits() throws Exception {
         CompletionStage<FundedTransaction> payment = payWhileTheOwnerDies();

@@ -4,12 +4,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ClosingSigned;
 
 /** A mutual close is signed by both and published; it waits to be confirmed, and is then {@link OnChain}. */
@@ -25,6 +28,14 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
         return false;
     }
 
+    /** Nothing is signed from here on, but an older database comes here by finding the close in the mempool. */
+    @Override
+    public Optional<Command> lossProvedBy(ChannelMessage message, Signer signer) {
+        return message instanceof ChannelReestablish theirs
+                && ReestablishNumbers.provesLoss(funded.commitments(), theirs, signer)
+                ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();
+    }
+
     @Override
     public Decision decide(Command command, Link link, Context context) {
         return switch (command) {
@@ -36,6 +47,8 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
                 Forwarding.repeatDebts(this, draft, context);
                 yield draft.decision();
             }
+            case Command.FromPeer(ChannelReestablish theirs) when lossProvedBy(theirs, context.signer()).isPresent() ->
+                    Reestablish.lateProof(this, link, theirs);
             // It has seen the close in a block, and our chain is silent.
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
             case Command.Connected connected when link.patience().isRebuffed(context.nowMs()) -> Decision.none(link);

@@ -46,7 +46,7 @@ final class WalletAsker extends AbstractBehavior<AskerMessage> {
         /** To this owner or to one before, which may have done it. */
         private boolean sent;
         /**
-         * A payment whose owner has died. The next one may read the chain for hours, and would pay then, when the payer
+         * A payment after an owner's death. The next may read the chain for hours, and would pay then, when the payer
          * has long looked for it in vain: so it is asked for something harmless first, which waits for the same.
          */
         private boolean heldBack;
@@ -93,6 +93,7 @@ final class WalletAsker extends AbstractBehavior<AskerMessage> {
             fail(made, Kind.BUSY, MAX_REQUESTS + " requests to the wallet wait already; nothing has been done");
         } else {
             timers.startSingleTimer(made, new AskerMessage.Overdue(made), times.answer());
+            made.heldBack = gone != null && made.request.isPayment();
             add(made);
         }
         return this;
