@@ -3,7 +3,9 @@ package lnhub.actors.gossip;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.graph.Graph;
@@ -37,8 +39,9 @@ public final class FundingOutputs {
     }
 
     /** Spent channels stay in the graph, and here, for a while: the spend may be reorganised out and come again. */
-    void keepOnly(Graph graph) {
-        channels.values().removeIf(shortChannelId -> graph.channel(shortChannelId).isEmpty());
-        fundings.keySet().removeIf(shortChannelId -> graph.channel(shortChannelId).isEmpty());
+    void keepOnly(Graph graph, Set<ShortChannelId> entering) {
+        Predicate<ShortChannelId> gone = id -> graph.channel(id).isEmpty() && !entering.contains(id);
+        channels.values().removeIf(gone);
+        fundings.keySet().removeIf(gone);
     }
 }

@@ -2,10 +2,13 @@ package lnhub.actors.gossip;
 
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Unspent;
@@ -34,8 +37,8 @@ final class FundingWatch {
     private final FundingLookups lookups;
     private final FundingOutputs spends;
     private Optional<Subscription> blocks = Optional.empty();
-    /** Answers of the chain that the rules have not spoken about yet. */
-    private int beingJudged;
+    /** Of each answer of the chain or a member that the rules have not spoken about yet, in their order. */
+    private final Deque<List<ShortChannelId>> beingJudged = new ArrayDeque<>();
     private int blockHeight = UNKNOWN;
     /** Of the last block whose spends are in the view. */
     private int judgedHeight = UNKNOWN;
@@ -81,12 +84,12 @@ final class FundingWatch {
     void takingOver(List<SharedGossip.Funded> channels) {
         channels.forEach(channel -> channel.funding().ifPresent(
                 outPoint -> spends.watch(outPoint, channel.shortChannelId())));
-        beingJudged++;
+        beingJudged.add(channels.stream().map(SharedGossip.Funded::shortChannelId).toList());
     }
 
     /** They have entered. */
     void tookOver() {
-        beingJudged--;
+        beingJudged.remove();
     }
 
     /** How an announcement is judged now, which may lead to a question to the chain. */
@@ -124,9 +127,9 @@ final class FundingWatch {
         // a forger can name every output of the chain.
         m.unspent().filter(unspent -> unspent.scriptPubkey().equals(script)).map(Unspent::outPoint)
                 .ifPresent(outPoint -> spends.watch(outPoint, m.shortChannelId()));
-        beingJudged++;
+        beingJudged.add(List.of(m.shortChannelId()));
         validation.submit(view -> view.fundingAnswered(m.shortChannelId(), output, now), outcome -> {
-            beingJudged--;
+            beingJudged.remove();
             funded.accept(lookups.judged(lookup.get()), outcome);
         });
     }
@@ -157,9 +160,8 @@ final class FundingWatch {
         }, outcome -> {
             judgedHeight = m.height();
             // What has left the graph, or never entered it; but not what is about to enter.
-            if (beingJudged == 0) {
-                spends.keepOnly(validation.view().graph());
-            }
+            spends.keepOnly(validation.view().graph(),
+                    beingJudged.stream().flatMap(List::stream).collect(Collectors.toSet()));
             m.done().complete(null);
         });
         height(m.height());

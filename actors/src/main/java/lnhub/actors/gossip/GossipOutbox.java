@@ -9,7 +9,7 @@ import lnhub.protocol.wire.GossipMessage;
 
 /**
  * What one peer is still to be sent, as iterators that make the messages only when the connection has room: a slow
- * peer costs a few snapshots of the last hour, which it shares with everybody else, however much it has asked for.
+ * peer costs the ids of what it waits for, however much it has asked for.
  */
 final class GossipOutbox {
     /** Rounds of relaying a peer may lag behind before it misses one. */
@@ -76,7 +76,7 @@ final class GossipOutbox {
         return !full;
     }
 
-    /** What has waited too long is given up: who reads a little now and then would keep old graphs alive for ever. */
+    /** What has waited too long is given up: who reads a little now and then would keep it for ever. */
     void tick() {
         ticks++;
         answers.removeIf(this::isStale);

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -39,15 +40,17 @@ final class GossipPeers {
     private final GossipServices services;
     private final GossipInbox inbox;
     private final PeerSyncs syncs;
+    private final GossipAnswers answers;
     private final Map<ActorRef<ConnectionCommand>, GossipPeer> byConnection = new LinkedHashMap<>();
     private final EarlyChannels.Room room = new EarlyChannels.Room();
     /** Who has a new filter, and is still to be sent what is known already; the first to ask first. */
     private final Set<GossipPeer> wantBacklog = new LinkedHashSet<>();
 
-    GossipPeers(GossipServices services, GossipInbox inbox, PeerSyncs syncs) {
+    GossipPeers(GossipServices services, GossipInbox inbox, PeerSyncs syncs, Supplier<Graph> graph) {
         this.services = services;
         this.inbox = inbox;
         this.syncs = syncs;
+        this.answers = new GossipAnswers(services.chainHash(), graph);
     }
 
     Collection<GossipPeer> all() {
@@ -84,7 +87,7 @@ final class GossipPeers {
     }
 
     /** Queries are answered at once, what tells of the network waits to be judged. */
-    void received(GossipPeer peer, GossipMessage message, Graph graph) {
+    void received(GossipPeer peer, GossipMessage message) {
         if (peer.closing) {
             return;
         }
@@ -101,8 +104,8 @@ final class GossipPeers {
                 }
             }
             case ReplyChannelRange m -> syncs.receive(peer, m).ifPresent(reason -> wrong(peer, reason, false));
-            case QueryChannelRange m -> answer(peer, m, graph);
-            case QueryShortChannelIds m -> answer(peer, m, graph);
+            case QueryChannelRange m -> answer(peer, m);
+            case QueryShortChannelIds m -> answer(peer, m);
             case GossipTimestampFilter m -> filter(peer, m);
         }
     }
@@ -130,13 +133,13 @@ final class GossipPeers {
     }
 
     /** A new filter takes effect at once, and for what is known already with a flush, in its turn. */
-    void startBacklogs(Graph graph) {
+    void startBacklogs() {
         all().forEach(peer -> peer.backlogBegun = false);
         int begun = 0;
         for (Iterator<GossipPeer> waiting = wantBacklog.iterator(); waiting.hasNext() && begun < MAX_BACKLOGS;) {
             GossipPeer peer = waiting.next();
             peer.backlogBegun = !peer.outbox.has(GossipOutbox.Kind.BACKLOG)
-                    && peer.outbox.add(GossipOutbox.Kind.BACKLOG, answers(graph).backlog(peer.filter));
+                    && peer.outbox.add(GossipOutbox.Kind.BACKLOG, answers.backlog(peer.filter));
             if (peer.backlogBegun) {
                 waiting.remove();
                 begun++;
@@ -156,25 +159,21 @@ final class GossipPeers {
     }
 
     /** "If it has not sent all reply_channel_range to a previously received query: MAY send a warning." */
-    private void answer(GossipPeer peer, QueryChannelRange query, Graph graph) {
+    private void answer(GossipPeer peer, QueryChannelRange query) {
         if (peer.outbox.has(GossipOutbox.Kind.RANGE_ANSWER)) {
             wrong(peer, "query_channel_range before the answer to the last one", false);
         } else {
-            peer.outbox.answer(GossipOutbox.Kind.RANGE_ANSWER, answers(graph).answer(query));
+            peer.outbox.answer(GossipOutbox.Kind.RANGE_ANSWER, answers.answer(query));
         }
     }
 
-    private void answer(GossipPeer peer, QueryShortChannelIds query, Graph graph) {
+    private void answer(GossipPeer peer, QueryShortChannelIds query) {
         if (peer.outbox.has(GossipOutbox.Kind.CHANNELS_ANSWER)) {
             wrong(peer, "query_short_channel_ids before the answer to the last one", false);
             return;
         }
-        answers(graph).answer(query).ifPresentOrElse(
+        answers.answer(query).ifPresentOrElse(
                 messages -> peer.outbox.answer(GossipOutbox.Kind.CHANNELS_ANSWER, messages),
                 () -> wrong(peer, "query_short_channel_ids whose ids cannot be decoded", false));
-    }
-
-    private GossipAnswers answers(Graph graph) {
-        return new GossipAnswers(services.chainHash(), graph);
     }
 }

@@ -3,6 +3,7 @@ package lnhub.actors.gossip;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.GossipMessage;
@@ -70,11 +71,11 @@ final class OwnNode {
     }
 
     /** What a peer that has just connected is told unasked: our own channels and ourselves, nothing of others. */
-    Iterator<GossipMessage> introduction(Graph graph) {
-        Optional<Node> node = graph.node(services.nodeId());
+    Iterator<GossipMessage> introduction(Supplier<Graph> graph) {
+        Optional<Node> node = graph.get().node(services.nodeId());
         // Not by flatMap, all of whose elements an iterator makes at once: strangers come and go faster than that.
         Stream<GossipMessage> channels = node.map(Node::channels).orElse(List.of()).stream()
-                .flatMap(id -> graph.channel(id).stream())
+                .flatMap(id -> graph.get().channel(id).stream())
                 .filter(channel -> !channel.isSpent())
                 .flatMap(channel -> update(channel).stream()
                         .flatMap(update -> Stream.<GossipMessage>of(channel.announcement(), update)));

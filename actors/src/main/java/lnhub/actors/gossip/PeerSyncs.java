@@ -19,6 +19,7 @@ import lnhub.protocol.wire.ReplyChannelRange;
 import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.routing.gossip.GossipFilter;
+import lnhub.routing.gossip.NetworkView;
 import lnhub.routing.gossip.SyncState;
 import lnhub.routing.graph.Graph;
 
@@ -33,15 +34,15 @@ final class PeerSyncs {
     private static final int MAX_TIMEOUTS = 20;
 
     private final GossipServices services;
-    private final Supplier<Graph> graph;
+    private final Supplier<NetworkView> view;
     private final SequencedSet<GossipPeer> queued = new LinkedHashSet<>();
     private final Set<GossipPeer> active = new LinkedHashSet<>();
     private long resyncedMs;
     private int blockHeight = -1;
 
-    PeerSyncs(GossipServices services, Supplier<Graph> graph) {
+    PeerSyncs(GossipServices services, Supplier<NetworkView> view) {
         this.services = services;
-        this.graph = graph;
+        this.view = view;
         this.resyncedMs = services.clock().millis();
     }
 
@@ -90,7 +91,7 @@ final class PeerSyncs {
 
     /** @return what was wrong with the reply, if anything was */
     Optional<String> receive(GossipPeer peer, ReplyChannelRange reply) {
-        return isLate(peer) ? Optional.empty() : go(peer, peer.sync.receive(reply, graph.get()));
+        return isLate(peer) ? Optional.empty() : go(peer, peer.sync.receive(reply, view.get()::lacks));
     }
 
     /** Whether what it answers is what we have given up. */
@@ -150,11 +151,11 @@ final class PeerSyncs {
 
     /** Nodes with a channel come first: strangers may be thousands, and each can sit out its turn. */
     private boolean isStranger(GossipPeer peer) {
-        return graph.get().node(peer.nodeId).isEmpty();
+        return view.get().graph().node(peer.nodeId).isEmpty();
     }
 
     private boolean isPartner(GossipPeer peer) {
-        Graph known = graph.get();
+        Graph known = view.get().graph();
         return known.node(peer.nodeId).stream().flatMap(node -> node.channels().stream())
                 .flatMap(id -> known.channel(id).stream()).anyMatch(channel ->
                         channel.nodeId(0).equals(services.nodeId()) || channel.nodeId(1).equals(services.nodeId()));

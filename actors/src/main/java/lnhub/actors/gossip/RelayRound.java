@@ -1,69 +1,117 @@
 package lnhub.actors.gossip;
 
 import akka.actor.typed.ActorRef;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.NodeAnnouncement;
+import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
+import lnhub.routing.graph.Node;
 
 /**
  * What was accepted since the last flush (BOLT 7, "Rebroadcasting"). A newer message replaces an older one of the same
- * origin, so a round holds at most the graph. All peers share one list.
+ * origin. All peers share one list, which only names the messages: a peer that does not read keeps none of them alive.
+ * One that was replaced when its turn comes is left out, since a later round has the newer one.
  */
 final class RelayRound {
+    /** In the rounds before the last, some 15 MB: hours of the network of 2026. Who lags further misses the oldest. */
+    private static final int MAX_OLD_ITEMS = 200_000;
+
     private final PublicKey nodeId;
-    private final Map<Object, Item> items = new LinkedHashMap<>();
+    private final Supplier<Graph> graph;
+    private final Map<Origin, Item> items = new LinkedHashMap<>();
+    private final Deque<ArrayList<Item>> rounds = new ArrayDeque<>();
+    private int itemsInRounds;
 
     /** @param from who sent it, and needs not be told; none if it is our own */
-    private record Item(GossipMessage message, Optional<ActorRef<ConnectionCommand>> from) {
+    private record Item(Origin origin, long timestamp, Optional<ActorRef<ConnectionCommand>> from) {
     }
 
-    /** The direction of a channel that an update is of. */
-    private record Updates(long shortChannelId, int direction) {
+    /** Where in the graph a message is. */
+    private sealed interface Origin {
+        record OfChannel(ShortChannelId id) implements Origin {
+        }
+
+        record OfDirection(ShortChannelId id, int direction) implements Origin {
+        }
+
+        record OfNode(PublicKey id) implements Origin {
+        }
     }
 
-    RelayRound(PublicKey nodeId) {
+    RelayRound(PublicKey nodeId, Supplier<Graph> graph) {
         this.nodeId = nodeId;
+        this.graph = graph;
     }
 
     void add(List<GossipMessage> messages, Optional<ActorRef<ConnectionCommand>> from) {
-        messages.forEach(message -> items.put(key(message), new Item(message, from)));
+        for (GossipMessage message : messages) {
+            Item item = new Item(origin(message), timestamp(message), from);
+            items.put(item.origin(), item);
+        }
     }
 
-    /** Hands each peer what it wants of this round, and begins the next one. @param graph as it is now */
-    void flush(Iterable<GossipPeer> peers, Graph graph) {
+    /** Hands each peer what it wants of this round, and begins the next one. */
+    void flush(Iterable<GossipPeer> peers) {
         if (items.isEmpty()) {
             return;
         }
-        List<Item> round = Stream.concat(
-                items.values().stream().filter(item -> !(item.message() instanceof NodeAnnouncement)),
-                // "MUST send the channel_announcement prior to any corresponding ... node_announcements."
-                items.values().stream().filter(item -> item.message() instanceof NodeAnnouncement)).toList();
+        ArrayList<Item> round = new ArrayList<>(items.values());
+        // "MUST send the channel_announcement prior to any corresponding ... node_announcements."
+        round.sort(Comparator.comparing(item -> item.origin() instanceof Origin.OfNode));
         items.clear();
+        keep(round);
         for (GossipPeer peer : peers) {
-            peer.outbox.add(GossipOutbox.Kind.RELAY, wanted(round, peer, graph));
+            peer.outbox.add(GossipOutbox.Kind.RELAY, wanted(round, peer));
         }
     }
 
-    private Iterator<GossipMessage> wanted(List<Item> round, GossipPeer peer, Graph graph) {
+    private void keep(ArrayList<Item> round) {
+        while (itemsInRounds > MAX_OLD_ITEMS) {
+            ArrayList<Item> oldest = rounds.remove();
+            itemsInRounds -= oldest.size();
+            oldest.clear();
+            oldest.trimToSize();
+        }
+        rounds.add(round);
+        itemsInRounds += round.size();
+    }
+
+    private Iterator<GossipMessage> wanted(List<Item> round, GossipPeer peer) {
         // Who is being sent all that there is needs no second copy.
         boolean hasAll = peer.backlogBegun;
-        return round.stream()
+        // By index, because the round may be emptied meanwhile.
+        return IntStream.iterate(0, at -> at < round.size(), at -> at + 1).mapToObj(round::get)
                 .filter(item -> item.from().filter(peer.connection::equals).isEmpty())
-                .map(Item::message)
-                .filter(message -> isStillTrue(message, graph))
-                .filter(message -> isOurs(message, graph) || !hasAll && peer.filter.accepts(message, graph))
+                .flatMap(item -> find(item.origin()).filter(known -> timestamp(known) == item.timestamp()).stream())
+                .filter(message -> isStillTrue(message, graph.get()))
+                .filter(message -> isOurs(message, graph.get()) || !hasAll && peer.filter.accepts(message, graph.get()))
                 .iterator();
+    }
+
+    private Optional<GossipMessage> find(Origin origin) {
+        return switch (origin) {
+            case Origin.OfChannel(ShortChannelId id) -> graph.get().channel(id).map(Channel::announcement);
+            case Origin.OfDirection(ShortChannelId id, int direction) ->
+                    graph.get().channel(id).flatMap(channel -> channel.direction(direction)).map(Direction::update);
+            case Origin.OfNode(PublicKey id) -> graph.get().node(id).flatMap(Node::announcement);
+        };
     }
 
     /** Once the funding output is spent, only that the channel is disabled is worth saying (BOLT 7). */
@@ -83,12 +131,20 @@ final class RelayRound {
         };
     }
 
-    private static Object key(GossipMessage message) {
+    private static Origin origin(GossipMessage message) {
         return switch (message) {
-            case ChannelAnnouncement m -> m.shortChannelId();
-            case ChannelUpdate m -> new Updates(m.shortChannelId().value(), Direction.of(m));
-            case NodeAnnouncement m -> m.nodeId();
+            case ChannelAnnouncement m -> new Origin.OfChannel(m.shortChannelId());
+            case ChannelUpdate m -> new Origin.OfDirection(m.shortChannelId(), Direction.of(m));
+            case NodeAnnouncement m -> new Origin.OfNode(m.nodeId());
             default -> throw new IllegalArgumentException("a message of type " + message.type() + " is not relayed");
+        };
+    }
+
+    private static long timestamp(GossipMessage message) {
+        return switch (message) {
+            case ChannelUpdate m -> m.timestamp();
+            case NodeAnnouncement m -> m.timestamp();
+            default -> 0;
         };
     }
 }

@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.util.Iterator;
+import java.util.function.Supplier;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
@@ -32,7 +33,8 @@ class IntroductionTest {
 
     @Test
     void whoTakesLittleOfItCostsLittle() {
-        Graph graph = ours();
+        Graph ours = ours();
+        Supplier<Graph> graph = () -> ours;
         Iterator<GossipMessage> all = own.introduction(graph);
         assertThat(all).toIterable().hasSize(2 * CHANNELS);
 

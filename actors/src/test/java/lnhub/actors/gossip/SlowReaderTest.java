@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A stranger who reads a few kilobytes every few minutes is never parted from, and never has room for what waits for
- * him. That holds the graph as it was then: with one more of them every few minutes, all that the network ever said.
+ * him. That must not hold the graph as it was then: with one more of them every few minutes, all that was ever said.
  */
 class SlowReaderTest extends GossipFixture {
     private static final Duration STEP = TestNode.LIMITS.syncTimeout().dividedBy(2);
@@ -25,11 +25,10 @@ class SlowReaderTest extends GossipFixture {
     @Test
     void keepsNoOldGraphsAlive() {
         fallBehind();
-        goOn(Duration.ofHours(2));
         witness.sends(B.updates(ID, A, NOW + 1));
         flushed(witness);
         System.gc();
-        assertThat(graphs.stream().filter(graph -> graph.get() != null).count()).as("graphs of two hours ago").isZero();
+        assertThat(graphs.stream().filter(graph -> graph.get() != null).count()).as("old graphs").isZero();
     }
 
     @Test

@@ -1,12 +1,16 @@
 package lnhub.routing.gossip;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
@@ -22,17 +26,18 @@ import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
 
 /**
- * What a peer gets for its queries and its filter (BOLT 7, "Query Messages"). Long answers are iterators over one
- * snapshot: take the next message when the connection has room for it, so that a query of 64 KB cannot make megabytes
- * pile up. One query per peer at a time; a peer that sends another one before the answer's end may be disconnected.
+ * What a peer gets for its queries and its filter (BOLT 7, "Query Messages"). Long answers are iterators: take the next
+ * message when the connection has room for it, so that a query of 64 KB cannot make megabytes pile up. They keep ids,
+ * and look each up in the graph of the moment: else each that is not read would keep another old graph alive.
+ * One query per peer at a time; a peer that sends another one before the answer's end may be disconnected.
  */
 public final class GossipAnswers {
     private static final int SCID_BLOCKS = 1 << 24;
 
     private final Bytes32 chainHash;
-    private final Graph graph;
+    private final Supplier<Graph> graph;
 
-    public GossipAnswers(Bytes32 chainHash, Graph graph) {
+    public GossipAnswers(Bytes32 chainHash, Supplier<Graph> graph) {
         this.chainHash = chainHash;
         this.graph = graph;
     }
@@ -41,7 +46,8 @@ public final class GossipAnswers {
     public Iterator<ReplyChannelRange> answer(QueryChannelRange query) {
         long first = query.firstBlocknum();
         boolean known = query.chainHash().equals(chainHash) && first < SCID_BLOCKS;
-        return new RangeAnswer(query, known ? idsBetween((int) first, first + query.numberOfBlocks())
+        return new RangeAnswer(query, known
+                ? ids((int) first, first + query.numberOfBlocks(), GossipAnswers::isAnnounceable).iterator()
                 : Collections.emptyIterator());
     }
 
@@ -53,8 +59,10 @@ public final class GossipAnswers {
         return EncodedShortIds.decode(query.encodedShortIds()).map(ids -> {
             boolean known = query.chainHash().equals(chainHash);
             List<Channel> channels = known ? known(ids) : List.of();
-            Stream<GossipMessage> about = channels.stream().flatMap(channel -> messages(channel, any -> true));
-            Stream<GossipMessage> owners = Stream.of(channels).flatMap(all -> owners(all).stream());
+            long[] told = channels.stream().mapToLong(channel -> channel.shortChannelId().value()).toArray();
+            Stream<GossipMessage> about = Arrays.stream(told).mapToObj(ShortChannelId::new)
+                    .flatMap(id -> messages(id, GossipAnswers::isAnnounceable, any -> true));
+            Stream<NodeAnnouncement> owners = owners(channels).stream().flatMap(this::announcement);
             Stream<GossipMessage> end = Stream.of(
                     new ReplyShortChannelIdsEnd(query.chainHash(), known, TlvStream.EMPTY));
             return Stream.concat(Stream.concat(about, owners), end).iterator();
@@ -63,13 +71,17 @@ public final class GossipAnswers {
 
     /** All that a new filter lets through, each channel's announcement before its updates, nodes last. */
     public Iterator<GossipMessage> backlog(GossipFilter filter) {
-        Stream<GossipMessage> channels = StreamSupport.stream(graph.channels().spliterator(), false)
-                .filter(filter::acceptsChannel)
-                .flatMap(channel -> messages(channel, filter::accepts));
-        Stream<NodeAnnouncement> nodes = StreamSupport.stream(graph.nodes().spliterator(), false)
-                .flatMap(node -> node.announcement().stream())
-                .filter(announcement -> filter.accepts(announcement.timestamp()));
-        return Stream.concat(channels, nodes).iterator();
+        Stream<GossipMessage> channels = ids(0, SCID_BLOCKS, filter::acceptsChannel)
+                .flatMap(id -> messages(id, filter::acceptsChannel, filter::accepts));
+        Predicate<NodeAnnouncement> wanted = announcement -> filter.accepts(announcement.timestamp());
+        Stream<PublicKey> nodeIds = Walk.of(from -> stream(from.map(graph.get()::nodesFrom).orElse(graph.get().nodes()))
+                .filter(node -> node.announcement().filter(wanted).isPresent()).map(Node::nodeId));
+        return Stream.concat(channels, nodeIds.flatMap(this::announcement).filter(wanted)).iterator();
+    }
+
+    private Stream<GossipMessage> messages(ShortChannelId id, Predicate<Channel> wanted, LongPredicate timestamps) {
+        return graph.get().channel(id).filter(wanted).map(channel -> messages(channel, timestamps))
+                .orElseGet(Stream::empty);
     }
 
     private static Stream<GossipMessage> messages(Channel channel, LongPredicate timestamps) {
@@ -80,21 +92,29 @@ public final class GossipAnswers {
         return Stream.concat(Stream.of(channel.announcement()), updates);
     }
 
+    private Stream<NodeAnnouncement> announcement(PublicKey nodeId) {
+        return graph.get().node(nodeId).flatMap(Node::announcement).stream();
+    }
+
     /** All at once: to remember which were told takes ten times as much, for as long as the peer does not read on. */
-    private List<NodeAnnouncement> owners(List<Channel> channels) {
+    private static List<PublicKey> owners(List<Channel> channels) {
         return channels.stream().flatMap(channel -> Stream.of(channel.nodeId(0), channel.nodeId(1))).distinct()
-                .flatMap(nodeId -> graph.node(nodeId).flatMap(Node::announcement).stream()).toList();
+                .toList();
     }
 
     private List<Channel> known(List<ShortChannelId> ids) {
-        return ids.stream().distinct().flatMap(id -> graph.channel(id).stream())
+        return ids.stream().distinct().flatMap(id -> graph.get().channel(id).stream())
                 .filter(GossipAnswers::isAnnounceable).toList();
     }
 
-    private Iterator<ShortChannelId> idsBetween(int firstBlock, long endBlock) {
-        return StreamSupport.stream(graph.channelsFrom(ShortChannelId.of(firstBlock, 0, 0)).spliterator(), false)
+    private Stream<ShortChannelId> ids(int firstBlock, long endBlock, Predicate<Channel> wanted) {
+        return Walk.of(from -> stream(graph.get().channelsFrom(from.orElse(ShortChannelId.of(firstBlock, 0, 0))))
                 .takeWhile(channel -> channel.shortChannelId().blockHeight() < endBlock)
-                .filter(GossipAnswers::isAnnounceable).map(Channel::shortChannelId).iterator();
+                .filter(wanted).map(Channel::shortChannelId));
+    }
+
+    private static <T> Stream<T> stream(Iterable<T> things) {
+        return StreamSupport.stream(things.spliterator(), false);
     }
 
     /** Neither a channel without an update nor one that is closing is announced to others. */

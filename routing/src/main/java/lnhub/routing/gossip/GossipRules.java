@@ -12,10 +12,11 @@ import lnhub.protocol.units.Bytes32;
  * @param updateRefillSeconds after which time one more is
  * @param maxWaiting channels that may wait for the chain's answer
  * @param confirmations before a channel's announcement is believed
+ * @param maxGraphBytes by reckoning; beyond that channels of others give way
  */
 public record GossipRules(
         Bytes32 chainHash, PublicKey nodeId, int updateBurst, int updateRefillSeconds, int maxWaiting,
-        int confirmations) {
+        int confirmations, long maxGraphBytes) {
     /** BOLT 7, "Recommendation on Pruning Stale Entries": two weeks. */
     public static final long STALE_SECONDS = 1_209_600;
     /** How far in the future a timestamp may lie before it is "unreasonably far". */
@@ -26,6 +27,8 @@ public record GossipRules(
     private static final int CONFIRMATIONS = 6;
     /** Feature fields, addresses and unknown fields beyond this make a message too long to keep and relay. */
     public static final int MAX_FIELD_BYTES = 1_024;
+    /** Three times the network of 2026. No part of the heap: the members of a node are to keep the same channels. */
+    public static final long MAX_GRAPH_BYTES = 384L << 20;
 
     public GossipRules {
         if (updateBurst < 1 || updateRefillSeconds < 1 || maxWaiting < 1) {
@@ -50,11 +53,11 @@ public record GossipRules(
 
     /** Ten changes at once and one more every ten minutes; 5,000 channels waiting. */
     public static GossipRules standard(Bytes32 chainHash, PublicKey nodeId) {
-        return new GossipRules(chainHash, nodeId, 10, 600, 5_000, CONFIRMATIONS);
+        return new GossipRules(chainHash, nodeId, 10, 600, 5_000, CONFIRMATIONS, MAX_GRAPH_BYTES);
     }
 
     /** The same for a chain that is buried faster, such as a private one. */
     public GossipRules withConfirmations(int other) {
-        return new GossipRules(chainHash, nodeId, updateBurst, updateRefillSeconds, maxWaiting, other);
+        return new GossipRules(chainHash, nodeId, updateBurst, updateRefillSeconds, maxWaiting, other, maxGraphBytes);
     }
 }

@@ -25,5 +25,7 @@ public enum IgnoreReason {
     /** lnd takes it, and passes it on. Others would part from us for it. */
     HIGH_SIGNATURE,
     RATE_LIMITED,
+    /** The graph was full, and all else in it had more capacity for its bytes. */
+    NO_ROOM,
     TOO_MANY_WAITING
 }

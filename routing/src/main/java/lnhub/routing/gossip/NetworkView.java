@@ -3,7 +3,6 @@ package lnhub.routing.gossip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
@@ -22,6 +21,7 @@ import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
 import lnhub.routing.graph.PersistentMap;
 import lnhub.routing.graph.UpdateBudget;
+import lnhub.routing.graph.Worth;
 
 /**
  * The local network view (BOLT 7, "Rebroadcasting", "Pruning the Network View"): the graph, and the channels that
@@ -34,16 +34,19 @@ public final class NetworkView {
     private final GossipRules rules;
     private final Graph graph;
     private final PersistentMap<ShortChannelId, Waiting> waiting;
+    private final Refused refused;
 
-    private NetworkView(GossipRules rules, Graph graph, PersistentMap<ShortChannelId, Waiting> waiting) {
+    private NetworkView(GossipRules rules, Graph graph, PersistentMap<ShortChannelId, Waiting> waiting,
+            Refused refused) {
         this.rules = rules;
         this.graph = graph;
         this.waiting = waiting;
+        this.refused = refused;
     }
 
     /** A view of this graph in which nothing waits. */
     public static NetworkView of(GossipRules rules, Graph graph) {
-        return new NetworkView(rules, graph, PersistentMap.empty());
+        return new NetworkView(rules, graph, PersistentMap.empty(), Refused.NONE);
     }
 
     public Graph graph() {
@@ -52,6 +55,15 @@ public final class NetworkView {
 
     PersistentMap<ShortChannelId, Waiting> waiting() {
         return waiting;
+    }
+
+    /** Whether a channel is worth asking for: it is not known, and there may be room for it. */
+    public boolean lacks(ShortChannelId shortChannelId) {
+        return graph.channel(shortChannelId).isEmpty() && !refused.has(shortChannelId);
+    }
+
+    boolean hasNoRoomFor(ShortChannelId shortChannelId) {
+        return refused.stands(shortChannelId, graph, rules);
     }
 
     /** How many channels wait for the chain's answer. */
@@ -215,31 +227,21 @@ public final class NetworkView {
     }
 
     /**
-     * Forgets channels spent 72 blocks ago, and stale ones: BOLT 7 takes the older of the two latest updates, because
-     * both ends must be there for a channel to be of use. One with no update at all is given two weeks of blocks.
+     * Forgets the channels that are over ({@link Pruning}), and some that were refused. Once for each block.
      *
      * @param blockHeight of the best block
      * @param nowSeconds since the epoch
      */
     public NetworkView pruned(int blockHeight, long nowSeconds) {
-        Predicate<Channel> stale = channel -> channel.hasUpdate()
-                ? isStale(channel.direction(0), nowSeconds) || isStale(channel.direction(1), nowSeconds)
-                : channel.shortChannelId().blockHeight() < blockHeight - 2016;
-        Graph next = graph;
-        for (Channel channel : graph.channels()) {
-            boolean gone = channel.spentHeight()
-                    .filter(spent -> blockHeight - spent >= GossipRules.FORGET_BLOCKS).isPresent();
-            if (gone || !isOurs(channel) && stale.test(channel)) {
-                next = next.without(channel.shortChannelId());
-            }
-        }
-        return with(next, waiting);
+        return new NetworkView(rules, Pruning.of(graph, rules, blockHeight, nowSeconds), waiting,
+                refused.at(blockHeight));
     }
 
     Accepted announced(NodeAnnouncement m, UpdateBudget budget) {
         NetworkView view = with(graph.with(new Node.Announced(m, spent(budget))), waiting);
         // "If more than one type 5 address is announced: MUST not forward the node_announcement."
-        return new Accepted(view, AddressDescriptors.hostnames(m.addresses()) > 1 ? List.of() : List.of(m));
+        boolean silent = AddressDescriptors.hostnames(m.addresses()) > 1 || view.graph.node(m.nodeId()).isEmpty();
+        return new Accepted(view, silent ? List.of() : List.of(m));
     }
 
     private Outcome update(Channel channel, ChannelUpdate m, long nowSeconds) {
@@ -274,8 +276,12 @@ public final class NetworkView {
 
     Accepted updated(Channel channel, ChannelUpdate m, UpdateBudget budget) {
         Channel updated = channel.with(Direction.of(m), new Direction(m, spent(budget)));
+        NetworkView view = with(graph.with(updated), waiting);
+        if (view.graph.channel(m.shortChannelId()).isEmpty()) {
+            return new Accepted(view, List.of());
+        }
         // The announcement waited for the first update: without one it MUST NOT be sent.
-        return new Accepted(with(graph.with(updated), waiting),
+        return new Accepted(view,
                 channel.hasUpdate() || channel.isSpent() ? List.of(m) : List.of(channel.announcement(), m));
     }
 
@@ -301,6 +307,9 @@ public final class NetworkView {
         }
         if (graph.channel(m.shortChannelId()).isPresent() || waiting.get(m.shortChannelId()).isPresent()) {
             return Optional.of(IgnoreReason.NOT_NEWER);
+        }
+        if (refused.has(m.shortChannelId())) {
+            return Optional.of(IgnoreReason.NO_ROOM);
         }
         // One block less than the rule: the sender may have heard of the last block before us.
         int confirmations = blockHeight - m.shortChannelId().blockHeight() + 1;
@@ -363,15 +372,6 @@ public final class NetworkView {
                 || extra.length() > GossipRules.MAX_FIELD_BYTES;
     }
 
-    private static boolean isStale(Optional<Direction> direction, long nowSeconds) {
-        return direction.filter(known ->
-                nowSeconds - known.update().timestamp() > GossipRules.STALE_SECONDS).isPresent();
-    }
-
-    private boolean isOurs(Channel channel) {
-        return channel.nodeId(0).equals(rules.nodeId()) || channel.nodeId(1).equals(rules.nodeId());
-    }
-
     UpdateBudget budget(Optional<UpdateBudget> known, long nowSeconds) {
         return known.map(budget -> budget.refilled(rules.updateBurst(), rules.updateRefillSeconds(), nowSeconds))
                 .orElseGet(() -> UpdateBudget.full(rules.updateBurst(), nowSeconds));
@@ -386,7 +386,14 @@ public final class NetworkView {
         return new Rejected("channel_update " + m.shortChannelId() + ": invalid signature", true);
     }
 
+    /** Whatever lets the graph grow comes through here. What gives way may be what has just come. */
     NetworkView with(Graph nextGraph, PersistentMap<ShortChannelId, Waiting> nextWaiting) {
-        return new NetworkView(rules, nextGraph, nextWaiting);
+        Graph fitting = nextGraph;
+        Refused more = refused;
+        for (Optional<Worth> least; (least = Pruning.surplus(fitting, rules)).isPresent();) {
+            fitting = fitting.without(least.get().shortChannelId());
+            more = more.with(least.get());
+        }
+        return new NetworkView(rules, fitting, nextWaiting, more);
     }
 }

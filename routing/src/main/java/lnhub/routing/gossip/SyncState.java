@@ -3,6 +3,7 @@ package lnhub.routing.gossip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.GossipMessage;
@@ -12,7 +13,6 @@ import lnhub.protocol.wire.QueryShortChannelIds;
 import lnhub.protocol.wire.ReplyChannelRange;
 import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
-import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.PersistentMap;
 
 /**
@@ -86,8 +86,8 @@ public sealed interface SyncState {
                         new QueryChannelRange(chainHash, firstBlock, numberOfBlocks, TlvStream.EMPTY)));
     }
 
-    /** A reply to our range query. @param graph what we know now */
-    default Step receive(ReplyChannelRange reply, Graph graph) {
+    /** A reply to our range query. @param lacks which channels are worth asking for */
+    default Step receive(ReplyChannelRange reply, Predicate<ShortChannelId> lacks) {
         if (!(this instanceof AwaitingRange asked) || !reply.chainHash().equals(asked.chainHash())) {
             return new Step.Wrong("reply_channel_range that was not asked for");
         }
@@ -99,7 +99,7 @@ public sealed interface SyncState {
             return new Step.Wrong("reply_channel_range out of order: " + reply.numberOfBlocks() + " blocks from "
                     + reply.firstBlocknum());
         }
-        List<ShortChannelId> more = missing(asked, ids.get(), graph);
+        List<ShortChannelId> more = missing(asked, ids.get(), lacks);
         PersistentMap<Integer, List<ShortChannelId>> missing = asked.missing().with(asked.replies(), more);
         // Both, because the flag once meant something else, and because the last block may take several replies.
         if (reply.syncComplete() && reply.firstBlocknum() + reply.numberOfBlocks() >= asked.endBlock()) {
@@ -129,8 +129,9 @@ public sealed interface SyncState {
     }
 
     /** A reply may exceed the range (BOLT 7 allows canned ones), but may not make us ask for more than we want. */
-    private static List<ShortChannelId> missing(AwaitingRange asked, List<ShortChannelId> ids, Graph graph) {
-        return ids.stream().filter(id -> id.blockHeight() < asked.endBlock() && graph.channel(id).isEmpty())
+    private static List<ShortChannelId> missing(AwaitingRange asked, List<ShortChannelId> ids,
+            Predicate<ShortChannelId> lacks) {
+        return ids.stream().filter(id -> id.blockHeight() < asked.endBlock() && lacks.test(id))
                 .limit(MAX_MISSING - asked.count()).toList();
     }
 

@@ -17,7 +17,8 @@ import lnhub.routing.graph.Node;
 /**
  * What another member of this node knows, which has verified the signatures and asked the chain: neither is done
  * again. The same rules decide what is newer. A signer's budget is charged as if it had spoken to us, but not
- * enforced: the other member did that.
+ * enforced: the other member did that. What was refused here is weighed anew, which costs little: so both come to keep
+ * the same channels, and have nothing more to tell each other.
  */
 public final class VerifiedGossip {
     private VerifiedGossip() {
@@ -40,14 +41,19 @@ public final class VerifiedGossip {
             return new Ignored(IgnoreReason.UNKNOWN_CHANNEL);
         }
         boolean isNew = known.isEmpty();
+        if (isNew && view.hasNoRoomFor(id)) {
+            // Until its nodes have come too it would seem small, and push out a better one: and so on, in turns.
+            return new Ignored(IgnoreReason.NO_ROOM);
+        }
         NetworkView next = isNew
                 ? view.with(view.graph().with(Channel.announced(m, capacitySat)), view.waiting().without(id)) : view;
         List<GossipMessage> relay = new ArrayList<>();
         for (ChannelUpdate update : updates) {
-            Channel channel = next.graph().channel(id).orElseThrow();
-            if (NetworkView.useless(channel, update, nowSeconds).isEmpty()) {
-                Accepted accepted = next.updated(channel, update, next.budget(
-                        channel.direction(Direction.of(update)).map(Direction::budget), nowSeconds));
+            Optional<Channel> channel = next.graph().channel(id)
+                    .filter(kept -> NetworkView.useless(kept, update, nowSeconds).isEmpty());
+            if (channel.isPresent()) {
+                Accepted accepted = next.updated(channel.get(), update, next.budget(
+                        channel.get().direction(Direction.of(update)).map(Direction::budget), nowSeconds));
                 next = accepted.view();
                 relay.addAll(accepted.relay());
             }
@@ -58,7 +64,7 @@ public final class VerifiedGossip {
                 relay.addAll(more);
             }
         }
-        return isNew || !relay.isEmpty() ? new Accepted(next, relay) : new Ignored(IgnoreReason.NOT_NEWER);
+        return next != view ? new Accepted(next, relay) : new Ignored(IgnoreReason.NOT_NEWER);
     }
 
     /** A node. @param nowSeconds since the epoch */

@@ -1,8 +1,10 @@
 package lnhub.routing.graph;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 
@@ -11,14 +13,35 @@ import lnhub.protocol.units.ShortChannelId;
  * A node is in it as long as it has a channel (BOLT 7, "Pruning the Network View").
  */
 public final class Graph {
-    public static final Graph EMPTY = new Graph(PersistentMap.empty(), PersistentMap.empty());
+    public static final Graph EMPTY = new Graph(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0);
 
     private final PersistentMap<ShortChannelId, Channel> channels;
     private final PersistentMap<PublicKey, Node> nodes;
+    private final PersistentMap<Worth, Worth> byWorth;
+    private final long bytes;
 
-    private Graph(PersistentMap<ShortChannelId, Channel> channels, PersistentMap<PublicKey, Node> nodes) {
+    private Graph(PersistentMap<ShortChannelId, Channel> channels, PersistentMap<PublicKey, Node> nodes,
+            PersistentMap<Worth, Worth> byWorth, long bytes) {
         this.channels = channels;
         this.nodes = nodes;
+        this.byWorth = byWorth;
+        this.bytes = bytes;
+    }
+
+    /** What it takes of the heap, by reckoning. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Of such channels the one with the least capacity for its bytes. One that is spent has none. */
+    public Optional<Worth> leastWorth(Predicate<Channel> among) {
+        for (Iterator<Worth> all = byWorth.values(); all.hasNext();) {
+            Worth worth = all.next();
+            if (among.test(channels.get(worth.shortChannelId()).orElseThrow())) {
+                return Optional.of(worth);
+            }
+        }
+        return Optional.empty();
     }
 
     public int channelCount() {
@@ -59,13 +82,13 @@ public final class Graph {
 
     /** This graph with the channel added, or replaced by one with the same announcement. */
     public Graph with(Channel channel) {
-        boolean known = channels.get(channel.shortChannelId()).isPresent();
-        PersistentMap<ShortChannelId, Channel> withChannel = channels.with(channel.shortChannelId(), channel);
-        if (known) {
-            return new Graph(withChannel, nodes);
+        ShortChannelId id = channel.shortChannelId();
+        Optional<Channel> known = channels.get(id);
+        if (known.isEmpty()) {
+            return changed(channels.with(id, channel),
+                    linked(linked(nodes, channel.nodeId(0), id), channel.nodeId(1), id), concernedBy(channel, nodes));
         }
-        return new Graph(withChannel,
-                linked(linked(nodes, channel.nodeId(0), channel), channel.nodeId(1), channel));
+        return changed(channels.with(id, channel), nodes, Worth.isSame(known.get(), channel) ? List.of() : List.of(id));
     }
 
     /** This graph without the channel, and without nodes that had only this one. */
@@ -74,16 +97,17 @@ public final class Graph {
         if (channel.isEmpty()) {
             return this;
         }
-        return new Graph(channels.without(shortChannelId), unlinked(
-                unlinked(nodes, channel.get().nodeId(0), shortChannelId), channel.get().nodeId(1), shortChannelId));
+        PersistentMap<PublicKey, Node> fewer = unlinked(
+                unlinked(nodes, channel.get().nodeId(0), shortChannelId), channel.get().nodeId(1), shortChannelId);
+        return changed(channels.without(shortChannelId), fewer, concernedBy(channel.get(), fewer));
     }
 
     /** This graph with a newer announcement of a node that is in it. */
     public Graph with(Node.Announced announced) {
         PublicKey nodeId = announced.announcement().nodeId();
         Node node = nodes.get(nodeId).orElseThrow(() -> new IllegalArgumentException("unknown node " + nodeId));
-        return new Graph(channels,
-                nodes.with(node.nodeId(), new Node(node.nodeId(), node.channels(), Optional.of(announced))));
+        return changed(channels, nodes.with(node.nodeId(), new Node(node.nodeId(), node.ids(), Optional.of(announced))),
+                List.of(node.oldestChannel()));
     }
 
     /** The channels that have changed since an older graph was this one's; nothing when some have come or gone. */
@@ -95,20 +119,49 @@ public final class Graph {
         }));
     }
 
+    /** @param concerned the channels whose worth may be another then, each once */
+    private Graph changed(PersistentMap<ShortChannelId, Channel> nextChannels, PersistentMap<PublicKey, Node> nextNodes,
+            List<ShortChannelId> concerned) {
+        PersistentMap<Worth, Worth> order = byWorth;
+        long sum = bytes;
+        for (ShortChannelId id : concerned) {
+            Optional<Worth> before = channels.get(id).map(channel -> worth(channel, nodes));
+            Optional<Worth> after = nextChannels.get(id).map(channel -> worth(channel, nextNodes));
+            if (!before.equals(after)) {
+                order = before.isPresent() ? order.without(before.get()) : order;
+                order = after.isPresent() ? order.with(after.get(), after.get()) : order;
+                sum += after.map(Worth::bytes).orElse(0) - before.map(Worth::bytes).orElse(0);
+            }
+        }
+        return new Graph(nextChannels, nextNodes, order, sum);
+    }
+
+    private static Worth worth(Channel channel, PersistentMap<PublicKey, Node> nodes) {
+        return Worth.of(channel, nodes.get(channel.nodeId(0)).orElseThrow(),
+                nodes.get(channel.nodeId(1)).orElseThrow());
+    }
+
+    /** A channel that comes or goes, and those that are charged with its nodes while it is not there. */
+    private static List<ShortChannelId> concernedBy(Channel channel, PersistentMap<PublicKey, Node> withoutIt) {
+        List<ShortChannelId> ids = new ArrayList<>(List.of(channel.shortChannelId()));
+        for (int end = 0; end < 2; end++) {
+            withoutIt.get(channel.nodeId(end)).map(Node::oldestChannel)
+                    .filter(id -> id.compareTo(channel.shortChannelId()) > 0 && !ids.contains(id)).ifPresent(ids::add);
+        }
+        return ids;
+    }
+
     private static PersistentMap<PublicKey, Node> linked(
-            PersistentMap<PublicKey, Node> nodes, PublicKey nodeId, Channel channel) {
-        Node node = nodes.get(nodeId).orElseGet(() -> new Node(nodeId, List.of(), Optional.empty()));
-        List<ShortChannelId> more = new ArrayList<>(node.channels());
-        more.add(channel.shortChannelId());
-        return nodes.with(node.nodeId(), new Node(node.nodeId(), more, node.announced()));
+            PersistentMap<PublicKey, Node> nodes, PublicKey nodeId, ShortChannelId id) {
+        Node node = nodes.get(nodeId).orElseGet(() -> new Node(nodeId, PersistentMap.empty(), Optional.empty()));
+        return nodes.with(node.nodeId(), new Node(node.nodeId(), node.ids().with(id, id), node.announced()));
     }
 
     private static PersistentMap<PublicKey, Node> unlinked(
-            PersistentMap<PublicKey, Node> nodes, PublicKey nodeId, ShortChannelId shortChannelId) {
+            PersistentMap<PublicKey, Node> nodes, PublicKey nodeId, ShortChannelId id) {
         Node node = nodes.get(nodeId).orElseThrow();
-        List<ShortChannelId> fewer = new ArrayList<>(node.channels());
-        fewer.remove(shortChannelId);
-        return fewer.isEmpty() ? nodes.without(nodeId)
-                : nodes.with(nodeId, new Node(nodeId, fewer, node.announced()));
+        PersistentMap<ShortChannelId, ShortChannelId> fewer = node.ids().without(id);
+        return fewer.size() == 0 ? nodes.without(nodeId)
+                : nodes.with(nodeId, new Node(node.nodeId(), fewer, node.announced()));
     }
 }

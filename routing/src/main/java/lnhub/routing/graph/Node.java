@@ -1,6 +1,8 @@
 package lnhub.routing.graph;
 
-import java.util.List;
+import java.util.AbstractCollection;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.Optional;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
@@ -9,17 +11,32 @@ import lnhub.protocol.wire.NodeAnnouncement;
 /**
  * A node with at least one channel.
  *
- * @param channels in the order in which they were added
+ * @param ids of its channels, each under itself: a list would be copied whole for each of a hundred thousand
  * @param announced the latest announcement, if there was one
  */
-public record Node(PublicKey nodeId, List<ShortChannelId> channels, Optional<Announced> announced) {
+public record Node(PublicKey nodeId, PersistentMap<ShortChannelId, ShortChannelId> ids, Optional<Announced> announced) {
 
     /** A node's latest announcement, and how many more it may send soon. */
     public record Announced(NodeAnnouncement announcement, UpdateBudget budget) {
     }
 
-    public Node {
-        channels = List.copyOf(channels);
+    /** In ascending order. */
+    public Collection<ShortChannelId> channels() {
+        return new AbstractCollection<>() {
+            @Override
+            public Iterator<ShortChannelId> iterator() {
+                return ids.values();
+            }
+
+            @Override
+            public int size() {
+                return ids.size();
+            }
+        };
+    }
+
+    ShortChannelId oldestChannel() {
+        return ids.values().next();
     }
 
     public Optional<NodeAnnouncement> announcement() {

@@ -75,12 +75,18 @@ final class Edges {
         return start[node + 1];
     }
 
-    /** The edge of a channel to a node; -1 if there is none. */
+    /** The edge of a channel to a node; -1 if there is none. They must have been added in the order of their ids. */
     int find(long shortChannelId, int to) {
-        for (int edge = start[to]; edge < start[to + 1]; edge++) {
-            if (this.shortChannelId[edge] == shortChannelId) {
+        int low = start[to];
+        int high = start[to + 1] - 1;
+        while (low <= high) {
+            int edge = (low + high) >>> 1;
+            int order = Long.compareUnsigned(this.shortChannelId[edge], shortChannelId);
+            if (order == 0) {
                 return edge;
             }
+            low = order < 0 ? edge + 1 : low;
+            high = order < 0 ? high : edge - 1;
         }
         return -1;
     }

@@ -2,9 +2,12 @@ package lnhub.routing.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.Bytes;
@@ -59,7 +62,7 @@ class GossipAnswersTest {
         Graph graph = graph(channels, perBlock);
         QueryChannelRange query = new QueryChannelRange(CHAIN, first, blocks, TlvStream.EMPTY);
         List<ReplyChannelRange> replies = new ArrayList<>();
-        new GossipAnswers(CHAIN, graph).answer(query).forEachRemaining(replies::add);
+        answers(graph).answer(query).forEachRemaining(replies::add);
         List<ShortChannelId> ids = new ArrayList<>();
         long next = first;
         for (ReplyChannelRange reply : replies) {
@@ -85,8 +88,29 @@ class GossipAnswersTest {
     }
 
     @Test
+    void whatWaitsIsAnsweredFromTheGraphOfTheMoment() {
+        AtomicReference<Graph> now = new AtomicReference<>(graph(9_000, 10));
+        GossipAnswers answers = new GossipAnswers(CHAIN, now::get);
+        Iterator<ReplyChannelRange> range = answers.answer(new QueryChannelRange(CHAIN, 0, 1_000, TlvStream.EMPTY));
+        Iterator<GossipMessage> about = answers.answer(new QueryShortChannelIds(
+                CHAIN, EncodedShortIds.encode(List.of(id(0, 10), id(8_500, 10))), TlvStream.EMPTY)).orElseThrow();
+        Iterator<GossipMessage> backlog = answers.backlog(new GossipFilter(0, 0xFFFF_FFFFL));
+        List.of(range, about, backlog).forEach(Iterator::next);
+        WeakReference<Graph> old = new WeakReference<>(now.get());
+        IntStream.range(8_064, 8_999).forEach(i -> now.set(now.get().without(id(i, 10))));
+        System.gc();
+        assertThat(old.get()).isNull();
+        ReplyChannelRange last = range.next();
+        assertThat(List.of(last.firstBlocknum(), last.numberOfBlocks())).containsExactly(800L, 200L);
+        assertThat(last.syncComplete()).isTrue();
+        assertThat(EncodedShortIds.decode(last.encodedShortIds()).orElseThrow()).hasSize(65).endsWith(id(8_999, 10));
+        assertThat(about).toIterable().hasSize(3).endsWith(new ReplyShortChannelIdsEnd(CHAIN, true, TlvStream.EMPTY));
+        assertThat(backlog).toIterable().hasSize(3 * 8_065 - 1);
+    }
+
+    @Test
     void ofAnotherChainWeKnowNothing() {
-        GossipAnswers answers = new GossipAnswers(CHAIN, graph(3, 1));
+        GossipAnswers answers = answers(graph(3, 1));
         Bytes32 other = Bytes32.fromHex("11".repeat(32));
         assertThat(answers.answer(new QueryChannelRange(other, 0, 10, TlvStream.EMPTY))).toIterable().containsExactly(
                 new ReplyChannelRange(other, 0, 10, true, Bytes.fromHex("00"), TlvStream.EMPTY));
@@ -104,14 +128,14 @@ class GossipAnswersTest {
         graph = graph.with(graph.channel(id(2, 2)).orElseThrow().spentAt(900));
         graph = graph.with(Channel.announced(RandomNetwork.announcement(id(9, 2).value(), A, B), 1));
         List<ShortChannelId> ids = List.of(id(0, 2), id(0, 2), id(1, 2), id(2, 2), id(9, 2), id(77, 2));
-        Iterator<GossipMessage> answer = new GossipAnswers(CHAIN, graph).answer(new QueryShortChannelIds(
+        Iterator<GossipMessage> answer = answers(graph).answer(new QueryShortChannelIds(
                 CHAIN, EncodedShortIds.encode(ids), TlvStream.EMPTY)).orElseThrow();
         Channel first = graph.channel(id(0, 2)).orElseThrow();
         Channel second = graph.channel(id(1, 2)).orElseThrow();
         assertThat(answer).toIterable().containsExactly(first.announcement(), update(first, 0), update(first, 1),
                 second.announcement(), update(second, 0), update(second, 1), node,
                 new ReplyShortChannelIdsEnd(CHAIN, true, TlvStream.EMPTY));
-        assertThat(new GossipAnswers(CHAIN, graph).answer(new QueryShortChannelIds(
+        assertThat(answers(graph).answer(new QueryShortChannelIds(
                 CHAIN, Bytes.fromHex("0000"), TlvStream.EMPTY))).isEmpty();
     }
 
@@ -120,7 +144,7 @@ class GossipAnswersTest {
         Channel channel = graph(1, 1).channel(id(0, 1)).orElseThrow();
         ChannelUpdate later = at(update(channel, 1), RandomNetwork.TIMESTAMP + 100);
         Graph graph = Graph.EMPTY.with(channel.with(1, new Direction(later, UpdateBudget.full(1, 0))));
-        GossipAnswers answers = new GossipAnswers(CHAIN, graph);
+        GossipAnswers answers = answers(graph);
         ChannelAnnouncement announcement = channel.announcement();
         assertThat(answers.backlog(new GossipFilter(0, 0xFFFF_FFFFL))).toIterable()
                 .containsExactly(announcement, update(channel, 0), later);
@@ -135,6 +159,10 @@ class GossipAnswersTest {
         assertThat(GossipFilter.NOTHING.accepts(later, graph)).isFalse();
     }
 
+    private static GossipAnswers answers(Graph graph) {
+        return new GossipAnswers(CHAIN, () -> graph);
+    }
+
     private static ShortChannelId id(int number, int perBlock) {
         return ShortChannelId.of(number / perBlock, number % perBlock, 0);
     }
@@ -143,7 +171,6 @@ class GossipAnswersTest {
         Graph graph = Graph.EMPTY;
         PublicKey[] ids = {A, B};
         for (int i = 0; i < channels; i++) {
-            // Many small nodes, or the graph's own copying of a hub's channel list would dominate the test.
             PublicKey one = i < 10 ? ids[0] : RandomNetwork.nodeId(3 + i);
             PublicKey other = i < 10 ? ids[1] : RandomNetwork.nodeId(1_000_000 + i);
             Channel channel = Channel.announced(RandomNetwork.announcement(id(i, perBlock).value(), one, other), 1_000);

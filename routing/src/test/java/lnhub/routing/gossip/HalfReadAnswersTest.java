@@ -44,9 +44,10 @@ class HalfReadAnswersTest {
         QueryShortChannelIds query =
                 new QueryShortChannelIds(Bytes32.ZEROES, EncodedShortIds.encode(ids), TlvStream.EMPTY);
         List<Iterator<GossipMessage>> answers = new ArrayList<>();
+        Graph whole = graph;
         long before = kilobytesAlive();
         for (int i = 0; i < STRANGERS; i++) {
-            answers.add(new GossipAnswers(Bytes32.ZEROES, graph).answer(query).orElseThrow());
+            answers.add(new GossipAnswers(Bytes32.ZEROES, () -> whole).answer(query).orElseThrow());
             for (int read = 0; read < 2 * CHANNELS + NODES - UNREAD; read++) {
                 answers.getLast().next();
             }

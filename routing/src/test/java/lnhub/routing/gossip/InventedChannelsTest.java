@@ -10,7 +10,6 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ReplyChannelRange;
 import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
-import lnhub.routing.graph.Graph;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -53,7 +52,7 @@ class InventedChannelsTest {
         List<ShortChannelId> ids = LongStream.range(0, EncodedShortIds.MAX_COUNT)
                 .mapToObj(i -> new ShortChannelId(number * EncodedShortIds.MAX_COUNT + i)).toList();
         state = next(state.receive(new ReplyChannelRange(Party.CHAIN, 0, Party.HEIGHT, last,
-                EncodedShortIds.encode(ids), TlvStream.EMPTY), Graph.EMPTY));
+                EncodedShortIds.encode(ids), TlvStream.EMPTY), any -> true));
     }
 
     private static SyncState next(SyncState.Step step) {

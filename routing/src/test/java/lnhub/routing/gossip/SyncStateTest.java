@@ -44,13 +44,13 @@ class SyncStateTest {
         NetworkView full = network(CHANNELS);
         SyncState.Step.Go start = go(SyncState.start(Party.CHAIN, 0, Party.HEIGHT, NOW));
         ReplyChannelRange reply = answers(full).answer((QueryChannelRange) start.send().get(1)).next();
-        SyncState.Step.Go asks = go(start.next().receive(reply, network(CHANNELS - 2).graph()));
+        SyncState.Step.Go asks = go(start.next().receive(reply, network(CHANNELS - 2)::lacks));
         assertThat(asks.send()).singleElement().isInstanceOfSatisfying(QueryShortChannelIds.class, query ->
                 assertThat(EncodedShortIds.decode(query.encodedShortIds()).orElseThrow())
                         .containsExactly(id(CHANNELS - 2), id(CHANNELS - 1)));
         SyncState.Step.Go done = go(asks.next().receive(end(Party.CHAIN)));
         assertThat(done).isEqualTo(new SyncState.Step.Go(new SyncState.Idle(), List.of()));
-        assertThat(go(start.next().receive(reply, full.graph())).next()).isEqualTo(new SyncState.Idle());
+        assertThat(go(start.next().receive(reply, full::lacks)).next()).isEqualTo(new SyncState.Idle());
     }
 
     @Test
@@ -60,7 +60,7 @@ class SyncStateTest {
             ids.add(id(i));
         }
         SyncState state = go(SyncState.start(Party.CHAIN, 0, Party.HEIGHT, NOW)).next();
-        SyncState.Step.Go step = go(state.receive(reply(0, Party.HEIGHT, true, ids), Graph.EMPTY));
+        SyncState.Step.Go step = go(state.receive(reply(0, Party.HEIGHT, true, ids), any -> true));
         List<ShortChannelId> asked = new ArrayList<>();
         while (!step.send().isEmpty()) {
             QueryShortChannelIds query = (QueryShortChannelIds) step.send().getFirst();
@@ -76,11 +76,11 @@ class SyncStateTest {
     void collectsSeveralRepliesUntilTheLastBlockIsComplete() {
         SyncState state = go(SyncState.start(Party.CHAIN, 100, 100, NOW)).next();
         SyncState first = go(state.receive(reply(90, 60, true, List.of(ShortChannelId.of(120, 0, 0))),
-                Graph.EMPTY)).next();
+                any -> true)).next();
         SyncState second = go(first.receive(reply(150, 50, false, List.of(ShortChannelId.of(199, 0, 0))),
-                Graph.EMPTY)).next();
+                any -> true)).next();
         SyncState.Step.Go last = go(second.receive(reply(199, 1, true,
-                List.of(ShortChannelId.of(199, 5, 0), ShortChannelId.of(200, 0, 0))), Graph.EMPTY));
+                List.of(ShortChannelId.of(199, 5, 0), ShortChannelId.of(200, 0, 0))), any -> true));
         assertThat(last.send()).containsExactly(new QueryShortChannelIds(Party.CHAIN, EncodedShortIds.encode(List.of(
                 ShortChannelId.of(120, 0, 0), ShortChannelId.of(199, 0, 0), ShortChannelId.of(199, 5, 0))),
                 TlvStream.EMPTY));
@@ -90,26 +90,26 @@ class SyncStateTest {
     void refusesAnswersToOtherQuestions() {
         SyncState idle = new SyncState.Idle();
         SyncState range = go(SyncState.start(Party.CHAIN, 100, 100, NOW)).next();
-        assertWrong(idle.receive(reply(0, 10, true, List.of()), Graph.EMPTY));
+        assertWrong(idle.receive(reply(0, 10, true, List.of()), any -> true));
         assertWrong(idle.receive(end(Party.CHAIN)));
         assertWrong(range.receive(end(Party.CHAIN)));
-        assertWrong(range.receive(reply(101, 99, true, List.of()), Graph.EMPTY));
-        assertWrong(range.receive(reply(50, 50, true, List.of()), Graph.EMPTY));
+        assertWrong(range.receive(reply(101, 99, true, List.of()), any -> true));
+        assertWrong(range.receive(reply(50, 50, true, List.of()), any -> true));
         assertWrong(range.receive(new ReplyChannelRange(Party.CHAIN, 100, 100, true, Bytes.fromHex("01"),
-                TlvStream.EMPTY), Graph.EMPTY));
+                TlvStream.EMPTY), any -> true));
         assertWrong(range.receive(new ReplyChannelRange(Bytes32.ZEROES, 100, 100, true, Bytes.fromHex("00"),
-                TlvStream.EMPTY), Graph.EMPTY));
-        SyncState later = go(range.receive(reply(100, 50, false, List.of()), Graph.EMPTY)).next();
-        assertWrong(later.receive(reply(99, 50, false, List.of()), Graph.EMPTY));
+                TlvStream.EMPTY), any -> true));
+        SyncState later = go(range.receive(reply(100, 50, false, List.of()), any -> true)).next();
+        assertWrong(later.receive(reply(99, 50, false, List.of()), any -> true));
     }
 
     @Test
     void aPeerThatNeverFinishesIsStopped() {
         SyncState state = go(SyncState.start(Party.CHAIN, 0, 100, NOW)).next();
         for (int i = 0; i < SyncState.MAX_REPLIES; i++) {
-            state = go(state.receive(reply(0, 1, false, List.of()), Graph.EMPTY)).next();
+            state = go(state.receive(reply(0, 1, false, List.of()), any -> true)).next();
         }
-        assertWrong(state.receive(reply(0, 1, false, List.of()), Graph.EMPTY));
+        assertWrong(state.receive(reply(0, 1, false, List.of()), any -> true));
     }
 
     /** Runs the queries to their end, the chain confirming every channel. */
@@ -121,7 +121,7 @@ class SyncStateTest {
         while (!toPeer.isEmpty()) {
             for (GossipMessage answer : answer(knowing, toPeer.remove())) {
                 Optional<SyncState.Step> next = switch (answer) {
-                    case ReplyChannelRange reply -> Optional.of(state.receive(reply, view.graph()));
+                    case ReplyChannelRange reply -> Optional.of(state.receive(reply, view::lacks));
                     case ReplyShortChannelIdsEnd end -> Optional.of(state.receive(end));
                     default -> Optional.empty();
                 };
@@ -192,7 +192,7 @@ class SyncStateTest {
     }
 
     private static GossipAnswers answers(NetworkView view) {
-        return new GossipAnswers(Party.CHAIN, view.graph());
+        return new GossipAnswers(Party.CHAIN, view::graph);
     }
 
     private static ShortChannelId id(int number) {

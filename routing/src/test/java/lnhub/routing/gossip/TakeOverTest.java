@@ -18,7 +18,7 @@ class TakeOverTest {
     private static final Party B = Party.of(3);
     private static final ShortChannelId ID = ShortChannelId.of(Party.HEIGHT - 10, 7, 1);
     private static final NetworkView EMPTY =
-            NetworkView.of(new GossipRules(Party.CHAIN, US.id(), 3, 600, 2, 6), Graph.EMPTY);
+            NetworkView.of(new GossipRules(Party.CHAIN, US.id(), 3, 600, 2, 6, 1L << 20), Graph.EMPTY);
     private static final ChannelAnnouncement AB = A.announces(ID, B);
     private static final ChannelUpdate FROM_A = A.updates(ID, B, NOW);
     private static final ChannelUpdate FROM_B = B.updates(ID, A, NOW);
