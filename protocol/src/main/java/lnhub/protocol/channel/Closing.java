@@ -83,11 +83,10 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
                 .stream().toArray(Effect.Unbinding[]::new);
     }
 
-    /** Who has chosen a lower rate than a day costs, and allows no higher one, has time: while mempools keep that. */
+    /** Who has chosen a lower rate than a day costs has time, while mempools keep that. A limit asks for no more. */
     private int wantedPerKw(int dayPerKw, Context context) {
         int chosenPerKw = funded.chosenClosingPerKw().orElse(dayPerKw);
-        return funded.highestClosingPerKw().isPresent() || chosenPerKw < context.feerates().mempoolMinimum()
-                ? dayPerKw : Math.min(dayPerKw, chosenPerKw);
+        return chosenPerKw < context.feerates().mempoolMinimum() ? dayPerKw : Math.min(dayPerKw, chosenPerKw);
     }
 
     /** A child costs two thirds of the close for its own weight: not for less than a tenth, or what was rounded off. */

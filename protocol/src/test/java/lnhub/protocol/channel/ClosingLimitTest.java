@@ -97,7 +97,8 @@ class ClosingLimitTest {
         pair.alice.tell(new Command.Close(OptionalInt.of(TEN_PER_VBYTE / 5), OptionalInt.of(TEN_PER_VBYTE)));
         pair.exchange();
         pair.alice.tell(new Command.PayDebts());
-        assertThat(paidSatAfterAnHour(pair.alice)).isLessThan(500);
+        pair.alice.node.mempoolMinimum = TEN_PER_VBYTE / 2;
+        assertThat(paidSatAfterAnHour(pair.alice)).as("though mempools have dropped it").isLessThan(500);
         pair.alice.node.feeratePerKw = TEN_PER_VBYTE;
         assertThat(paidSatAfterAnHour(pair.alice)).as("what is allowed suffices now").isBetween(2_000L, 3_000L);
         pair.alice.tell(new Command.Hasten(10 * TEN_PER_VBYTE, 50_000));
@@ -112,6 +113,18 @@ class ClosingLimitTest {
         long usualSat = paidSatAfterAnHour(closed(new Command.Close(), dayPerKw));
 
         End thrifty = closed(new Command.Close(OptionalInt.of(dayPerKw / 5)), dayPerKw);
+
+        assertThat(paidSatAfterAnHour(thrifty)).isLessThanOrEqualTo(usualSat);
+    }
+
+    /** The same with a limit that is meant as none: bos allows a hundred times what it offers. */
+    @ParameterizedTest
+    @ValueSource(ints = {50, 500})
+    void norDoesItWithALimitThatIsNeverReached(int satPerVbyte) {
+        int dayPerKw = satPerVbyte * TEN_PER_VBYTE / 10;
+        long usualSat = paidSatAfterAnHour(closed(new Command.Close(), dayPerKw));
+
+        End thrifty = closed(new Command.Close(OptionalInt.of(dayPerKw / 5), OptionalInt.of(20 * dayPerKw)), dayPerKw);
 
         assertThat(paidSatAfterAnHour(thrifty)).isLessThanOrEqualTo(usualSat);
     }
