@@ -63,10 +63,15 @@ public record NegotiatingClose(Funded funded) implements Live {
         };
     }
 
-    private boolean isAgreed(Command.OutputSpentUnconfirmed seen, Context context) {
-        return seen.output().equals(funded.params().funding())
-                && UnilateralClose.spendsOurs(funded.params(), ChainTransaction.parse(seen.transaction()))
-                && UnilateralClose.kind(this, context.signer(), seen.transaction()) instanceof FundingSpend.MutualClose;
+    /** Also one to an address that the peer has changed since, or that was lost: no commitment has its lock time. */
+    boolean isAgreed(Command.OutputSpentUnconfirmed seen, Context context) {
+        ChainTransaction spend = ChainTransaction.parse(seen.transaction());
+        if (!seen.output().equals(funded.params().funding()) || !UnilateralClose.spendsOurs(funded.params(), spend)) {
+            return false;
+        }
+        FundingSpend kind = UnilateralClose.kind(this, context.signer(), seen.transaction());
+        return kind instanceof FundingSpend.MutualClose
+                || kind instanceof FundingSpend.Unknown && spend.lockTime() == 0;
     }
 
     /**

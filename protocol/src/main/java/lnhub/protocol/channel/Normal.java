@@ -47,6 +47,12 @@ public record Normal(Funded funded) implements Live {
 
     @Override
     public Decision decide(Command command, Link link, Context context) {
+        if (command instanceof Command.OutputSpentUnconfirmed seen && funded.maySignClose()
+                && new NegotiatingClose(funded).isAgreed(seen, context)) {
+            // The database may have lost the negotiation, and a last fee rate for which our commitment was revoked.
+            return Decision.recorded(link, new Event.NegotiationStarted())
+                    .and(new NegotiatingClose(funded).decide(seen, link, context));
+        }
         Decision decision = Live.super.decide(command, link, context);
         if (decision.link().acks().latest() && !link.acks().latest()) {
             return UnilateralClose.longExpired(funded, link, context)

@@ -2,12 +2,14 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,9 +20,11 @@ class UndoneCloseToAForgottenAddressTest {
     private static final Bytes FIRST_ADDRESS = Bytes.fromHex("0014" + "11".repeat(20));
 
     private final Pair pair = new Pair();
+    private End old;
+    private Bytes close;
 
-    @Test
-    void theCloseIsPublishedAgainAndNotHisRevokedCommitment() {
+    @BeforeEach
+    void closeAndForget() {
         // Without upfront_shutdown_script, as the peer chooses.
         pair.features = new Command.PeerFeatures(true, false, true, true);
         pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
@@ -31,11 +35,24 @@ class UndoneCloseToAForgottenAddressTest {
         pair.alice.sign();
         pair.deliver(pair.alice);
         pair.exchange();
-        Bytes close = ((Closing) pair.bob.state()).transaction();
+        close = ((Closing) pair.bob.state()).transaction();
         pair.disconnect();
-        End old = new End(pair.bob.node, older, pair.alice.node);
+        old = new End(pair.bob.node, older, pair.alice.node);
         assertThat(old.commitments().local().number()).isLessThan(pair.bob.commitments().local().number());
+    }
 
+    @Test
+    void whileItOnlyWaitsInTheMempoolErrorsOfThePeerDoNotHaveThatCommitmentPublished() {
+        old.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
+        old.tell(new Command.PeerError("unknown channel"));
+        old.node.nowMs += Duration.ofDays(1).toMillis();
+        old.tell(new Command.PeerError("unknown channel"));
+
+        assertThat(old.journal.has(Event.ForceCloseStarted.class)).as("the revoked one was published").isFalse();
+    }
+
+    @Test
+    void theCloseIsPublishedAgainAndNotHisRevokedCommitment() {
         old.tell(new Command.OutputSpent(pair.funding, close, pair.bob.node.height, Bytes32.ZEROES));
         old.tell(new Command.BlocksUndone(pair.bob.node.height));
 

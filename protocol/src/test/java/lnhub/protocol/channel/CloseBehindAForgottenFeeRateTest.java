@@ -1,0 +1,76 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The peer's shutdown has crossed a fee rate of the hub, Alice. Her database has both shutdowns, but has lost that she
+ * revoked her commitment for that rate, and the negotiation. She finds the close in the mempool, where it waits. To the
+ * peer the channel is over: he proves nothing any more.
+ */
+class CloseBehindAForgottenFeeRateTest {
+    private final SimLedger ledger = new SimLedger(1_000);
+    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger);
+    private Bytes close;
+
+    @BeforeEach
+    void closeAndForget() {
+        Pair pair = chained.pair;
+        End now = pair.alice;
+        now.propose(new Update.Fee(2_000));
+        now.sign();
+        pair.bob.tell(new Command.Close());
+        pair.deliver(pair.bob);
+        Journal older = now.journal.copy(now.node);
+        pair.exchange();
+        pair.disconnect();
+        ledger.fullBelowPerKw = 10_000;
+        chained.bob.react();
+        close = ((Closing) pair.bob.state()).transaction();
+        now.node.feeratePerKw = 12_000;
+        End old = new End(now.node, older, pair.bob.node);
+        assertThat(old.state()).isInstanceOf(Normal.class);
+        assertThat(old.commitments().local().number()).isLessThan(now.commitments().local().number());
+        chained.alice = new ChainEnd(old, ledger, chained.book);
+        chained.alice.earn(5);
+        chained.alice.restart();
+        chained.alice.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
+        chained.alice.tell(new Command.Connected(TestNode.FEATURES));
+    }
+
+    @Test
+    void hisErrorsForADayDoNotHaveTheRevokedCommitmentPublished() {
+        chained.alice.tell(new Command.PeerError("unknown channel"));
+        chained.alice.end.node.nowMs += Duration.ofDays(1).toMillis();
+        chained.alice.tell(new Command.PeerError("unknown channel"));
+
+        requireThatItEndsWithTheClose();
+    }
+
+    @Test
+    void norDoHisZerosAtOnce() {
+        chained.alice.tell(new Command.FromPeer(new ChannelReestablish(
+                chained.alice.end.commitments().params().channelId(), 0, 0, Bytes32.ZEROES,
+                chained.alice.end.commitments().remote().point(), TlvStream.EMPTY)));
+
+        requireThatItEndsWithTheClose();
+    }
+
+    private void requireThatItEndsWithTheClose() {
+        chained.mine(20);
+        ledger.fullBelowPerKw = 0;
+        chained.mine(30);
+        assertThat(chained.spender().orElseThrow().txid()).as("what has ended it; the peer has %d sat",
+                chained.gainedSat(chained.bob)).isEqualTo(ChainTransaction.parse(close).txid());
+    }
+}
