@@ -30,7 +30,7 @@ import lnhub.routing.graph.Node;
  * One that was replaced when its turn comes is left out, since a later round has the newer one.
  */
 final class RelayRound {
-    /** In the rounds before the last, some 15 MB: hours of the network of 2026. Who lags further misses the oldest. */
+    /** In the rounds before the last, 15 to 60 MB: hours of the network of 2026. Who lags further misses the oldest. */
     private static final int MAX_OLD_ITEMS = 200_000;
 
     private final PublicKey nodeId;

@@ -1,6 +1,7 @@
 package lnhub.routing.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
@@ -27,6 +28,7 @@ import lnhub.protocol.wire.TlvStream;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
+import lnhub.routing.path.CurrentPathFinder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -40,6 +42,7 @@ class DustChannelsTest {
     private static final long BOUND = 4L << 20;
     /** What the heap may differ by for other reasons, and the ids that answers and refusals keep. */
     private static final long SLACK = 1L << 20;
+    private static final int FITTING = 300;
     private static final int SAMPLE = 1_000;
     /** Ten at once, and one more every ten minutes of the hour for which an answer is kept. */
     private static final int VERSIONS = 15;
@@ -62,22 +65,39 @@ class DustChannelsTest {
     @Test
     void takeNoMoreWhileAnswersAreNotRead() {
         announce(0);
-        int fitting = 300;
         QueryShortChannelIds query = new QueryShortChannelIds(Party.CHAIN, EncodedShortIds.encode(
-                IntStream.rangeClosed(1, fitting).mapToObj(DustChannelsTest::id).toList()), TlvStream.EMPTY);
+                IntStream.rangeClosed(1, FITTING).mapToObj(DustChannelsTest::id).toList()), TlvStream.EMPTY);
         List<Iterator<?>> unread = new ArrayList<>();
         long before = heapBytes();
-        IntStream.rangeClosed(1, fitting).forEach(this::announce);
+        IntStream.rangeClosed(1, FITTING).forEach(this::announce);
         for (int version = 1; version < VERSIONS; version++) {
             GossipAnswers answers = new GossipAnswers(Party.CHAIN, () -> view.graph());
             unread.add(answers.answer(query).orElseThrow());
             unread.add(answers.backlog(new GossipFilter(0, 0xFFFF_FFFFL)));
             unread.forEach(Iterator::next);
             long now = Party.NOW + 240L * version;
-            IntStream.rangeClosed(1, fitting).forEach(number -> change(number, now));
+            IntStream.rangeClosed(1, FITTING).forEach(number -> change(number, now));
         }
         assertThat(heapBytes() - before).isLessThan(BOUND + SLACK);
         Reference.reachabilityFence(unread);
+    }
+
+    /** The hub has a path finder for its payments and one for its API. After a search of each he replaces all. */
+    @Test
+    void takeNoMoreAfterASearchForARoute() {
+        announce(0);
+        List<CurrentPathFinder> idle = new ArrayList<>();
+        long before = neededBytes();
+        for (int wave = 0; wave < 3; wave++) {
+            long capacitySat = DUST_SAT + wave;
+            IntStream.rangeClosed(wave * FITTING + 1, (wave + 1) * FITTING).forEach(n -> announce(n, capacitySat));
+            if (wave < 2) {
+                idle.add(new CurrentPathFinder(() -> view.graph()));
+                idle.getLast().get();
+            }
+        }
+        assertThat(neededBytes() - before).isLessThan(BOUND + SLACK);
+        assertThat(idle).allSatisfy(paths -> assertThat(paths.get().graph()).isSameAs(view.graph()));
     }
 
     @Test
@@ -249,8 +269,18 @@ class DustChannelsTest {
                 .array());
     }
 
+    /** Java gives up all that it may before it says that an array does not fit. */
+    private static long neededBytes() {
+        assertThatThrownBy(() -> Reference.reachabilityFence(new long[(int) (Runtime.getRuntime().maxMemory() / 8)]))
+                .isInstanceOf(OutOfMemoryError.class);
+        return heapBytes();
+    }
+
+    /** The serial collector leaves some of the dead in place, except every fourth time. */
     private static long heapBytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        return IntStream.range(0, 4).mapToLong(_ -> {
+            System.gc();
+            return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        }).min().orElseThrow();
     }
 }
