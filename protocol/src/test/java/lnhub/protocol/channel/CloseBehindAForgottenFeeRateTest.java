@@ -11,6 +11,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -64,6 +65,23 @@ class CloseBehindAForgottenFeeRateTest {
                 chained.alice.end.commitments().remote().point(), TlvStream.EMPTY)));
 
         requireThatItEndsWithTheClose();
+    }
+
+    /** He is connected, and has answered. The close pays less than mempools ask for, so her operator ends it. */
+    @Test
+    @Tag("found")
+    void norDoesForceOnceHeWasConnectedAgain() {
+        chained.alice.tell(new Command.PeerError("unknown channel"));
+        chained.mine(3);
+        assertThat(chained.spender()).as("while mempools are full").isEmpty();
+
+        chained.alice.tell(new Command.ForceClose("the close does not confirm"));
+
+        chained.mine(20);
+        ledger.fullBelowPerKw = 0;
+        chained.mine(300);
+        assertThat(chained.gainedSat(chained.bob)).as("what he has got; she has %d sat",
+                chained.gainedSat(chained.alice)).isLessThanOrEqualTo(ChainedPair.CAPACITY_SAT / 2);
     }
 
     private void requireThatItEndsWithTheClose() {
