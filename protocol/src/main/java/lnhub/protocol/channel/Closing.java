@@ -72,7 +72,7 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
     private Effect.Unbinding[] child(Optional<Command.Hasten> haste, Context context) {
         ChainTransaction close = ChainTransaction.parse(transaction);
         int dayPerKw = (int) FeePolicy.lowestPerKw(context.feerateWithin());
-        int perKw = wantedPerKw(dayPerKw, context);
+        int perKw = wantedPerKw(unconfirmed(close), dayPerKw, context);
         boolean allowed = perKw <= funded.highestClosingPerKw().orElse(perKw);
         Optional<Bytes> usual = ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), perKw)
                 .filter(child -> allowed && isBehind(unconfirmed(close), perKw, context));
@@ -83,15 +83,23 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
                 .stream().toArray(Effect.Unbinding[]::new);
     }
 
-    /** Who has chosen a lower rate than a day costs has time, while mempools keep that. A limit asks for no more. */
-    private int wantedPerKw(int dayPerKw, Context context) {
+    /**
+     * Who has chosen a lower rate than a day costs has time, while mempools keep that, or the close that pays more. A
+     * limit asks for no more.
+     */
+    private int wantedPerKw(ClaimRequest.Unconfirmed close, int dayPerKw, Context context) {
         int chosenPerKw = funded.chosenClosingPerKw().orElse(dayPerKw);
-        return chosenPerKw < context.feerates().mempoolMinimum() ? dayPerKw : Math.min(dayPerKw, chosenPerKw);
+        return Math.max(chosenPerKw, paidPerKw(close)) < context.feerates().mempoolMinimum() ? dayPerKw
+                : Math.min(dayPerKw, chosenPerKw);
+    }
+
+    private static long paidPerKw(ClaimRequest.Unconfirmed close) {
+        return (close.feeSat() + 1) * 1000 / close.weight();
     }
 
     /** A child costs two thirds of the close for its own weight: not for less than a tenth, or what was rounded off. */
     private static boolean isBehind(ClaimRequest.Unconfirmed close, int wantedPerKw, Context context) {
-        long paidPerKw = (close.feeSat() + 1) * 1000 / close.weight();
+        long paidPerKw = paidPerKw(close);
         return ClaimBatch.leastStep(paidPerKw) <= wantedPerKw || paidPerKw < context.feerates().mempoolMinimum();
     }
 

@@ -10,6 +10,7 @@ import lnhub.protocol.wire.ClosingSigned;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operator has said what a mutual close may cost. */
@@ -135,6 +136,27 @@ class ClosingLimitTest {
         thrifty.node.mempoolMinimum = 2 * TEN_PER_VBYTE;
 
         assertThat(paidSatAfterAnHour(thrifty)).isGreaterThan(10_000);
+    }
+
+    /** The mempool's minimum has passed the chosen rate, and Bob, who is honest, agrees to a close that pays it. */
+    @ParameterizedTest
+    @CsvSource({"50, false", "50, true", "500, false", "500, true"})
+    void oneThatPaysMoreThanWasChosenWaitsWhileMempoolsKeepIt(int satPerVbyte, boolean agreedBefore) {
+        int dayPerKw = satPerVbyte * TEN_PER_VBYTE / 10;
+        long usualSat = paidSatAfterAnHour(closed(new Command.Close(), dayPerKw));
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 0);
+        pair.alice.node.feeratePerKw = dayPerKw;
+        pair.alice.tell(new Command.Close(OptionalInt.of(dayPerKw / 5)));
+        if (agreedBefore) {
+            pair.exchange();
+        }
+        pair.alice.node.mempoolMinimum = dayPerKw / 4;
+        pair.reconnect();
+        pair.alice.tell(new Command.PayDebts());
+
+        assertThat(paidSatAfterAnHour(pair.alice)).isLessThanOrEqualTo(usualSat / 4);
+        pair.alice.node.mempoolMinimum = dayPerKw / 2;
+        assertThat(paidSatAfterAnHour(pair.alice)).as("once they drop it").isGreaterThan(usualSat);
     }
 
     private static End closed(Command.Close close, int dayPerKw) {
