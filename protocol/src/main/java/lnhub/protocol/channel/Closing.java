@@ -49,6 +49,9 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
             }
             case Command.FromPeer(ChannelReestablish theirs) when lossProvedBy(theirs, context.signer()).isPresent() ->
                     Reestablish.lateProof(this, link, theirs);
+            // The peer may have agreed to more as well: a child of ours would pay to push that one out.
+            case Command.OutputSpentUnconfirmed seen when new NegotiatingClose(funded).isAgreed(seen, context)
+                    && paysMore(seen.transaction()) -> Decision.recorded(link, new Event.ClosingAgreed(seen.transaction()));
             // It has seen the close in a block, and our chain is silent.
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
             case Command.Connected connected when link.patience().isRebuffed(context.nowMs()) -> Decision.none(link);
@@ -114,6 +117,10 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
                 Math.max(wanted.feeratePerKw(), dayPerKw), wanted.budgetSat());
     }
 
+    private boolean paysMore(Bytes other) {
+        return feeSat(ChainTransaction.parse(other)) > feeSat(ChainTransaction.parse(transaction));
+    }
+
     private long feeSat(ChainTransaction close) {
         return funded.params().capacitySat()
                 - close.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
@@ -164,9 +171,8 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
         return switch (event) {
             case Event.ClosingSignedSent sent -> this;
             // Any close that both have signed will do, but mempools keep the one that pays most.
-            case Event.ClosingAgreed agreed when feeSat(ChainTransaction.parse(agreed.transaction()))
-                    <= feeSat(ChainTransaction.parse(transaction)) -> this;
-            case Event.ClosingAgreed agreed -> new Closing(funded, agreed.transaction());
+            case Event.ClosingAgreed agreed ->
+                    paysMore(agreed.transaction()) ? new Closing(funded, agreed.transaction()) : this;
             case Event.FundingSpent spent -> OnChain.spent(this, Optional.of(transaction), false, spent);
             default -> Live.impossible(this, event);
         };

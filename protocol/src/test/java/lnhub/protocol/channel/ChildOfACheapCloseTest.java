@@ -76,6 +76,19 @@ class ChildOfACheapCloseTest {
         assertThat(childAfterAnHour(hub)).isPresent();
     }
 
+    /** The hub has signed that one too, and the peer's answer was lost. Here it is from a twin channel. */
+    @Test
+    void aDearerOneInTheMempoolIsNotPushedOutWithAChild() {
+        Bytes dearer = ((Closing) closedAt(50 * PER_VBYTE).state()).transaction();
+        End hub = closedAt(10 * PER_VBYTE);
+        hub.node.feeratePerKw = 50 * PER_VBYTE;
+
+        hub.tell(new Command.OutputSpentUnconfirmed(((Closing) hub.state()).funded().params().funding(), dearer));
+
+        assertThat(childAfterAnHour(hub)).isEmpty();
+        assertThat(((Closing) hub.state()).transaction()).isEqualTo(dearer);
+    }
+
     private static End closedAt(int feeratePerKw) {
         Pair pair = Pair.open(CommitmentFormat.ANCHORS, CAPACITY_SAT, CAPACITY_SAT / 2 * 1000);
         pair.alice.node.feeratePerKw = feeratePerKw;
