@@ -51,7 +51,8 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
                     Reestablish.lateProof(this, link, theirs);
             // The peer may have agreed to more as well: a child of ours would pay to push that one out.
             case Command.OutputSpentUnconfirmed seen when new NegotiatingClose(funded).isAgreed(seen, context)
-                    && paysMore(seen.transaction()) -> Decision.recorded(link, new Event.ClosingAgreed(seen.transaction()));
+                    && paysMore(seen.transaction()) ->
+                    Decision.recorded(link, new Event.ClosingAgreed(seen.transaction()));
             // It has seen the close in a block, and our chain is silent.
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
             case Command.Connected connected when link.patience().isRebuffed(context.nowMs()) -> Decision.none(link);
