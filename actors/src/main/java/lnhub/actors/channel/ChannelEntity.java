@@ -365,7 +365,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         backlog.recovered();
         linked(Link.DOWN, state);
         services.node().localEntities().arrived(ref, context.getSelf(), !(state instanceof Unfunded));
-        caughtUp = !(state instanceof Live live && live.mayForwardLater());
+        caughtUp = !(state instanceof Live live && live.maySignLater());
         if (caughtUp) {
             services.node().localEntities().waking().done(ref);
         }
