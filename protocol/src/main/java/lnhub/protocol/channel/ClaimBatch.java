@@ -138,7 +138,18 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
                 FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), highest));
         double racedSat = claims.stream().filter(claim -> claim.isRacedFor(context.blockHeight() + 1
                 + (claim.kind() == Claim.Kind.PENALTY_DELAYED ? LAST_BLOCKS : 0))).mapToLong(Claim::amountSat).sum();
-        return FeePolicy.racingPerKw(rate, (long) (highest * (racedSat / Math.max(1, sumSat()))));
+        long racing = FeePolicy.racingPerKw(rate, (long) (highest * (racedSat / Math.max(1, sumSat()))));
+        return racing == rate || !needsCoins() ? racing : Math.min(racing, Math.max(rate, ventured(coins, context)));
+    }
+
+    /**
+     * Nobody may be racing: half of the wallet is left for other HTLCs, since what is claimed pays for none until its
+     * delay is over. Right after a start nothing is known of the wallet but the reserve that it should have.
+     */
+    private long ventured(int coins, Context context) {
+        long sat = context.feerates().claimSat(0) > 0 ? context.feerates().claimSat(0)
+                : context.policy().claimReserveSat();
+        return sat == 0 ? Long.MAX_VALUE : ratePaidWith(sat / 2, Math.max(1, coins));
     }
 
     /** The same, where others that are as due offer this already: as far as what is due of these pays for it. */
