@@ -15,6 +15,7 @@ import lnhub.protocol.claims.Deadlines;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
@@ -144,11 +145,13 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
 
     /**
      * Nobody may be racing: half of the wallet is left for other HTLCs, since what is claimed pays for none until its
-     * delay is over. Right after a start nothing is known of the wallet but the reserve that it should have.
+     * delay is over. An outage does the same to all channels, so it is half of what falls to these HTLCs among all.
+     * Or of the channel's reserve: a busy hub races too, and right after a start nothing else is known of the wallet.
      */
     private long ventured(int coins, Context context) {
-        long sat = context.feerates().claimSat(0) > 0 ? context.feerates().claimSat(0)
-                : context.policy().claimReserveSat();
+        long weight = claims.size() * ClaimWeight.ofEach(CommitmentFormat.ANCHORS);
+        long partSat = context.feerates().allEndsPerKw(weight) * weight / 1000;
+        long sat = Math.max(partSat, context.policy().claimReserveSat());
         return sat == 0 ? Long.MAX_VALUE : ratePaidWith(sat / 2, Math.max(1, coins));
     }
 
