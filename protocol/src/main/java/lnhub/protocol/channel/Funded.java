@@ -105,7 +105,7 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
         return params().funder() && fundingTx.isEmpty() && shortChannelId.isEmpty();
     }
 
-    /** No mutual close is signed before this holds, and then it holds for good. */
+    /** No mutual close is signed before this holds. Only an HTLC of ours that is proposed already can follow. */
     boolean maySignClose() {
         return localShutdown.isPresent() && remoteShutdown.isPresent() && !commitments.hasHtlcs();
     }
