@@ -1,5 +1,6 @@
 package lnhub.actors.gossip;
 
+import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,8 +40,8 @@ final class RelayRound {
     private final Deque<ArrayList<Item>> rounds = new ArrayDeque<>();
     private int itemsInRounds;
 
-    /** @param from who sent it, and needs not be told; none if it is our own */
-    private record Item(Origin origin, long timestamp, Optional<ActorRef<ConnectionCommand>> from) {
+    /** @param from who sent it, and needs not be told; none if it is our own. A reference would keep much more */
+    private record Item(Origin origin, long timestamp, Optional<ActorPath> from) {
     }
 
     /** Where in the graph a message is. */
@@ -62,7 +63,7 @@ final class RelayRound {
 
     void add(List<GossipMessage> messages, Optional<ActorRef<ConnectionCommand>> from) {
         for (GossipMessage message : messages) {
-            Item item = new Item(origin(message), timestamp(message), from);
+            Item item = new Item(origin(message), timestamp(message), from.map(ActorRef::path));
             items.put(item.origin(), item);
         }
     }
@@ -98,7 +99,7 @@ final class RelayRound {
         boolean hasAll = peer.backlogBegun;
         // By index, because the round may be emptied meanwhile.
         return IntStream.iterate(0, at -> at < round.size(), at -> at + 1).mapToObj(round::get)
-                .filter(item -> item.from().filter(peer.connection::equals).isEmpty())
+                .filter(item -> item.from().filter(peer.connection.path()::equals).isEmpty())
                 .flatMap(item -> find(item.origin()).filter(known -> timestamp(known) == item.timestamp()).stream())
                 .filter(message -> isStillTrue(message, graph.get()))
                 .filter(message -> isOurs(message, graph.get()) || !hasAll && peer.filter.accepts(message, graph.get()))

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.sharding.typed.ClusterShardingSettings;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -338,7 +340,10 @@ public final class NodeActors {
     public Transport.Inbound accept(PeerConnection connection) {
         ConnectionServices services = new ConnectionServices(InitMessages.OURS, settings.chainHash(), gossip,
                 settings.heartbeat(), peerConnections, localEntities.waking()::connected);
-        ActorRef<ConnectionCommand> actor = system.systemActorOf(ConnectionActor.create(connection, services, entities),
+        // Whoever remembers an actor that has ended keeps what it was made with: that must not be the connection.
+        AtomicReference<PeerConnection> once = new AtomicReference<>(connection);
+        ActorRef<ConnectionCommand> actor = system.systemActorOf(
+                Behaviors.setup(context -> ConnectionActor.create(once.getAndSet(null), services, entities)),
                 "connection-" + connections.incrementAndGet(), Props.empty());
         return new Intake(connection, peerConnections, actor);
     }

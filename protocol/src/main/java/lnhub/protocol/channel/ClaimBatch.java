@@ -146,12 +146,12 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
     /**
      * Nobody may be racing: half of the wallet is left for other HTLCs, since what is claimed pays for none until its
      * delay is over. An outage does the same to all channels, so it is half of what falls to these HTLCs among all.
-     * Or of the channel's reserve: a busy hub races too, and right after a start nothing else is known of the wallet.
+     * Right after a start nothing is known of the wallet but the reserve that it should have.
      */
     private long ventured(int coins, Context context) {
         long weight = claims.size() * ClaimWeight.ofEach(CommitmentFormat.ANCHORS);
         long partSat = context.feerates().allEndsPerKw(weight) * weight / 1000;
-        long sat = Math.max(partSat, context.policy().claimReserveSat());
+        long sat = partSat > 0 ? partSat : context.policy().claimReserveSat();
         return sat == 0 ? Long.MAX_VALUE : ratePaidWith(sat / 2, Math.max(1, coins));
     }
 

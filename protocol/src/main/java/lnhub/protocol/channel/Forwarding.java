@@ -85,9 +85,8 @@ final class Forwarding {
     }
 
     /**
-     * Whether the peer may have this HTLC although we do not know of it: a database can lose its last records. Who
-     * heard of a refusal would pay over another channel, and the peer claims both. Offers are repeated until answered.
-     * A close that was found in the mempool may have followed an HTLC that crossed the peer's shutdown.
+     * Whether the peer may have this HTLC unknown to us, even one that crossed its shutdown: a database can lose its
+     * last records. Who heard of a refusal would pay over another channel, and the peer claims both. Offers come again.
      */
     private static boolean isPerhapsKnown(Live state, Link link, Context context) {
         return state.isLost() || !link.acks().latest() && (state.mayForwardLater() || state instanceof Closing

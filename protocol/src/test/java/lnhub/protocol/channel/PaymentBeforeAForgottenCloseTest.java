@@ -6,6 +6,7 @@ import java.util.List;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -53,6 +54,18 @@ class PaymentBeforeAForgottenCloseTest {
     @Test
     void norOnceABlockHasIt() {
         old.tell(new Command.OutputSpent(pair.funding, close, TestNode.HEIGHT, Onions.hash(9)));
+
+        assertThat(old.tell(offer).effects()).isEmpty();
+    }
+
+    /** Nothing shows that records were lost, so the channel ends as any other, long before the offer expires. */
+    @Test
+    @Tag("found")
+    void norOnceThatIsBuried() {
+        old.tell(new Command.OutputSpent(pair.funding, close, TestNode.HEIGHT, Onions.hash(9)));
+        old.node.height = TestNode.HEIGHT + old.node.policy.buriedDepth();
+        old.tell(new Command.CaughtUp(old.node.height));
+        old.tell(new Command.NewBlock(old.node.height));
 
         assertThat(old.tell(offer).effects()).isEmpty();
     }

@@ -29,6 +29,7 @@ import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.path.CurrentPathFinder;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -51,6 +52,12 @@ class DustChannelsTest {
 
     private NetworkView view = empty(BOUND);
 
+    /** What classes and libraries make when they are first used, a megabyte or two, is no part of the graph. */
+    @BeforeAll
+    static void useAllOnce() {
+        new DustChannelsTest().askWithoutReading();
+    }
+
     @Test
     void takeNoMoreOfTheHeapThanTheBound() {
         announce(0);
@@ -61,14 +68,20 @@ class DustChannelsTest {
         assertThat(view.graph().bytes()).isLessThanOrEqualTo(BOUND);
     }
 
-    /** Each time that he has changed all he asks for it over one more connection, and does not read the answer. */
     @Test
     void takeNoMoreWhileAnswersAreNotRead() {
         announce(0);
+        long before = heapBytes();
+        List<Iterator<?>> unread = askWithoutReading();
+        assertThat(heapBytes() - before).isLessThan(BOUND + SLACK);
+        Reference.reachabilityFence(unread);
+    }
+
+    /** Each time that he has changed all he asks for it over one more connection, and does not read the answer. */
+    private List<Iterator<?>> askWithoutReading() {
         QueryShortChannelIds query = new QueryShortChannelIds(Party.CHAIN, EncodedShortIds.encode(
                 IntStream.rangeClosed(1, FITTING).mapToObj(DustChannelsTest::id).toList()), TlvStream.EMPTY);
         List<Iterator<?>> unread = new ArrayList<>();
-        long before = heapBytes();
         IntStream.rangeClosed(1, FITTING).forEach(this::announce);
         for (int version = 1; version < VERSIONS; version++) {
             GossipAnswers answers = new GossipAnswers(Party.CHAIN, () -> view.graph());
@@ -78,8 +91,7 @@ class DustChannelsTest {
             long now = Party.NOW + 240L * version;
             IntStream.rangeClosed(1, FITTING).forEach(number -> change(number, now));
         }
-        assertThat(heapBytes() - before).isLessThan(BOUND + SLACK);
-        Reference.reachabilityFence(unread);
+        return unread;
     }
 
     /** The hub has a path finder for its payments and one for its API. After a search of each he replaces all. */
