@@ -15,7 +15,6 @@ import lnhub.protocol.claims.Deadlines;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
-import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
@@ -132,27 +131,16 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         return FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), FeePolicy.HIGHEST_PER_KW);
     }
 
-    /** What a first transaction with so many coins pays. A penalty races in its last blocks already. */
-    long rate(int coins, Bytes script, Context context) {
+    /** What a first transaction with so many coins would pay if it were no {@link Race}. */
+    long calmPerKw(int coins, Bytes script, Context context) {
         long highest = highest(coins, script, context);
-        long rate = Math.max(Math.min(leastPerKw, highest),
+        return Math.max(Math.min(leastPerKw, highest),
                 FeePolicy.feeratePerKw(payWithin(), context.feerateWithin(), highest));
-        double racedSat = claims.stream().filter(claim -> claim.isRacedFor(context.blockHeight() + 1
-                + (claim.kind() == Claim.Kind.PENALTY_DELAYED ? LAST_BLOCKS : 0))).mapToLong(Claim::amountSat).sum();
-        long racing = FeePolicy.racingPerKw(rate, (long) (highest * (racedSat / Math.max(1, sumSat()))));
-        return racing == rate || !needsCoins() ? racing : Math.min(racing, Math.max(rate, ventured(coins, context)));
     }
 
-    /**
-     * Nobody may be racing: half of the wallet is left for other HTLCs, since what is claimed pays for none until its
-     * delay is over. An outage does the same to all channels, so it is half of what falls to these HTLCs among all.
-     * Right after a start nothing is known of the wallet but the reserve that it should have.
-     */
-    private long ventured(int coins, Context context) {
-        long weight = claims.size() * ClaimWeight.ofEach(CommitmentFormat.ANCHORS);
-        long partSat = context.feerates().allEndsPerKw(weight) * weight / 1000;
-        long sat = partSat > 0 ? partSat : context.policy().claimReserveSat();
-        return sat == 0 ? Long.MAX_VALUE : ratePaidWith(sat / 2, Math.max(1, coins));
+    /** What it does pay. */
+    long rate(int coins, Bytes script, Context context) {
+        return new Race(this, coins, script, context).unseenPerKw();
     }
 
     /** The same, where others that are as due offer this already: as far as what is due of these pays for it. */

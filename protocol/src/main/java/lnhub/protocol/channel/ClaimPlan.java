@@ -89,7 +89,7 @@ final class ClaimPlan {
             return new Purse(published.coins(), script, state, context).apartFromExpired(claims, published.feeSat());
         }
         List<List<Claim>> parts = rivals().apart(claims);
-        Predicate<ClaimBatch> isWorthACoin = batch -> highest(batch, 1) >= batch.leastWorthACoin(context);
+        Predicate<ClaimBatch> isWorthACoin = part -> part.highest(1, script, context) >= part.leastWorthACoin(context);
         List<Claim> free = parts.stream().filter(part -> isWorthACoin.test(
                 worthwhile(ClaimBatch.of(part, context.blockHeight() + 1), 1, 0))).findFirst().orElse(parts.getFirst());
         if (reserved.isEmpty() && !free.contains(claims.getFirst())) {
@@ -173,7 +173,7 @@ final class ClaimPlan {
         planned.addAll(all.claims());
         List<FeeInput> given = reserved.map(got -> all.useful(got, 0, script, context)).orElse(List.of());
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
-        long offered = last.offeredPerKw(worthwhile, state.claims());
+        long offered = Math.max(last.offeredPerKw(worthwhile, state.claims()), raced(worthwhile, given.size()));
         ClaimBatch wanted = worthwhile.replaceable(batch -> batch.rate(given.size(), offered, script, context), 0,
                 given.size(), context.blockHeight() + 1);
         long rate = wanted.rate(given.size(), offered, script, context);
@@ -273,7 +273,7 @@ final class ClaimPlan {
         if (isUpToDate() && (raises || coinsGone)) {
             List<Bytes32> replaces = List.of(published.txid());
             NextChild next = !outbids || thrownOut ? new NextChild(given, rate) : NextChild.of(published, wanted, given,
-                    rate, affordable(wanted, given, highest(wanted, given.size())), script);
+                    rate, affordable(wanted, given, wanted.highest(given.size(), script, context)), script);
             if (!build(wanted, next.coins(), next.feeratePerKw(), outbids ? published.feeSat() : 0, replaces)
                     && outbids && (thrownOut || coinsGone)) {
                 build(wanted, given, rate, 0, replaces);
@@ -336,11 +336,12 @@ final class ClaimPlan {
         int waited = draft.link().chain().waited(published, context);
         boolean untried = published.isWellBelow(wanted.estimatePerKw(context))
                 || reserved.isPresent() && !hasItsCoins(published);
-        return published.raisedPerKw(wanted, untried ? Math.min(waited, 1) : waited, highest(wanted, coins), context);
+        return Math.max(raced(wanted, coins), published.raisedPerKw(wanted, untried ? Math.min(waited, 1) : waited,
+                wanted.highest(coins, script, context), context));
     }
 
-    private long highest(ClaimBatch wanted, int coins) {
-        return wanted.highest(coins, script, context);
+    private long raced(ClaimBatch wanted, int coins) {
+        return new Race(wanted, coins, script, context).againstPerKw(rivals());
     }
 
     /** Small ones that are not worth what confirms in time are left out: their sender would have all otherwise. */
@@ -352,12 +353,12 @@ final class ClaimPlan {
         claims.subList(1, claims.size()).sort(ClaimBatch.BY_WORTH);
         int nextHeight = context.blockHeight() + 1;
         // One coin pays for all: several may be worth together what none of them is alone.
-        long highest = IntStream.rangeClosed(1, claims.size()).mapToLong(count ->
-                highest(ClaimBatch.of(claims.subList(0, count), nextHeight), coins)).max().orElseThrow();
+        long highest = IntStream.rangeClosed(1, claims.size()).mapToLong(count -> ClaimBatch
+                .of(claims.subList(0, count), nextHeight).highest(coins, script, context)).max().orElseThrow();
         long least = Math.max(context.feerates().mempoolMinimum(),
                 FeePolicy.feeratePerKw(wanted.blocksLeft(), context.feerateWithin(), highest));
         ClaimBatch worthwhile = wanted;
-        while (claims.size() > 1 && highest(worthwhile, coins) < least) {
+        while (claims.size() > 1 && worthwhile.highest(coins, script, context) < least) {
             claims.removeLast();
             worthwhile = ClaimBatch.of(List.copyOf(claims), nextHeight);
         }
