@@ -222,8 +222,8 @@ final class ClaimPlan {
                     all.claims().size() < published.outputs().size());
         } else {
             // The wallet knows whether somebody has spent a coin that pays for it, and whether there are more.
-            boolean rises = published.height() < context.blockHeight()
-                    || !hasTime && all.blocksLeft() > 0 && published.isWellBelow(rate);
+            boolean rises = published.height() < context.blockHeight() || published.isWellBelow(
+                    !hasTime && all.blocksLeft() > 0 ? rate : raced(wanted, given.size()));
             askForCoins(wanted, Math.max(rises ? rate : published.feeratePerKw(), context.feerates().mempoolMinimum()),
                     rises ? published.feeSat() : 0);
         }

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.ClaimTransaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +26,7 @@ class RacesTakeWhatABusyChannelWasPromisedTest {
     private final List<Pair> pairs = new ArrayList<>();
     private final int expiry = node.hub.height + 40;
     private final int forwardExpiry = expiry + 2;
+    private boolean peersClaim;
 
     @ParameterizedTest
     @CsvSource({"6, 3750, 60", "18, 5250, 240", "24, 6150, 240"})
@@ -32,6 +37,15 @@ class RacesTakeWhatABusyChannelWasPromisedTest {
     @ParameterizedTest
     @CsvSource({"6, 3750, 60", "18, 5250, 240", "24, 6150, 240"})
     void backAfterThatItStillDoes(int channels, int perKw, int slots) {
+        assertAllIsTaken(channels, perKw, slots, expiry);
+    }
+
+    /** Each peer does what an honest one does: it takes its expired HTLC back, at the estimate. */
+    @ParameterizedTest
+    @CsvSource({"6, 3750, 60", "18, 5250, 240", "24, 6150, 240"})
+    @Tag("found")
+    void andWhereTheMempoolShowsTheirOwnClaims(int channels, int perKw, int slots) {
+        peersClaim = true;
         assertAllIsTaken(channels, perKw, slots, expiry);
     }
 
@@ -57,10 +71,29 @@ class RacesTakeWhatABusyChannelWasPromisedTest {
         while (node.hub.height < forwardExpiry + forwards + Context.USUAL_CLTV_EXPIRY_DELTA) {
             count();
             node.mineUntil(node.hub.height + 1);
+            pairs.subList(0, peersClaim ? channels - 1 : 0).forEach(this::showRival);
         }
 
         assertThat(pairs.stream().mapToLong(this::openSat).sum()).as("not taken when the last of %d forwards has"
                 + " expired upstream, with %d sat left", forwards, node.hub.walletSat).isZero();
+    }
+
+    /** Once, in the block of the commitment. Kinder than a mempool: no block takes it. */
+    private void showRival(Pair pair) {
+        if (!(pair.bob.state() instanceof OnChain state)) {
+            return;
+        }
+        state.facts().spend().filter(spend -> spend.height() == node.hub.height).ifPresent(spend -> {
+            pair.alice.tell(new Command.OutputSpent(state.funded().params().funding(), spend.transaction(),
+                    spend.height(), spend.blockHash()));
+            Signer signer = pair.alice.node.signer(pair.alice.ref);
+            Claim htlc = ChainClaims.of((OnChain) pair.alice.state(), signer).orElseThrow().open().stream()
+                    .filter(claim -> claim.kind() == Claim.Kind.HTLC_EXPIRED).findFirst().orElseThrow();
+            ClaimTransaction built = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(List.of(htlc),
+                    List.of(), pair.alice.node.coinScript(), node.hub.feeratePerKw, Long.MAX_VALUE, 0,
+                    ClaimRequest.Unconfirmed.NONE));
+            node.tell(pair, new Command.OutputSpentUnconfirmed(htlc.outPoint(), built.signed(signer::signClaim)));
+        });
     }
 
     private void receive(Pair pair) {
