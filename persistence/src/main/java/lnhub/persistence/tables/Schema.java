@@ -80,6 +80,8 @@ public final class Schema {
         int current = takeTurn(connection);
         if (concernsProcesses(current, version)) {
             Processes.requireNone(connection);
+            // No heartbeat does it now, and a table cannot be changed under a frozen one's transaction.
+            Dialect.of(connection).endHalfSent(connection);
         }
         for (int next = current + 1; next <= version; next++) {
             apply(connection, Dialect.of(connection), next);

@@ -9,11 +9,7 @@ import akka.actor.typed.SpawnProtocol;
 import akka.persistence.jdbc.db.SlickExtension;
 import akka.persistence.jdbc.db.SlickExtensionImpl;
 import com.zaxxer.hikari.HikariDataSource;
-import java.io.DataOutputStream;
-import java.io.IOException;
 import java.net.Socket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -76,8 +72,7 @@ class FrozenWriterTest {
 
     @Test
     void whoIsFrozenWhileItSendsABatchIsCutOffByTheOthers() throws Exception {
-        try (Socket frozen = new Socket("localhost", address().getPort())) {
-            sendHalf(frozen);
+        try (Socket _ = HalfSent.batch(tables, APPEND)) {
             CompletableFuture<Tally.Total> next = Tallies.add(process, successor, 1);
             Processes processes = new Processes(tables);
             while (!next.isDone()) {
@@ -98,39 +93,5 @@ class FrozenWriterTest {
             row.next();
             assertThat(row.getInt(1)).as("seconds until the connection of one that is gone ends").isBetween(1, 7);
         }
-    }
-
-    private URI address() throws SQLException {
-        try (Connection connection = tables.getConnection()) {
-            return URI.create(connection.getMetaData().getURL().substring("jdbc:".length()));
-        }
-    }
-
-    /** PostgreSQL's protocol, since its driver sends a batch as a whole: begin, one insert, and no end of the batch. */
-    private void sendHalf(Socket socket) throws IOException, SQLException {
-        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-        String start = "user\0postgres\0database\0" + address().getPath().substring(1) + "\0\0";
-        out.writeInt(8 + start.length());
-        out.writeInt(3 << 16);
-        out.writeBytes(start);
-        for (String sql : new String[] {"BEGIN", APPEND}) {
-            send(out, 'P', "\0" + sql + "\0\0\0");
-            send(out, 'B', "\0".repeat(8));
-            send(out, 'E', "\0".repeat(5));
-        }
-        send(out, 'H', "");
-        StringBuilder answer = new StringBuilder();
-        while (answer.indexOf("INSERT 0 1") < 0) {
-            byte[] some = new byte[1_000];
-            int length = socket.getInputStream().read(some);
-            assertThat(length).as("after " + answer).isPositive();
-            answer.append(new String(some, 0, length, StandardCharsets.ISO_8859_1));
-        }
-    }
-
-    private static void send(DataOutputStream out, char type, String body) throws IOException {
-        out.writeByte(type);
-        out.writeInt(4 + body.length());
-        out.writeBytes(body);
     }
 }

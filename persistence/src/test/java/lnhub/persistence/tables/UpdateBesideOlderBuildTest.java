@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import lnhub.persistence.journal.HalfSent;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Processes.Stage;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +24,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** An older build could not start again on newer tables, nor read the channels that a newer one has written. */
 class UpdateBesideOlderBuildTest {
     private static final Duration DEAD = Duration.ofSeconds(10);
+    private static final int BEFORE_A_TRIGGER = 20;
+    private static final String APPEND = "INSERT INTO event_journal (persistence_id, sequence_number, writer, "
+            + "event_payload, event_ser_id, event_ser_manifest) VALUES ('channel', 1, 'frozen', '', 1, '')";
 
     @TempDir
     private Path folder;
@@ -47,6 +53,25 @@ class UpdateBesideOlderBuildTest {
             execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '60' SECOND");
             Schema.migrate(tables);
             assertThat(processes.heard("older", Stage.MEMBER)).as("whether it goes on").isFalse();
+        }
+    }
+
+    /** Its transaction keeps the journal's table from being changed, and no other process is there to end it. */
+    @ParameterizedTest
+    @EnumSource(value = Dialect.class, names = "POSTGRESQL")
+    void oneThatFrozeWhileItSentABatchDoesNotHoldUpTheUpdate(Dialect dialect) throws Exception {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource();
+                ExecutorService newer = Executors.newSingleThreadExecutor()) {
+            Schema.migrate(tables, BEFORE_A_TRIGGER);
+            new Processes(tables).start("older", "", "akka://hub@10.0.0.1:25520", DEAD);
+            try (Socket _ = HalfSent.batch(tables, APPEND)) {
+                newer.submit(() -> {
+                    execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '10' SECOND");
+                    Schema.migrate(tables);
+                    return null;
+                }).get(40, TimeUnit.SECONDS);
+            }
+            assertThat(version(tables)).isEqualTo(Schema.VERSION);
         }
     }
 
