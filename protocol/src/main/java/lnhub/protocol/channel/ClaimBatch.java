@@ -140,7 +140,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
 
     /** What it does pay. */
     long rate(int coins, Bytes script, Context context) {
-        return new Race(this, coins, script, context).unseenPerKw();
+        return new Race(this, coins, script, context).firstPerKw();
     }
 
     /** The same, where others that are as due offer this already: as far as what is due of these pays for it. */

@@ -173,7 +173,7 @@ final class ClaimPlan {
         planned.addAll(all.claims());
         List<FeeInput> given = reserved.map(got -> all.useful(got, 0, script, context)).orElse(List.of());
         ClaimBatch worthwhile = worthwhile(all, given.size(), 0);
-        long offered = Math.max(last.offeredPerKw(worthwhile, state.claims()), raced(worthwhile, given.size()));
+        long offered = last.offeredPerKw(worthwhile, state.claims());
         ClaimBatch wanted = worthwhile.replaceable(batch -> batch.rate(given.size(), offered, script, context), 0,
                 given.size(), context.blockHeight() + 1);
         long rate = wanted.rate(given.size(), offered, script, context);
@@ -223,7 +223,7 @@ final class ClaimPlan {
         } else {
             // The wallet knows whether somebody has spent a coin that pays for it, and whether there are more.
             boolean rises = published.height() < context.blockHeight() || published.isWellBelow(
-                    !hasTime && all.blocksLeft() > 0 ? rate : raced(wanted, given.size()));
+                    !hasTime && all.blocksLeft() > 0 ? rate : raced(published, wanted, given.size()));
             askForCoins(wanted, Math.max(rises ? rate : published.feeratePerKw(), context.feerates().mempoolMinimum()),
                     rises ? published.feeSat() : 0);
         }
@@ -336,12 +336,12 @@ final class ClaimPlan {
         int waited = draft.link().chain().waited(published, context);
         boolean untried = published.isWellBelow(wanted.estimatePerKw(context))
                 || reserved.isPresent() && !hasItsCoins(published);
-        return Math.max(raced(wanted, coins), published.raisedPerKw(wanted, untried ? Math.min(waited, 1) : waited,
-                wanted.highest(coins, script, context), context));
+        return Math.max(raced(published, wanted, coins), published.raisedPerKw(wanted,
+                untried ? Math.min(waited, 1) : waited, wanted.highest(coins, script, context), context));
     }
 
-    private long raced(ClaimBatch wanted, int coins) {
-        return new Race(wanted, coins, script, context).againstPerKw(rivals());
+    private long raced(PublishedClaim published, ClaimBatch wanted, int coins) {
+        return new Race(wanted, coins, script, context).againstPerKw(rivals(), published);
     }
 
     /** Small ones that are not worth what confirms in time are left out: their sender would have all otherwise. */

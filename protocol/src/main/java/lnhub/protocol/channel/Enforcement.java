@@ -231,7 +231,7 @@ final class Enforcement {
      */
     Decision refused(Bytes32 txid) {
         state.claims().stream().filter(claim -> claim.txid().equals(txid)).forEach(claim -> {
-            draft.link(draft.link().refusedClaim(claim.outputs().getFirst()));
+            draft.link(draft.link().refusedClaim(claim));
             release(claim);
         });
         return draft.decision();

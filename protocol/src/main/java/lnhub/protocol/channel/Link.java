@@ -296,6 +296,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.with(chain.rivals().with(outputs, txid)));
     }
 
+    Link refusedClaim(PublishedClaim claim) {
+        return with(chain.with(chain.rivals().refusing(claim))).refusedClaim(claim.outputs().getFirst());
+    }
+
     Link refusedClaim(OutPoint first) {
         return with(chain.refusing(first));
     }

@@ -13,26 +13,26 @@ import lnhub.protocol.units.Bytes;
  */
 record Race(ClaimBatch batch, int coins, Bytes script, Context context) {
     /** Nobody may be racing: it ventures only so much of the wallet. */
-    long unseenPerKw() {
+    long firstPerKw() {
         long calm = batch.calmPerKw(coins, script, context);
-        long full = fullPerKw(calm);
+        long full = FeePolicy.racingPerKw(calm, mostPerKw());
         return full == calm || !batch.needsCoins() ? full : Math.min(full, Math.max(calm, venturedPerKw()));
     }
 
-    /** Where the peer is seen to take one of them, whatever else the wallet is kept for; else 0. */
-    long againstPerKw(Rivals rivals) {
-        if (!rivals.hasAny(batch.claims().stream().map(Claim::outPoint).toList())) {
-            return 0;
-        }
-        return fullPerKw(batch.calmPerKw(coins, script, context));
+    /**
+     * What a rival pays is not known, but that it was more: the next block would have his. So the offer is doubled each
+     * time that the mempool refuses it, whatever else the wallet is kept for. Else 0.
+     */
+    long againstPerKw(Rivals rivals, PublishedClaim published) {
+        return rivals.haveBeaten(published) ? Math.min(2 * published.feeratePerKw(), mostPerKw()) : 0;
     }
 
-    private long fullPerKw(long calmPerKw) {
+    /** Of the highest rate, the part that is raced for. */
+    private long mostPerKw() {
         double racedSat = batch.claims().stream().filter(claim -> claim.isRacedFor(context.blockHeight() + 1
                 + (claim.kind() == Claim.Kind.PENALTY_DELAYED ? ClaimBatch.LAST_BLOCKS : 0)))
                 .mapToLong(Claim::amountSat).sum();
-        long highest = batch.highest(coins, script, context);
-        return FeePolicy.racingPerKw(calmPerKw, (long) (highest * (racedSat / Math.max(1, batch.sumSat()))));
+        return (long) (batch.highest(coins, script, context) * (racedSat / Math.max(1, batch.sumSat())));
     }
 
     /**

@@ -15,14 +15,26 @@ import lnhub.protocol.units.Bytes32;
 /**
  * Outputs that somebody else was seen to spend in the mempool, where our claim may then be refused. What replaces a
  * transaction there need not take the same outputs, so each is kept with what was last seen to take it.
+ *
+ * @param beaten the last claim of ours that the mempool has refused beside a rival, by its first output
  */
-record Rivals(Map<OutPoint, Bytes32> txids) {
-    static final Rivals NONE = new Rivals(Map.of());
+record Rivals(Map<OutPoint, Bytes32> txids, Map<OutPoint, Bytes32> beaten) {
+    static final Rivals NONE = new Rivals(Map.of(), Map.of());
 
     Rivals with(Collection<OutPoint> outputs, Bytes32 txid) {
         Map<OutPoint, Bytes32> more = new HashMap<>(txids);
         outputs.forEach(output -> more.put(output, txid));
-        return new Rivals(more);
+        return new Rivals(more, beaten);
+    }
+
+    Rivals refusing(PublishedClaim claim) {
+        Map<OutPoint, Bytes32> more = new HashMap<>(beaten);
+        more.put(claim.outputs().getFirst(), claim.txid());
+        return hasAny(claim.outputs()) ? new Rivals(txids, more) : this;
+    }
+
+    boolean haveBeaten(PublishedClaim claim) {
+        return claim.txid().equals(beaten.get(claim.outputs().getFirst()));
     }
 
     boolean isKnown(OutPoint output, Bytes32 txid) {

@@ -8,7 +8,6 @@ import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,7 +42,6 @@ class RacesTakeWhatABusyChannelWasPromisedTest {
     /** Each peer does what an honest one does: it takes its expired HTLC back, at the estimate. */
     @ParameterizedTest
     @CsvSource({"6, 3750, 60", "18, 5250, 240", "24, 6150, 240"})
-    @Tag("found")
     void andWhereTheMempoolShowsTheirOwnClaims(int channels, int perKw, int slots) {
         peersClaim = true;
         assertAllIsTaken(channels, perKw, slots, expiry);

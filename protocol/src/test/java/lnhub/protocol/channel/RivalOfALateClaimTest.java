@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +25,7 @@ class RivalOfALateClaimTest {
     private static final long CRUMB_SAT = 400;
     private static final long COIN_SAT = 500_000;
     private static final int COINS = 3;
+    private static final int LOOKS_IN_A_MINUTE = 12;
 
     private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
 
@@ -38,7 +39,6 @@ class RivalOfALateClaimTest {
     /** Half-way to the budget is some 55,000 sat. */
     @ParameterizedTest
     @CsvSource({"0, 0", "5, 0"})
-    @Tag("found")
     void andWhereShePaysAFiftiethOfTheHtlc(int blocksBeforeExpiry, int blocksAfter) {
         assertOutbids(awayAfterClosing(0, blocksBeforeExpiry, blocksAfter, COIN_SAT), HTLC_SAT / 50);
     }
@@ -52,14 +52,15 @@ class RivalOfALateClaimTest {
         assertThat(ledger.publish(List.of(rival))).as("why hers is refused").isEmpty();
 
         hub.tell(new Command.OutputSpentUnconfirmed(htlc, rival));
-        hub.tell(new Command.PayDebts());
-        hub.tell(new Command.PayDebts());
+        IntStream.range(0, LOOKS_IN_A_MINUTE).forEach(look -> hub.tell(new Command.PayDebts()));
         List<Long> offeredSat = ((OnChain) hub.end.state()).claims().stream().filter(claim -> claim.spends(htlc))
                 .map(PublishedClaim::feeSat).toList();
         chained.mine(1);
 
         assertThat(((OnChain) hub.end.state()).facts().taken().get(htlc).preimage())
                 .as("he has the HTLC, for which he offered %s sat", offeredSat).isTrue();
+        assertThat(offeredSat).as("once the mempool has his, he offers no more")
+                .allMatch(sat -> sat < 3 * rivalFeeSat);
     }
 
     private ChainedPair awayAfterClosing(int crumbs, int blocksBeforeExpiry, int blocksAfter, long coinSat) {
