@@ -152,7 +152,7 @@ public enum Dialect {
         void endHalfSent(Connection connection) throws SQLException {
             Sql.query(connection, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity "
                     + "WHERE datname = current_database() AND usename = current_user AND state = 'active' "
-                    + "AND wait_event = 'ClientRead' AND query ILIKE 'insert%' "
+                    + "AND wait_event = 'ClientRead' AND query ~* '^(insert|update)' "
                     + "AND state_change < CURRENT_TIMESTAMP - INTERVAL '7 seconds'", row -> row.getBoolean(1));
         }
 
@@ -228,8 +228,8 @@ public enum Dialect {
     abstract String now();
 
     /**
-     * Ends transactions of processes that were frozen while they sent a batch. Others may wait for the rows that came
-     * first, and to the database's own timeouts such a connection is busy, not idle.
+     * Ends transactions of processes that were frozen while they sent a batch or a long row. Others may wait for their
+     * locks, and to the database's own timeouts such a connection is busy, not idle.
      */
     abstract void endHalfSent(Connection connection) throws SQLException;
 

@@ -41,7 +41,7 @@ public final class HalfSent {
         return socket;
     }
 
-    private static URI address(DataSource tables) throws SQLException {
+    static URI address(DataSource tables) throws SQLException {
         try (Connection connection = tables.getConnection()) {
             return URI.create(connection.getMetaData().getURL().substring("jdbc:".length()));
         }

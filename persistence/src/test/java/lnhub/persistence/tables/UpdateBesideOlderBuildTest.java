@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import lnhub.persistence.journal.HalfSent;
+import lnhub.persistence.journal.HalfSentSnapshot;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Processes.Stage;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,25 @@ class UpdateBesideOlderBuildTest {
             Schema.migrate(tables, BEFORE_A_TRIGGER);
             new Processes(tables).start("older", "", "akka://hub@10.0.0.1:25520", DEAD);
             try (Socket _ = HalfSent.batch(tables, APPEND)) {
+                newer.submit(() -> {
+                    execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '10' SECOND");
+                    Schema.migrate(tables);
+                    return null;
+                }).get(40, TimeUnit.SECONDS);
+            }
+            assertThat(version(tables)).isEqualTo(Schema.VERSION);
+        }
+    }
+
+    /** The plugin saves one by an update, with an insert behind it. */
+    @ParameterizedTest
+    @EnumSource(value = Dialect.class, names = "POSTGRESQL")
+    void norDoesOneThatFrozeWhileItSentASnapshot(Dialect dialect) throws Exception {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource();
+                ExecutorService newer = Executors.newSingleThreadExecutor()) {
+            Schema.migrate(tables, BEFORE_A_TRIGGER);
+            new Processes(tables).start("older", "", "akka://hub@10.0.0.1:25520", DEAD);
+            try (HalfSentSnapshot _ = new HalfSentSnapshot(tables)) {
                 newer.submit(() -> {
                     execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '10' SECOND");
                     Schema.migrate(tables);
