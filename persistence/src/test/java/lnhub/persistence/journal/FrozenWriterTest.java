@@ -1,6 +1,7 @@
 package lnhub.persistence.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorRef;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.postgresql.PGConnection;
 
 /**
  * A process that is frozen while it writes an event keeps its successor, which writes the same key, waiting for seconds
@@ -80,6 +82,26 @@ class FrozenWriterTest {
                 LockSupport.parkNanos(100_000_000);
             }
             assertThat(next.join().count()).isEqualTo(4);
+        }
+    }
+
+    /**
+     * An answer that the sockets do not hold keeps its statement running: nothing that is deleted meanwhile can be
+     * vacuumed, and a migration waits for the table. A copy is the only answer that the driver lets one leave unread.
+     */
+    @Test
+    void whoIsFrozenWhileItReadsIsCutOff() throws SQLException {
+        try (Connection next = tables.getConnection(); Statement migration = next.createStatement()) {
+            Connection frozen = tables.getConnection();
+            try {
+                frozen.unwrap(PGConnection.class).getCopyAPI().copyOut(
+                        "COPY (SELECT repeat('x', 4000000) FROM event_journal) TO STDOUT");
+                next.setNetworkTimeout(Runnable::run, 40_000);
+                assertThatCode(() -> migration.execute("ALTER TABLE event_journal ADD COLUMN later INTEGER"))
+                        .doesNotThrowAnyException();
+            } finally {
+                frozen.abort(Runnable::run);
+            }
         }
     }
 

@@ -186,7 +186,7 @@ final class Forwarding {
                     draft.effect(here.delivery());
                 }
                 case Admission.Wait wait -> draft.effect(wait.question());
-                case Admission.Reject reject -> remove(state, htlc.id(), reject.settlement(), draft);
+                case Admission.Reject reject -> Holding.refuse(state, htlc.id(), reject.settlement(), draft, context);
             }
         }
     }

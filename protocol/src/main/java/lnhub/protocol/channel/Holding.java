@@ -67,6 +67,14 @@ final class Holding {
         return htlc.assignment().isPresent() || htlc.preimage().isPresent() || isHeld(htlc, link);
     }
 
+    /** A refusal that is only proposed ends with the process: the HTLC would then pass for one that waits. */
+    static void refuse(Live state, long htlcId, Settlement refusal, DecisionDraft draft, Context context) {
+        if (context.relay().mayHoldAgain() && state instanceof Normal && draft.link().isUp()) {
+            Forwarding.recordSettlement(state.funded(), htlcId, refusal, draft);
+        }
+        Forwarding.remove(state, htlcId, refusal, draft);
+    }
+
     private static Optional<Htlc.Received> held(Live state, Link link, long htlcId) {
         return state.funded().commitments().received().get(htlcId).filter(htlc -> isHeld(htlc, link));
     }

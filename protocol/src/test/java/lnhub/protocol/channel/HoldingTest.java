@@ -13,6 +13,7 @@ import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.UpdateFailHtlc;
 import org.junit.jupiter.api.Test;
 
 /** HTLCs wait for somebody outside the node, who decides whether they go on. Bob is the hub. */
@@ -255,6 +256,22 @@ class HoldingTest {
         pair.bob.node.forgetOnions();
         pair.bob.node.context(next).nodeKey().peel(next, 5, onion.onion(), Onions.hash(1));
         requireItIsStillHis();
+    }
+
+    /** He would pay for what miners get when the peer closes by force. */
+    @Test
+    void whatThereWasNoRoomForDoesNotBecomeHisByACrash() {
+        pair.bob.node.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 0L);
+        pair.bob.node.feeratePerKw = 50_000;
+        pair.offer(pair.alice, 2, AMOUNT, EXPIRY, onion(2).onion());
+        while (pair.bob.wire.stream().map(End::decode).noneMatch(UpdateFailHtlc.class::isInstance)) {
+            assertThat(pair.step()).as("until it is refused").isTrue();
+        }
+        pair.bob.crash();
+        pair.reconnect();
+        tell(new Command.EndHeld(1, new Settlement.Fulfilled(Onions.preimage(2))));
+        assertThat(pair.outcomes.get(2L)).isInstanceOf(Settlement.Failed.class);
+        assertThat(asked()).noneMatch(held -> held.place().htlcId() == 1);
     }
 
     /** What goes on is judged by all that is in the channel then, whatever there was room for when it came. */
