@@ -189,10 +189,7 @@ final class ClaimPlan {
         }
     }
 
-    /**
-     * Another one in place of one that has not confirmed, if it should pay more; else that one again, with coins of the
-     * wallet only when that has just said that they are still kept for it.
-     */
+    /** A better one in its place; else that one again, with coins only when the wallet has just said it keeps them. */
     void improve(PublishedClaim published, ClaimBatch all) {
         if (!isMeant(all)) {
             return;
@@ -207,7 +204,9 @@ final class ClaimPlan {
         ToLongFunction<ClaimBatch> rates =
                 batch -> Math.max(batch.rate(given.size(), script, context), raised(published, batch, given.size()));
         Purse purse = new Purse(given, script, state, context);
-        ClaimBatch wanted = raises(published, rates.applyAsLong(worthwhile))
+        // One rival for all must be outbid with what all are worth: no part may be able to.
+        boolean staysWhole = !rivals().divide(published.outputs()) && raced(published, all, given.size()) > 0;
+        ClaimBatch wanted = raises(published, rates.applyAsLong(worthwhile)) && !staysWhole
                 ? toRaise(worthwhile, rates, replacedFeeSat, purse) : worthwhile;
         long rate = wanted.isQuiet(context.feerateWithin()) ? published.feeratePerKw() : rates.applyAsLong(wanted);
         if (wanted.needsCoins() && Math.max(rate, published.feeratePerKw()) < wanted.leastWorthACoin(context)) {
