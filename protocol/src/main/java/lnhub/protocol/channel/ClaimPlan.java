@@ -204,9 +204,8 @@ final class ClaimPlan {
         ToLongFunction<ClaimBatch> rates =
                 batch -> Math.max(batch.rate(given.size(), script, context), raised(published, batch, given.size()));
         Purse purse = new Purse(given, script, state, context);
-        // One rival for all must be outbid with what all are worth: no part may be able to.
-        boolean staysWhole = !rivals().divide(published.outputs()) && raced(published, all, given.size()) > 0;
-        ClaimBatch wanted = raises(published, rates.applyAsLong(worthwhile)) && !staysWhole
+        boolean hasOneRival = !rivals().divide(published.outputs()) && raced(published, all, given.size()) > 0;
+        ClaimBatch wanted = raises(published, rates.applyAsLong(worthwhile)) && !hasOneRival
                 ? toRaise(worthwhile, rates, replacedFeeSat, purse) : worthwhile;
         long rate = wanted.isQuiet(context.feerateWithin()) ? published.feeratePerKw() : rates.applyAsLong(wanted);
         if (wanted.needsCoins() && Math.max(rate, published.feeratePerKw()) < wanted.leastWorthACoin(context)) {

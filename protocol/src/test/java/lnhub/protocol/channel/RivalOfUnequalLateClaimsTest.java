@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
-import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
