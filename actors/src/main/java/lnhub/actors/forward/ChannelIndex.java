@@ -69,6 +69,10 @@ final class ChannelIndex {
         return ids.getOrDefault(name, name);
     }
 
+    int size() {
+        return channels.size();
+    }
+
     Collection<NodeChannel> all() {
         return List.copyOf(channels.values());
     }

@@ -161,6 +161,11 @@ public final class NodeChannels {
                 now.map(ClaimWeight::of).orElse(0L) - (before == null ? 0 : ClaimWeight.of(before.state)));
     }
 
+    /** The node's open channels, or the funded ones of this process in whatever state: which are more. */
+    public int confirmed() {
+        return Math.max(index.size(), seen.size() - unconfirmed.size());
+    }
+
     /** How many channels of this process wait for their funding to confirm, though they may be closing already. */
     public int unconfirmed() {
         return unconfirmed.size();
@@ -274,8 +279,6 @@ public final class NodeChannels {
         return usable ? Optional.ofNullable(now) : Optional.empty();
     }
 
-    // --- policies ---
-
     /** What was set for a channel, which need not be open; else what we ask for everywhere. */
     public RelayPolicy policy(ChannelRef ref) {
         return policies.getOrDefault(ref, defaults);
@@ -329,8 +332,6 @@ public final class NodeChannels {
         return storedPolicies.get();
     }
 
-    // --- shared with other members ---
-
     /** What the others have told; only who hears them writes it. */
     public RemoteChannels remote() {
         return remote;
@@ -361,8 +362,6 @@ public final class NodeChannels {
         return Stream.concat(seen.keySet().stream(), funding.stream()).distinct()
                 .flatMap(ref -> hosted(ref).stream()).toList();
     }
-
-    // --- the picture ---
 
     /** Whether it is awake in any process, in whatever state. */
     public boolean isHosted(ChannelRef ref) {

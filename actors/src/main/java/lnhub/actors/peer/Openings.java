@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -26,12 +27,15 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OpenChannel;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * What channels that peers open may take of this node before their funding has confirmed: until then they cost nobody
- * anything, and a stranger can have as many names as he likes. For all threads.
+ * What channels that peers open may take of this node. Until their funding has confirmed they cost nobody anything, and
+ * a stranger can have as many names as he likes; afterwards they stay in memory. For all threads.
  */
 public final class Openings {
+    private static final Logger LOG = LoggerFactory.getLogger(Openings.class);
     /**
      * Channels that are being agreed upon, or wait for their funding; one that never comes is waited for during two
      * weeks (BOLT 2).
@@ -43,6 +47,9 @@ public final class Openings {
      * rows of each for good, so its place is free only after this time.
      */
     static final Duration PLACE_KEPT_FOR = Duration.ofDays(1);
+    /** An idle channel takes a tenth of this, and the few HTLCs for which it always has room a quarter. */
+    static final long HEAP_PER_CHANNEL = 128 << 10;
+    static final String FULL = "this node has as many channels as its memory is for";
     /** Each keeps its open_channel in memory until the wallet answers, whether or not its sender is still there. */
     private static final int MAX_AWAITING_SCRIPT = 200;
     /** Whoever raises the fee rate of such a channel turns the HTLCs in it into fees; those that there are go on. */
@@ -53,6 +60,8 @@ public final class Openings {
     private final NodeChannels channels;
     private final Predicate<PublicKey> isKnown;
     private final InstantSource clock;
+    private final long mostChannels;
+    private final AtomicBoolean toldFull = new AtomicBoolean();
     /** The oldest first; no more than there are places. */
     private final Deque<GivenUp> givenUp = new ArrayDeque<>();
     /** Those without a record yet: nobody is asked again before they get one, however long the peer waits with it. */
@@ -68,10 +77,12 @@ public final class Openings {
      * @param acceptors whether the operator's programs let a peer open a channel; may take long, never blocks
      * @param newScript of the wallet
      * @param isKnown whether a node has a channel with anybody
+     * @param heapBytes of this process, which may be left with all channels of the node
      */
     public Openings(BiFunction<PublicKey, OpenChannel, CompletionStage<Verdict>> acceptors,
             Supplier<CompletionStage<Bytes>> newScript, NodeChannels channels, Predicate<PublicKey> isKnown,
-            InstantSource clock) {
+            InstantSource clock, long heapBytes) {
+        this.mostChannels = heapBytes / HEAP_PER_CHANNEL;
         this.acceptors = acceptors;
         this.isKnown = isKnown;
         this.clock = clock;
@@ -87,6 +98,16 @@ public final class Openings {
     boolean admits(PublicKey peer) {
         int places = isKnown.test(peer) ? 2 * MAX_UNCONFIRMED : MAX_UNCONFIRMED;
         return begun.size() + channels.unconfirmed() + givenUp().size() < places || !channels.with(peer).isEmpty();
+    }
+
+    /** Those that wait for their funding are left out: anybody could fill the node with them. */
+    private boolean isFull() {
+        boolean full = channels.confirmed() >= mostChannels;
+        if (toldFull.compareAndSet(!full, full) && full) {
+            LOG.warn("the node has {} channels or more, as many as the heap of this process is for: peers may open no"
+                    + " more. Give it a larger heap (-Xmx), or close channels", mostChannels);
+        }
+        return full;
     }
 
     void begun(ChannelRef ref) {
@@ -113,6 +134,9 @@ public final class Openings {
 
     /** Whether the peer may open this channel, as the operator's programs say, and then where it pays us. */
     CompletionStage<Verdict> judge(PublicKey peer, OpenChannel message) {
+        if (isFull()) {
+            return CompletableFuture.completedStage(new Verdict.Refused(FULL));
+        }
         if (!admits(peer)) {
             return CompletableFuture.completedStage(new Verdict.Refused(NO_PLACE));
         }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.api.TestStates;
+import lnhub.actors.forward.HostedChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
@@ -25,12 +26,17 @@ import org.junit.jupiter.api.Test;
 
 /** Strangers who open channels and never fund them. */
 class OpeningsTest {
+    private static final int MOST_CHANNELS = 3;
+    private static final long HEAP_BYTES = MOST_CHANNELS * Openings.HEAP_PER_CHANNEL;
+    private static final OpenChannel ANY = new OpenChannel(null, null, 0, 0, 0, 0, 0, 0, 0, 0, 0, null, null, null,
+            null, null, null, 0, TlvStream.EMPTY);
+
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, Long.MAX_VALUE));
     private final PublicKey known = TestStates.key(3);
     private final AtomicInteger taken = new AtomicInteger();
     private Instant now = Instant.EPOCH;
     private final Openings openings = new Openings(OpeningsTest::accept, this::newScript, channels, known::equals,
-            () -> now);
+            () -> now, HEAP_BYTES);
 
     /** The first is that of the channels in these tests. */
     private CompletionStage<Bytes> newScript() {
@@ -71,14 +77,36 @@ class OpeningsTest {
 
     @Test
     void aProgramOfTheOperatorsMayNameAnotherAddress() {
-        OpenChannel any = new OpenChannel(null, null, 0, 0, 0, 0, 0, 0, 0, 0, 0, null, null, null, null, null, null, 0,
-                TlvStream.EMPTY);
-        assertThat(openings.judge(TestStates.PEER, any)).isCompletedWithValue(
+        assertThat(openings.judge(TestStates.PEER, ANY)).isCompletedWithValue(
                 new Verdict.Accepted(FundeeTerms.AS_ALWAYS, Optional.of(script())));
         Verdict other = new Verdict.Accepted(FundeeTerms.AS_ALWAYS, Optional.of(Bytes.EMPTY));
         Openings decided = new Openings((peer, message) -> CompletableFuture.completedFuture(other), this::newScript,
-                channels, known::equals, () -> now);
-        assertThat(decided.judge(TestStates.PEER, any)).isCompletedWithValue(other);
+                channels, known::equals, () -> now, HEAP_BYTES);
+        assertThat(decided.judge(TestStates.PEER, ANY)).isCompletedWithValue(other);
+    }
+
+    @Test
+    void noChannelIsAcceptedBeyondWhatTheHeapIsFor() {
+        for (int i = 1; i <= MOST_CHANNELS; i++) {
+            channels.update(ref(-i), TestStates.awaitingReady(1), true, 1);
+            assertThat(verdict()).as("unfunded ones do not count").isInstanceOf(Verdict.Accepted.class);
+            channels.update(TestStates.ref(i), TestStates.normal(i), true, 1);
+        }
+        assertThat(verdict()).isEqualTo(new Verdict.Refused(Openings.FULL));
+
+        HostedChannel moved = channels.hosted(TestStates.ref(1)).orElseThrow();
+        channels.left(moved.ref());
+        channels.remote().here("another member", moved);
+        assertThat(verdict()).as("it comes back when that one dies").isEqualTo(new Verdict.Refused(Openings.FULL));
+
+        channels.remote().ended(moved.ref());
+        assertThat(verdict()).isInstanceOf(Verdict.Accepted.class);
+        changed(TestStates.normal(1).apply(new Event.ForceCloseStarted("an error", Bytes.EMPTY)));
+        assertThat(verdict()).as("one that closes is in memory too").isEqualTo(new Verdict.Refused(Openings.FULL));
+    }
+
+    private Verdict verdict() {
+        return openings.judge(TestStates.PEER, ANY).toCompletableFuture().join();
     }
 
     /** Each channel would end at its next change of state, and again whenever it wakes up. */
@@ -87,7 +115,7 @@ class OpeningsTest {
         AtomicInteger asked = new AtomicInteger();
         Openings unlucky = new Openings(OpeningsTest::accept, () -> asked.getAndIncrement() == 0
                 ? CompletableFuture.failedFuture(new IllegalStateException("nobody keeps the wallet")) : newScript(),
-                channels, known::equals, () -> now);
+                channels, known::equals, () -> now, HEAP_BYTES);
         assertThat(unlucky.script().toCompletableFuture()).isCompletedExceptionally();
         changed(TestStates.normal(1));
         assertThat(unlucky.script().toCompletableFuture()).isCompletedWithValueMatching(script -> !script.isEmpty());
@@ -169,7 +197,8 @@ class OpeningsTest {
     /** An output of a few satoshi puts two names into the graph, and two others each time that it was pruned. */
     @Test
     void namesInTheGraphAreTooCheapToHavePlacesWithoutEnd() {
-        Openings allKnown = new Openings(OpeningsTest::accept, this::newScript, channels, any -> true, () -> now);
+        Openings allKnown = new Openings(OpeningsTest::accept, this::newScript, channels, any -> true, () -> now,
+                HEAP_BYTES);
         ChannelState unfunded = TestStates.awaitingReady(1);
         int opened = 0;
         while (opened < 10 * Openings.MAX_UNCONFIRMED && allKnown.admits(known)) {

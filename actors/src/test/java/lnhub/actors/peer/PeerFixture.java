@@ -72,7 +72,7 @@ abstract class PeerFixture {
     private final FakeWallet wallet = new FakeWallet();
     volatile Supplier<CompletionStage<Bytes>> script = wallet::closingScript;
     private final Openings openings = new Openings((opener, message) -> verdict, () -> script.get(), channels,
-            node -> false, clock);
+            node -> false, clock, Long.MAX_VALUE);
     ActorRef<PeerCommand> peer;
 
     /** For a journal that is not in memory. */
