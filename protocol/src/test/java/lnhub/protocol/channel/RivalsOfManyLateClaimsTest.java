@@ -2,14 +2,10 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
-import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,15 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  * each of his coins would pay for all many times over.
  */
 class RivalsOfManyLateClaimsTest {
-    private static final int EXPIRY = TestNode.HEIGHT + 40;
-    private static final int PER_KW = 1_250;
     private static final int HTLCS = 20;
     private static final long HTLC_SAT = 200_000;
     private static final long COIN_SAT = 500_000;
     private static final long RIVAL_FEE_SAT = 1_200;
     private static final int LOOKS_IN_FIVE_MINUTES = 60;
-
-    private final SimLedger ledger = new SimLedger(TestNode.HEIGHT);
 
     @Test
     void heOutbidsOneTransactionThatTakesAll() {
@@ -52,67 +44,41 @@ class RivalsOfManyLateClaimsTest {
     @Test
     @Tag("found")
     void andWhereHisOwnForAllWasThereFirst() {
-        ChainedPair chained = awayAfterClosing(3);
-        chained.bob.startAfterOutage();
-        chained.bob.tell(new Command.PayDebts());
-        PublishedClaim all = ((OnChain) chained.bob.end.state()).claims().getFirst();
+        SilentSender race = awayAfterClosing(3);
+        race.hub.startAfterOutage();
+        race.hub.tell(new Command.PayDebts());
+        PublishedClaim all = ((OnChain) race.hub.end.state()).claims().getFirst();
         assertThat(all.outputs()).hasSize(HTLCS);
-        assertThat(ledger.isKnown(all.txid())).isTrue();
-        chained.bob.walletIsBusy = true;
-        all.outputs().forEach(htlc -> rival(chained, List.of(htlc),
-                RIVAL_FEE_SAT + (ledger.isKnown(all.txid()) ? all.feeSat() : 0)));
-        assertTakes(chained, all.outputs());
+        assertThat(race.ledger.isKnown(all.txid())).isTrue();
+        race.hub.walletIsBusy = true;
+        all.outputs().forEach(htlc -> race.sheClaims(List.of(htlc), COIN_SAT,
+                RIVAL_FEE_SAT + (race.ledger.isKnown(all.txid()) ? all.feeSat() : 0)));
+        assertTakes(race, all.outputs());
     }
 
     private void assertOutbids(int coins, int htlcsInEach) {
-        ChainedPair chained = awayAfterClosing(coins);
-        List<OutPoint> htlcs = ChainClaims.of((OnChain) chained.alice.end.state(),
-                        chained.alice.end.node.signer(chained.alice.end.ref)).orElseThrow().open().stream()
-                .filter(claim -> claim.amountSat() == HTLC_SAT).map(Claim::outPoint).toList();
-        chained.bob.walletIsBusy = true;
-        chained.bob.startAfterOutage();
+        SilentSender race = awayAfterClosing(coins);
+        List<OutPoint> htlcs = race.herClaims(claim -> claim.amountSat() == HTLC_SAT).stream().map(Claim::outPoint)
+                .toList();
+        race.hub.walletIsBusy = true;
+        race.hub.startAfterOutage();
         for (int first = 0; first < HTLCS; first += htlcsInEach) {
-            rival(chained, htlcs.subList(first, first + htlcsInEach), RIVAL_FEE_SAT * htlcsInEach);
+            race.sheClaims(htlcs.subList(first, first + htlcsInEach), COIN_SAT, RIVAL_FEE_SAT * htlcsInEach);
         }
-        assertTakes(chained, htlcs);
+        assertTakes(race, htlcs);
     }
 
-    private void rival(ChainedPair chained, List<OutPoint> htlcs, long feeSat) {
-        Bytes rival = chained.rival(chained.alice, htlcs, COIN_SAT, feeSat);
-        assertThat(ledger.publish(List.of(rival))).as("why hers is refused").isEmpty();
-        htlcs.forEach(htlc -> chained.bob.tell(new Command.OutputSpentUnconfirmed(htlc, rival)));
-    }
+    private void assertTakes(SilentSender race, List<OutPoint> htlcs) {
+        race.hub.walletCatchesUp();
+        List<Long> offeredSat = race.heAnswers(htlcs, LOOKS_IN_FIVE_MINUTES);
 
-    private void assertTakes(ChainedPair chained, List<OutPoint> htlcs) {
-        ChainEnd hub = chained.bob;
-        hub.walletCatchesUp();
-        IntStream.range(0, LOOKS_IN_FIVE_MINUTES).forEach(look -> hub.tell(new Command.PayDebts()));
-        List<Long> offeredSat = ((OnChain) hub.end.state()).claims().stream().map(PublishedClaim::feeSat).toList();
-        chained.mine(1);
-
-        ChainFacts facts = ((OnChain) hub.end.state()).facts();
-        assertThat(htlcs.stream().filter(htlc -> !facts.taken().get(htlc).preimage()).count() * HTLC_SAT)
+        assertThat(htlcs.stream().filter(htlc -> !race.heHas(htlc)).count() * HTLC_SAT)
                 .as("what she has taken back, where he offered %s sat", offeredSat).isZero();
     }
 
-    private ChainedPair awayAfterClosing(int coins) {
-        ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(coins, COIN_SAT, true),
-                Records.with(ChannelPolicy.DEFAULT, "claimReserveSat", 50_000L), 3_000_000);
-        ChainEnd hub = chained.bob;
-        hub.end.node.feeratePerKw = PER_KW;
-        hub.end.node.walletSat = coins * COIN_SAT;
-        hub.end.node.claimSat = coins * COIN_SAT;
-        chained.alice.end.tell(new Command.ChangeFeerate(PER_KW));
-        chained.pair.exchange();
-        chained.payAndPart(HTLCS, HTLC_SAT * 1000, EXPIRY);
-        chained.alice.mute = true;
-        IntStream.range(0, HTLCS).forEach(id -> hub.tell(
-                new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty())));
-        hub.end.node.promisedWeight = ClaimWeight.of(hub.end.state());
-        hub.tell(new Command.ForceClose("the peer is silent"));
-        hub.asleepUntil = Integer.MAX_VALUE;
-        chained.mine(EXPIRY - ledger.height());
-        assertThat(chained.spender()).isPresent();
-        return chained;
+    private SilentSender awayAfterClosing(int coins) {
+        SilentSender race = new SilentSender(coins, COIN_SAT, Collections.nCopies(HTLCS, HTLC_SAT), 0);
+        race.hubClosesAndIsAwayUntilExpiry();
+        return race;
     }
 }
