@@ -108,6 +108,26 @@ final class HubWithOneWallet {
         }
     }
 
+    /** It was away, and the peers are gone: it closes all channels, and learns the preimages of their HTLCs. */
+    void comesBackToSilentPeers(int height, Runnable weigh) {
+        while (chain.ledger.height() < height) {
+            chain.ledger.mine();
+        }
+        hub.height = height;
+        hub.followedSince = height;
+        weigh.run();
+        pairs.forEach(this::close);
+        pairs.forEach(this::learnsPreimage);
+    }
+
+    /** As the node's WalletShare has it, for a channel that weighs so much itself. */
+    void sharesWallet(long ownWeight) {
+        hub.walletSat = chain.wallet(hub).inBlocksSat();
+        hub.promisedWeight = pairs.stream().mapToLong(pair -> ClaimWeight.of(pair.bob.state())).sum();
+        hub.claimSat = Math.max(Math.max(1, hub.walletSat / pairs.size()),
+                hub.walletSat - (hub.promisedWeight - ownWeight) * hub.feeratePerKw / 1000);
+    }
+
     private static Bytes32 txid(Bytes transaction) {
         return ChainTransaction.parse(transaction).txid();
     }

@@ -46,14 +46,7 @@ class RacesOfSeveralChannelsEmptyTheWalletTest {
             pairs.add(node.open(3_000_000));
         }
         pairs.forEach(this::fill);
-        while (node.chain.ledger.height() < backAt) {
-            node.chain.ledger.mine();
-        }
-        node.hub.height = backAt;
-        node.hub.followedSince = backAt;
-        count();
-        pairs.forEach(node::close);
-        pairs.forEach(node::learnsPreimage);
+        node.comesBackToSilentPeers(backAt, this::count);
         while (node.hub.height < forwardExpiry + Context.USUAL_CLTV_EXPIRY_DELTA) {
             count();
             node.mineUntil(node.hub.height + 1);
@@ -81,13 +74,8 @@ class RacesOfSeveralChannelsEmptyTheWalletTest {
         assertThat(pair.bob.commitments().offered().htlcs()).as("paid on").hasSize(FORWARDS);
     }
 
-    /** As the node's WalletShare has it. */
     private void count() {
-        TestNode hub = node.hub;
-        hub.walletSat = node.chain.wallet(hub).inBlocksSat();
-        hub.promisedWeight = pairs.stream().mapToLong(pair -> ClaimWeight.of(pair.bob.state())).sum();
-        hub.claimSat = Math.max(Math.max(1, hub.walletSat / pairs.size()),
-                hub.walletSat - hub.promisedWeight * PER_KW / 1000);
+        node.sharesWallet(0);
     }
 
     private long openSat(Pair pair) {

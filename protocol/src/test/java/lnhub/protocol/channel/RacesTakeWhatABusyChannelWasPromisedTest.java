@@ -58,14 +58,7 @@ class RacesTakeWhatABusyChannelWasPromisedTest {
         }
         pairs.subList(0, channels - 1).forEach(this::receive);
         int forwards = forward(pairs.getLast());
-        while (node.chain.ledger.height() < backAt) {
-            node.chain.ledger.mine();
-        }
-        node.hub.height = backAt;
-        node.hub.followedSince = backAt;
-        count();
-        pairs.forEach(node::close);
-        pairs.forEach(node::learnsPreimage);
+        node.comesBackToSilentPeers(backAt, this::count);
         while (node.hub.height < forwardExpiry + forwards + Context.USUAL_CLTV_EXPIRY_DELTA) {
             count();
             node.mineUntil(node.hub.height + 1);
@@ -110,14 +103,8 @@ class RacesTakeWhatABusyChannelWasPromisedTest {
         return pair.bob.commitments().offered().htlcs().size();
     }
 
-    /** As the node's WalletShare has it for the last channel. */
     private void count() {
-        TestNode hub = node.hub;
-        hub.walletSat = node.chain.wallet(hub).inBlocksSat();
-        hub.promisedWeight = pairs.stream().mapToLong(pair -> ClaimWeight.of(pair.bob.state())).sum();
-        long othersWeight = hub.promisedWeight - ClaimWeight.of(pairs.getLast().bob.state());
-        hub.claimSat = Math.max(Math.max(1, hub.walletSat / pairs.size()),
-                hub.walletSat - othersWeight * hub.feeratePerKw / 1000);
+        node.sharesWallet(ClaimWeight.of(pairs.getLast().bob.state()));
     }
 
     /** All its HTLCs, where no block has its commitment. */
