@@ -58,7 +58,8 @@ final class ClosingTransactions {
         return switch (state) {
             case Closing closing -> Optional.of(CloseKind.COOPERATIVE);
             case OnChain onChain -> Optional.of(onChain.spend().map(ClosingTransactions::kind)
-                    .orElse(onChain.transaction().isPresent() ? CloseKind.LOCAL_FORCE : CloseKind.REMOTE_FORCE));
+                    .orElse(onChain.transaction().isPresent() && !onChain.lost() ? CloseKind.LOCAL_FORCE
+                            : CloseKind.REMOTE_FORCE));
             default -> Optional.empty();
         };
     }

@@ -85,6 +85,13 @@ final class FormerChannels {
         }
     }
 
+    /** Before it knew that its negotiation was lost. */
+    record ClosingV2(Funded funded, Bytes transaction) {
+        Closing now() {
+            return new Closing(funded, transaction);
+        }
+    }
+
     record DataLostV1(Funded funded, String reason, Optional<Bytes32> spentBy) {
         DataLost now() {
             return new DataLost(funded, reason);
@@ -184,6 +191,7 @@ final class FormerChannels {
         table.former(PublishedClaim.class, 1, PublishedClaimV1.class, PublishedClaimV1::now);
         table.former(PublishedClaim.class, 2, PublishedClaimV2.class, PublishedClaimV2::now);
         table.former(Closing.class, 1, ClosingV1.class, ClosingV1::now);
+        table.former(Closing.class, 2, ClosingV2.class, ClosingV2::now);
         table.former(DataLost.class, 1, DataLostV1.class, DataLostV1::now);
         table.former(OnChain.class, 1, OnChainV1.class, OnChainV1::now);
         table.former(OnChain.class, 2, OnChainV2.class, OnChainV2::now);

@@ -16,6 +16,7 @@ package lnhub.protocol.channel;
  * Normal             NegotiationStarted       NegotiatingClose
  * NegotiatingClose   CommitmentReceived       Normal
  * NegotiatingClose   RevocationReceived       Normal
+ * Normal             ClosingAgreed            Closing
  * NegotiatingClose   ClosingAgreed            Closing
  * AwaitingReady      FundingSpent             OnChain
  * Normal             FundingSpent             OnChain

@@ -15,12 +15,20 @@ import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ClosingSigned;
 
-/** A mutual close is signed by both and published; it waits to be confirmed, and is then {@link OnChain}. */
-public record Closing(Funded funded, Bytes transaction) implements Live {
+/**
+ * A mutual close is signed by both and published; it waits to be confirmed, and is then {@link OnChain}.
+ *
+ * @param lost whether the database has lost its whole negotiation, and so perhaps commitments before that
+ */
+public record Closing(Funded funded, Bytes transaction, boolean lost) implements Live {
+
+    public Closing(Funded funded, Bytes transaction) {
+        this(funded, transaction, false);
+    }
 
     @Override
     public Live with(Funded funded) {
-        return new Closing(funded, transaction);
+        return new Closing(funded, transaction, lost);
     }
 
     @Override
@@ -59,6 +67,8 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
             case Command.NewBlock block when !UnilateralClose.isNeverFunded(this, link, block.height()) ->
                     payForIt(link, context);
             case Command.Hasten haste -> Decision.of(link.hastened(haste), child(Optional.of(haste), context));
+            case Command.ForceClose close when lost -> Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
+                    "our commitment may be revoked: pay for the mutual close (bumpforceclosefee), or wait for it")));
             // What was agreed may pay too little for any mempool: whichever transaction gets into a block ends it.
             case Command.ForceClose close -> UnilateralClose.forceClose(this, link, context, close.reason());
             default -> Live.super.decide(command, link, context);
@@ -173,8 +183,8 @@ public record Closing(Funded funded, Bytes transaction) implements Live {
             case Event.ClosingSignedSent sent -> this;
             // Any close that both have signed will do, but mempools keep the one that pays most.
             case Event.ClosingAgreed agreed ->
-                    paysMore(agreed.transaction()) ? new Closing(funded, agreed.transaction()) : this;
-            case Event.FundingSpent spent -> OnChain.spent(this, Optional.of(transaction), false, spent);
+                    paysMore(agreed.transaction()) ? new Closing(funded, agreed.transaction(), lost) : this;
+            case Event.FundingSpent spent -> OnChain.spent(this, Optional.of(transaction), lost, spent);
             default -> Live.impossible(this, event);
         };
     }

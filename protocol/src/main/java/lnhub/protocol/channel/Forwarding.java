@@ -233,7 +233,7 @@ final class Forwarding {
 
     static void settle(Live state, Command.Settle settle, DecisionDraft draft) {
         Optional<Htlc.Received> found = state.funded().commitments().received().get(settle.htlcId());
-        if (isDurable(found, settle.htlcId(), state.funded().commitments())) {
+        if (isDurable(found, settle, state.funded().commitments())) {
             settle.outgoing().ifPresent(outgoing -> {
                 // A failover may have left the preimage in our memory alone: then the database takes no record of ours.
                 found.flatMap(Htlc.Received::preimage).ifPresent(known -> draft.event(new Event.Connected()));
@@ -255,23 +255,20 @@ final class Forwarding {
     }
 
     /**
-     * On chain no other channel is tried: nobody would wait for it. The HTLC is left to time out. Who has lost data may
-     * have forgotten that another one was tried: it waits for the preimage until the HTLC has expired. Not everybody
-     * who has restarted: each refusal that is not taken is asked for again, and costs a record.
+     * On chain no other channel is tried: nobody would wait for it. The HTLC is left to time out, and is not asked for
+     * again. A database may have lost that another one was tried: until then its preimage is taken all the same.
      */
-    static Decision refusedOnChain(OnChain state, Link link, Command.OfferRefused refused, Context context) {
+    static Decision refusedOnChain(OnChain state, Link link, Command.OfferRefused refused) {
         DecisionDraft draft = new DecisionDraft(link);
-        assignedTo(state.funded(), refused.htlcId(), refused.outgoing())
-                .filter(htlc -> !state.lost() || context.blockHeight() >= htlc.cltvExpiry())
-                .ifPresent(htlc ->
-                        recordSettlement(state.funded(), htlc.id(), new Settlement.Rejected(refused.failure()), draft));
+        assignedTo(state.funded(), refused.htlcId(), refused.outgoing()).ifPresent(htlc ->
+                recordSettlement(state.funded(), htlc.id(), new Settlement.Rejected(refused.failure()), draft));
         return draft.decision();
     }
 
     /** An incarnation that woke up late may not know the HTLC yet: what was never here is not settled. */
-    private static boolean isDurable(Optional<Htlc.Received> found, long htlcId, Commitments commitments) {
-        return found.map(htlc -> htlc.removal().isPresent() || htlc.settlement().isPresent())
-                .orElse(htlcId < commitments.nextReceivedId());
+    private static boolean isDurable(Optional<Htlc.Received> found, Command.Settle settle, Commitments commitments) {
+        return found.map(htlc -> htlc.removal().isPresent() || !htlc.takes(settle.settlement()))
+                .orElse(settle.htlcId() < commitments.nextReceivedId());
     }
 
     /** Proposes to remove an HTLC of the peer's; where that is impossible now its outcome is recorded. */
@@ -287,7 +284,7 @@ final class Forwarding {
 
     static void recordSettlement(Funded funded, long htlcId, Settlement settlement, DecisionDraft draft) {
         Htlc.Received htlc = funded.commitments().received().get(htlcId).orElseThrow();
-        if (htlc.settlement().isEmpty()) {
+        if (htlc.takes(settlement)) {
             draft.event(new Event.SettlementRecorded(htlcId, settlement));
         }
         acknowledge(htlc, draft);

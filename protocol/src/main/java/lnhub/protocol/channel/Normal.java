@@ -15,6 +15,8 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.claims.RevokedHtlc;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelMessage;
@@ -30,6 +32,7 @@ import lnhub.protocol.wire.UpdateMessage;
  * left.
  */
 public record Normal(Funded funded) implements Live {
+    private static final String FORGOTTEN = "a block has a close whose negotiation we do not know: data is lost";
 
     @Override
     public Live with(Funded funded) {
@@ -47,11 +50,15 @@ public record Normal(Funded funded) implements Live {
 
     @Override
     public Decision decide(Command command, Link link, Context context) {
-        if (command instanceof Command.OutputSpentUnconfirmed seen && funded.maySignClose()
-                && new NegotiatingClose(funded).isAgreed(seen, context)) {
-            // The database may have lost the negotiation, and a last fee rate for which our commitment was revoked.
-            return Decision.recorded(link, new Event.NegotiationStarted())
-                    .and(new NegotiatingClose(funded).decide(seen, link, context));
+        if (command instanceof Command.OutputSpentUnconfirmed seen
+                && isClose(seen.output(), seen.transaction(), context)) {
+            Decision agreed = new NegotiatingClose(funded).decide(seen, link, context);
+            return hasForgotten(link) ? agreed : Decision.recorded(link, new Event.NegotiationStarted()).and(agreed);
+        }
+        if (command instanceof Command.OutputSpent spent && hasForgotten(link)
+                && isClose(spent.output(), spent.transaction(), context)) {
+            return Decision.recorded(link, new Event.DataLost(FORGOTTEN))
+                    .and(new DataLost(funded, FORGOTTEN).decide(spent, link, context));
         }
         Decision decision = Live.super.decide(command, link, context);
         if (decision.link().acks().latest() && !link.acks().latest()) {
@@ -67,6 +74,20 @@ public record Normal(Funded funded) implements Live {
         }
         Decision asked = decision.and(Holding.askAgain(this, decision.link(), context));
         return followFeerate(asked.and(CommitmentDance.waited(this, asked.link(), context)), context);
+    }
+
+    private boolean isClose(OutPoint output, Bytes transaction, Context context) {
+        return funded.maySignClose() && new NegotiatingClose(funded)
+                .isAgreed(new Command.OutputSpentUnconfirmed(output, transaction), context);
+    }
+
+    /**
+     * What a close means, since none is signed in this state: the database has lost the negotiation, and perhaps an
+     * HTLC or a revocation before it. But not once the peer's numbers have fitted: with a last commitment he can bring
+     * a negotiation back here, and would choose that we cannot close by force.
+     */
+    private static boolean hasForgotten(Link link) {
+        return !link.acks().latest();
     }
 
     /** Estimates come a moment after their block, a channel at rest does not hear of each, and a phone of none. */
@@ -189,6 +210,7 @@ public record Normal(Funded funded) implements Live {
             case Event.ShutdownDecided shutdown -> new Normal(funded.shutdownDecided(shutdown));
             case Event.ShutdownReceived shutdown -> new Normal(funded.shutdownReceived(shutdown.script()));
             case Event.NegotiationStarted started -> new NegotiatingClose(funded);
+            case Event.ClosingAgreed found -> new Closing(funded, found.transaction(), true);
             case Event.FundingSpent spent -> OnChain.spent(this, spent);
             default -> Live.impossible(this, event);
         };

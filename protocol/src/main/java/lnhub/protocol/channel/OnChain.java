@@ -230,7 +230,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             case Command.ClaimRefused refused -> enforcement.refused(refused.txid());
             case Command.Hasten haste when facts.spend().isEmpty() ->
                     new Enforcement(this, new DecisionDraft(link.hastened(haste)), context).advance();
-            case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused, context);
+            case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused);
             default -> ignore(command, link);
         };
     }
@@ -282,10 +282,18 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         };
     }
 
-    /** What took outputs of a commitment that is not in the chain any more is nothing to rely on. */
+    /**
+     * What took outputs of a commitment that is not in the chain any more is nothing to rely on. Who has lost data has
+     * nothing to end the channel with but what that block had, unless it is a commitment of ours: it may be revoked.
+     */
     private OnChain undone(int fromHeight) {
         ChainFacts left = facts.undone(fromHeight);
-        return with(left, left.spend().equals(facts.spend()) ? claims : List.of());
+        if (left.spend().equals(facts.spend())) {
+            return with(left, claims);
+        }
+        Optional<Bytes> again = facts.spend().filter(spend -> lost && !(spend.kind() instanceof FundingSpend.Ours))
+                .map(ChainFacts.Spend::transaction).or(() -> transaction);
+        return new OnChain(funded, again, reason, lost, left, resolved, failed, List.of(), coins);
     }
 
     private OnChain resolved(Event.OfferedResolved event) {

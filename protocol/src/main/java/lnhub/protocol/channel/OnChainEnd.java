@@ -71,7 +71,8 @@ final class OnChainEnd {
         int depth = context.policy().buriedDepth();
         ChainFacts.Taken taken = state.facts().taken().get(output.outPoint());
         boolean hopeless = preimage(output, state).isEmpty() && state.funded().commitments().received()
-                .get(output.htlc().id()).flatMap(Htlc.Received::settlement).isPresent();
+                .get(output.htlc().id()).filter(htlc -> !htlc.isRefused()).flatMap(Htlc.Received::settlement)
+                .isPresent();
         // BOLT 5: once it has expired, it is considered irrevocably resolved. He may have named any height for that:
         // it is waited for only where somebody here was promised that time.
         long overAt = Math.min(output.htlc().cltvExpiry() + depth, isHeld(output, state, context) ? Long.MAX_VALUE

@@ -11,7 +11,6 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -69,7 +68,6 @@ class CloseBehindAForgottenFeeRateTest {
 
     /** He is connected, and has answered. The close pays less than mempools ask for, so her operator ends it. */
     @Test
-    @Tag("found")
     void norDoesForceOnceHeWasConnectedAgain() {
         chained.alice.tell(new Command.PeerError("unknown channel"));
         chained.mine(3);
@@ -82,6 +80,39 @@ class CloseBehindAForgottenFeeRateTest {
         chained.mine(300);
         assertThat(chained.gainedSat(chained.bob)).as("what he has got; she has %d sat",
                 chained.gainedSat(chained.alice)).isLessThanOrEqualTo(ChainedPair.CAPACITY_SAT / 2);
+    }
+
+    @Test
+    void norDoesForceAfterAReorganisationAndARestart() {
+        ledger.fullBelowPerKw = 0;
+        chained.mine(1);
+        assertThat(chained.spender()).isPresent();
+        chained.bob.mute = true;
+        ledger.spike(50_000);
+        chained.undo(1);
+        chained.alice.restart();
+
+        chained.alice.tell(new Command.ForceClose("the close does not confirm"));
+
+        ledger.spike(0);
+        requireThatItEndsWithTheClose();
+    }
+
+    /** He can keep a close that she has signed, and bring her back to a fee rate that is not settled. */
+    @Test
+    void whoHasLostNothingMayStillCloseByForce() {
+        Pair pair = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(1_000)).pair;
+        pair.alice.propose(new Update.Fee(2_000));
+        pair.alice.sign();
+        pair.bob.tell(new Command.Close());
+        pair.deliver(pair.bob);
+        assertThat(pair.alice.state()).isInstanceOf(Normal.class);
+        pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
+        assertThat(pair.alice.state()).isInstanceOf(Closing.class);
+
+        pair.alice.tell(new Command.ForceClose("the close does not confirm"));
+
+        assertThat(pair.alice.journal.has(Event.ForceCloseStarted.class)).isTrue();
     }
 
     private void requireThatItEndsWithTheClose() {

@@ -6,7 +6,6 @@ import java.util.List;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -58,9 +57,8 @@ class PaymentBeforeAForgottenCloseTest {
         assertThat(old.tell(offer).effects()).isEmpty();
     }
 
-    /** Nothing shows that records were lost, so the channel ends as any other, long before the offer expires. */
+    /** The channel ends long before the offer expires. */
     @Test
-    @Tag("found")
     void norOnceThatIsBuried() {
         old.tell(new Command.OutputSpent(pair.funding, close, TestNode.HEIGHT, Onions.hash(9)));
         old.node.height = TestNode.HEIGHT + old.node.policy.buriedDepth();
@@ -68,6 +66,16 @@ class PaymentBeforeAForgottenCloseTest {
         old.tell(new Command.NewBlock(old.node.height));
 
         assertThat(old.tell(offer).effects()).isEmpty();
+    }
+
+    @Test
+    void alsoWhereTheMempoolHadItFirst() {
+        old.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
+        old.crash();
+
+        norOnceThatIsBuried();
+
+        assertThat(old.state()).isInstanceOf(Closed.class);
     }
 
     @Test

@@ -8,7 +8,6 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,13 +37,37 @@ class RefusalOfALostChoiceTest {
     }
 
     @Test
-    @Tag("found")
     void alsoWhereNothingShowsTheLoss() {
         assertClaimed(false, in.bob.node.policy.fulfillSafetyBlocks() - 1);
     }
 
+    @Test
+    void theFirstIsNotAskedAgain() {
+        refusedAgain(false, in.bob.node.policy.fulfillSafetyBlocks() - 1);
+
+        assertThat(in.bob.tell(new Command.PayDebts()).effects()).noneMatch(Effect.OfferTo.class::isInstance);
+    }
+
+    @Test
+    void theChannelWaitsForAPreimageUntilTheHtlcHasExpiredAndNoLonger() {
+        refusedAgain(false, in.bob.node.policy.fulfillSafetyBlocks() - 1);
+        PublishedClaim balance = ((OnChain) in.bob.state()).claims().getFirst();
+        in.bob.tell(new Command.OutputSpent(balance.outputs().getFirst(), balance.transaction(), TestNode.HEIGHT + 1,
+                Onions.hash(10)));
+
+        assertThat(stateAt((int) EXPIRY)).isInstanceOf(OnChain.class);
+        assertThat(stateAt((int) EXPIRY + in.bob.node.policy.buriedDepth())).isInstanceOf(Closed.class);
+    }
+
+    private ChannelState stateAt(int height) {
+        in.bob.node.height = height;
+        in.bob.tell(new Command.CaughtUp(height));
+        in.bob.tell(new Command.NewBlock(height));
+        return in.bob.state();
+    }
+
     /** @param blocksLeft when the hub is back from an outage, and the next node with it */
-    private void assertClaimed(boolean lacksRevocation, int blocksLeft) {
+    private void refusedAgain(boolean lacksRevocation, int blocksLeft) {
         forwardOverTheSecond();
         in.bob.journal.forgetLast();
         if (lacksRevocation) {
@@ -63,6 +86,10 @@ class RefusalOfALostChoiceTest {
         in.bob.node.height = (int) EXPIRY - blocksLeft;
         in.bob.tell(new Command.PayDebts());
         carry();
+    }
+
+    private void assertClaimed(boolean lacksRevocation, int blocksLeft) {
+        refusedAgain(lacksRevocation, blocksLeft);
         second.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         second.exchange();
         carry();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.protocol.transactions.CommitmentFormat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -12,7 +11,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The hub, Alice, has lost data, and the peer has closed and is gone for good. The block with his commitment is undone
  * while mempools are too full for it. She has nothing else that could ever end the channel.
  */
-@Tag("found")
 class UndoneCloseOfALostChannelTest {
     private static final long HALF_SAT = ChainedPair.CAPACITY_SAT / 2;
     private static final int FULL_MEMPOOL_PER_KW = 50_000;

@@ -89,6 +89,17 @@ public sealed interface Htlc {
             return known.orElse(null) instanceof Settlement.Fulfilled f ? Optional.of(f.preimage()) : Optional.empty();
         }
 
+        /** On chain: the channel that was chosen will not carry it. A database may have lost that another does. */
+        public boolean isRefused() {
+            return settlement.orElse(null) instanceof Settlement.Rejected
+                    && assignment.orElse(null) instanceof Assignment.ToChannel;
+        }
+
+        /** Whether this outcome is news. The peer is never told of a refusal, so a preimage still counts after it. */
+        public boolean takes(Settlement outcome) {
+            return settlement.isEmpty() || isRefused() && outcome.isFulfilled();
+        }
+
         public boolean isUndecided() {
             return isCommitted() && settlement.isEmpty();
         }
