@@ -186,7 +186,7 @@ final class Forwarding {
                     draft.effect(here.delivery());
                 }
                 case Admission.Wait wait -> draft.effect(wait.question());
-                case Admission.Reject reject -> Holding.refuse(state, htlc.id(), reject.settlement(), draft, context);
+                case Admission.Reject reject -> Holding.refuse(state, htlc.id(), reject.settlement(), draft);
             }
         }
     }

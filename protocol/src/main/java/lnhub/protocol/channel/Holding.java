@@ -67,9 +67,12 @@ final class Holding {
         return htlc.assignment().isPresent() || htlc.preimage().isPresent() || isHeld(htlc, link);
     }
 
-    /** A refusal that is only proposed ends with the process: the HTLC would then pass for one that waits. */
-    static void refuse(Live state, long htlcId, Settlement refusal, DecisionDraft draft, Context context) {
-        if (context.relay().mayHoldAgain() && state instanceof Normal && draft.link().isUp()) {
+    /**
+     * A refusal that is only proposed ends with the process: the HTLC would then pass for one that waits, also with
+     * somebody who begins to decide only after that.
+     */
+    static void refuse(Live state, long htlcId, Settlement refusal, DecisionDraft draft) {
+        if (state instanceof Normal && draft.link().isUp()) {
             Forwarding.recordSettlement(state.funded(), htlcId, refusal, draft);
         }
         Forwarding.remove(state, htlcId, refusal, draft);

@@ -274,6 +274,22 @@ class HoldingTest {
         assertThat(asked()).noneMatch(held -> held.place().htlcId() == 1);
     }
 
+    /** He connects for the first time after the crash, or the operator has required him with this start. */
+    @Test
+    void whatWasRefusedBeforeHeCameDoesNotBecomeHisByACrash() {
+        holding = false;
+        pair.bob.node.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 0L);
+        pair.bob.node.feeratePerKw = 50_000;
+        pair.offer(pair.alice, 2, AMOUNT, EXPIRY, onion(2).onion());
+        while (pair.bob.wire.stream().map(End::decode).noneMatch(UpdateFailHtlc.class::isInstance)) {
+            assertThat(pair.step()).as("until it is refused").isTrue();
+        }
+        pair.bob.crash();
+        holding = true;
+        pair.reconnect();
+        assertThat(asked()).noneMatch(held -> held.place().htlcId() == 1);
+    }
+
     /** What goes on is judged by all that is in the channel then, whatever there was room for when it came. */
     @Test
     void whatThereIsNoRoomForIsFailedThoughHeLetsItGo() {
