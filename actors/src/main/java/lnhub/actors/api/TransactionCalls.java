@@ -323,7 +323,8 @@ final class TransactionCalls implements TransactionApi {
                 unpaid, feerate, mostSat).orElseThrow(() ->
                         Refusals.precondition("it would cost more than " + mostSat + " sat, or leave nothing of the"
                                 + " coin: choose a lower fee rate, or allow more (budget)"));
-        return services.chain().wallet().signFeeInputs(child, Optional.of(parent.raw())).thenCompose(signed ->
+        // Not by what the parent shows: a payment that was refused meanwhile is forgotten, and its change with it.
+        return services.chain().wallet().signFeeInputs(child, Optional.empty()).thenCompose(signed ->
                 WalletCalls.certain("", "look for the child " + ChainTransaction.parse(signed).txid().reversed(),
                         services.chain().blocks().publishPackage(List.of(parent.raw(), signed))).thenApply(answer -> {
                     requireTaken(answer);

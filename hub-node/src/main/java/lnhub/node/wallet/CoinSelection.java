@@ -19,6 +19,8 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
     static final long DUST_LIMIT_SAT = 294;
     static final int P2WPKH_SCRIPT_LENGTH = 22;
     private static final int MAX_COINS = 500;
+    /** With change in a hundred parts that is below the 400,000 weight units that mempools take. */
+    private static final int MAX_CHOSEN = 1_400;
     /** Outpoint, empty script, sequence; then a 72-byte signature (low s, with its hash type) and the key. */
     private static final long INPUT_WEIGHT = 4 * 41 + 2 + 72 + 1 + 33;
 
@@ -63,6 +65,9 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
 
     private static CoinSelection all(
             List<WalletLedger.OwnOutput> coins, long amountSat, int scriptLength, int feeratePerKw) {
+        if (coins.size() > MAX_CHOSEN) {
+            throw new IllegalArgumentException("at most " + MAX_CHOSEN + " coins pay at once, got " + coins.size());
+        }
         long totalSat = sumSat(coins);
         long neededSat = amountSat + feeSat(coins.size(), feeratePerKw, scriptLength);
         if (totalSat < neededSat) {

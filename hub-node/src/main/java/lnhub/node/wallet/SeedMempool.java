@@ -88,8 +88,10 @@ final class SeedMempool {
     }
 
     /** No child may bring such a payment into a mempool either. */
-    boolean mayBeRefused(Bytes transaction) {
-        return unanswered.contains(ChainTransaction.parse(transaction).txid());
+    void requireAnsweredParents(Bytes child) {
+        if (ChainTransaction.parse(child).inputs().stream().anyMatch(in -> unanswered.contains(in.outPoint().txid()))) {
+            throw new IllegalArgumentException("it spends from a payment that the network has not answered yet");
+        }
     }
 
     void publishAgain() {

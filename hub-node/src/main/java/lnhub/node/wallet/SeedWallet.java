@@ -61,9 +61,8 @@ public final class SeedWallet implements Wallet {
         this.coins = coins;
         this.mempool = new SeedMempool(chain, coins);
         // Not by what the parent shows: one that was refused meanwhile is forgotten, and its change with it.
-        this.stuck = new StuckCoins(chain, (bare, parent) -> parent.filter(mempool::mayBeRefused).isPresent()
-                ? CompletableFuture.failedStage(new IllegalStateException("the network has not answered its payment"))
-                : signFeeInputs(bare, Optional.empty()), spent -> CompletableFuture.completedStage(
+        this.stuck = new StuckCoins(chain, (bare, parent) -> signFeeInputs(bare, Optional.empty()),
+                spent -> CompletableFuture.completedStage(
                         spent.stream().allMatch(coin -> coins.isInChain(coin.outPoint()))));
         this.follower = new SeedFollower(chain, coins, mempool, stuck, ready);
     }
@@ -277,7 +276,8 @@ public final class SeedWallet implements Wallet {
 
     @Override
     public CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent) {
-        return ready.thenApply(synced -> coins.sign(transaction, parent.map(ChainTransaction::parse)));
+        return ready.thenRun(() -> mempool.requireAnsweredParents(transaction))
+                .thenApply(answered -> coins.sign(transaction, parent.map(ChainTransaction::parse)));
     }
 
     @Override
