@@ -52,7 +52,7 @@ final class ClaimPlan {
         last = LastBlocks.of(open, nextHeight).after(state.facts(), draft.link().chain(), context);
         Map<OutPoint, Claim> byOutPoint = new HashMap<>();
         open.forEach(claim -> byOutPoint.put(claim.outPoint(), claim));
-        for (PublishedClaim published : List.copyOf(state.claims())) {
+        for (PublishedClaim published : BeatenParts.joined(state.claims(), open, nextHeight, draft)) {
             List<Claim> claims = published.outputs().stream().map(byOutPoint::get).toList();
             if (!claims.contains(null)) {
                 published.outputs().forEach(byOutPoint::remove);
@@ -262,14 +262,15 @@ final class ClaimPlan {
     /** @param parts whether it must leave outputs to another transaction, though it need not pay more */
     private void replace(PublishedClaim published, ClaimBatch wanted, List<FeeInput> given, long rate, boolean parts) {
         boolean thrownOut = isThrownOut(published);
-        boolean raises = !wanted.isPresigned() && (raises(published, rate) || parts
+        List<Bytes32> replaces = state.claims().stream().filter(claim -> claim.spendsAny(published.outputs()))
+                .map(PublishedClaim::txid).toList();
+        boolean raises = !wanted.isPresigned() && (raises(published, rate) || parts || replaces.size() > 1
                 || published.reachesEstimateWith(rate, wanted, context));
         boolean coinsGone = !hasItsCoins(published);
         boolean outbids = mayWait(published) && !(thrownOut && wanted.claims().size() < published.outputs().size());
         // Two claims could each keep a coin that is too small for either, and none would be made.
         spendsReserved |= !coinsGone && Math.max(rate, published.feeratePerKw()) >= context.feerates().mempoolMinimum();
         if (isUpToDate() && (raises || coinsGone)) {
-            List<Bytes32> replaces = List.of(published.txid());
             NextChild next = !outbids || thrownOut ? new NextChild(given, rate) : NextChild.of(published, wanted, given,
                     rate, affordable(wanted, given, wanted.highest(given.size(), script, context)), script);
             if (!build(wanted, next.coins(), next.feeratePerKw(), outbids ? published.feeSat() : 0, replaces)

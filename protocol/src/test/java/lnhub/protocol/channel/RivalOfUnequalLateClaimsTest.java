@@ -32,9 +32,8 @@ class RivalOfUnequalLateClaimsTest {
         assertOutbids(SilentSender.PER_KW, rivalFeeSat);
     }
 
-    /** At 100 sat/vB his first offer parts them already, and they do not go together again. */
+    /** At 100 sat/vB his first offer parts them already, and they must go together again. */
     @Test
-    @Tag("found")
     void andWhereFeesHaveRisenMeanwhile() {
         assertOutbids(20 * SilentSender.PER_KW, 450_000);
     }
