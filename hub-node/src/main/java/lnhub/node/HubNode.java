@@ -128,6 +128,7 @@ public final class HubNode implements RunningNode {
 
         Config journal = ClusterTransport.akka(config.cluster()).withFallback(journal(config, raw)).resolve();
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
+        DatabaseEpoch.refuseEmpty(folder.path(), tables, config.journal().olderDatabase());
         prepareTables(tables, network);
         own(Compaction.start(tables));
         DataFolder.ProcessId process = folder.newProcess();

@@ -269,7 +269,8 @@ public final class NodeActors {
         feeds.said().listen(PeerMessages.start(peerConnections, feeds.heard()::tell));
         PeerServices services = new PeerServices(outside.transport(), outside.wallet(), this::announced, secrets::next,
                 new Openings(acceptors::judge, outside.wallet()::closingScript, directory,
-                        node -> graph.graph().node(node).isPresent(), settings.clock(), Runtime.getRuntime().maxMemory()),
+                        node -> graph.graph().node(node).isPresent(), settings.clock(),
+                        Runtime.getRuntime().maxMemory()),
                 MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), AWAKE_WITHIN,
                 localEntities.waking()::areAllAwake, feeds.peers()::tell);
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->

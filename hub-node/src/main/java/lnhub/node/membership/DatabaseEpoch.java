@@ -84,6 +84,23 @@ public final class DatabaseEpoch implements AutoCloseable {
     }
 
     /**
+     * Before anything is written to it: a dump may be about to be restored, and brings no channel into tables that are
+     * there already.
+     *
+     * @throws IllegalStateException when the folder has worked with a database, this one is nobody's, and
+     *     {@code policy} is to refuse an older one
+     */
+    public static void refuseEmpty(Path folder, DataSource tables, OlderDatabase policy)
+            throws IOException, SQLException {
+        if (policy == OlderDatabase.REFUSE && read(folder.resolve(FILE)).seen().epoch() != 0
+                && Identity.owner(tables).isEmpty()) {
+            throw new IllegalStateException("the database is empty, but this node has worked with one before; nothing"
+                    + " was written to it. Check hub.journal, or restore your dump to its end before the next start."
+                    + " Only if there is none, set hub.journal.older-database to recover, and restore channel.backup");
+        }
+    }
+
+    /**
      * @param older told why the process must end, when an older database takes the place of this one while it runs;
      *     the next start judges
      * @throws IllegalStateException when the database is older and {@code policy} is to refuse it

@@ -33,11 +33,7 @@ public final class Identity {
      * @throws IllegalStateException when it belongs to another node or another chain
      */
     public static void claim(DataSource dataSource, PublicKey nodeId, Bytes32 chainHash) throws SQLException {
-        try (Connection connection = dataSource.getConnection()) {
-            if (!Sql.query(connection, EXISTS, row -> true).isEmpty()) {
-                verify(connection, nodeId, chainHash);
-            }
-        }
+        owner(dataSource).ifPresent(stored -> verify(stored, nodeId, chainHash));
         Schema.migrate(dataSource);
         try (Connection connection = dataSource.getConnection()) {
             Sql.insertIfAbsent(connection, TABLE, 1, nodeId.unsafeArray(), chainHash.unsafeArray());
@@ -45,10 +41,10 @@ public final class Identity {
         }
     }
 
-    /** @return empty where nobody has claimed it */
+    /** @return empty where nobody has claimed it, also where it has no tables */
     public static Optional<Owner> owner(DataSource dataSource) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
-            return owner(connection);
+            return Sql.query(connection, EXISTS, row -> true).isEmpty() ? Optional.empty() : owner(connection);
         }
     }
 
