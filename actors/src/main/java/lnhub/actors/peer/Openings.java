@@ -92,12 +92,14 @@ public final class Openings {
     }
 
     /**
-     * Whether the peer may open a channel: one that has an open one with us always may. For nodes of the graph there
-     * are as many places again, and no more: one small output can be announced under new names after every block.
+     * Whether the peer may open a channel. For nodes of the graph there are as many places again, and no more: one
+     * small output can be announced under new names after every block. For those with an open channel there are as
+     * many more as the heap is for, and no more either: its coin can open one under a new name as soon as it is closed.
      */
     boolean admits(PublicKey peer) {
-        int places = isKnown.test(peer) ? 2 * MAX_UNCONFIRMED : MAX_UNCONFIRMED;
-        return begun.size() + channels.unconfirmed() + givenUp().size() < places || !channels.with(peer).isEmpty();
+        long places = !channels.with(peer).isEmpty() ? 2 * MAX_UNCONFIRMED + mostChannels
+                : isKnown.test(peer) ? 2 * MAX_UNCONFIRMED : MAX_UNCONFIRMED;
+        return begun.size() + channels.unconfirmed() + givenUp().size() < places;
     }
 
     /** Those that wait for their funding are left out: anybody could fill the node with them. */

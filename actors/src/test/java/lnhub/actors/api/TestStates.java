@@ -84,7 +84,11 @@ public final class TestStates {
     }
 
     private static ChannelParams params(int n, boolean funder, boolean announced) {
-        return new ChannelParams(ref(n), ChannelParams.channelId(funding(n)), NODE, PEER, funder, announced,
+        return params(n, PEER, funder, announced);
+    }
+
+    private static ChannelParams params(int n, PublicKey peer, boolean funder, boolean announced) {
+        return new ChannelParams(ref(n), ChannelParams.channelId(funding(n)), NODE, peer, funder, announced,
                 CommitmentFormat.ANCHORS, funding(n), CAPACITY_SAT, side(10, 354, 10_000, 144, 30),
                 side(20, 546, 12_000, 720, 483), 3, true, CLOSE_SCRIPT);
     }
@@ -96,7 +100,11 @@ public final class TestStates {
 
     /** A channel that the peer opens, and has not funded yet. */
     public static ChannelState accepted(int n) {
-        return ChannelState.NEW.apply(new Event.FundingSignedSent(params(n, false, true),
+        return accepted(n, PEER);
+    }
+
+    public static ChannelState accepted(int n, PublicKey peer) {
+        return ChannelState.NEW.apply(new Event.FundingSignedSent(params(n, peer, false, true),
                 new Event.Opened(PUSHED_MSAT, CAPACITY_SAT * 1000 - PUSHED_MSAT, FEERATE, key(30), 400), SIGNATURE));
     }
 

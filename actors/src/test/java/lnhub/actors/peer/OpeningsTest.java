@@ -16,6 +16,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
@@ -166,6 +167,25 @@ class OpeningsTest {
         assertThat(openings.admits(known)).as("it has paid for a channel with somebody else").isTrue();
         channels.left(ref(0));
         assertThat(openings.admits(TestStates.NODE)).isTrue();
+    }
+
+    /** Under each name he opens one channel, begins eight more, and closes the first: its coin funds the next. */
+    @Test
+    void oneCoinBuysNoPlacesWithoutEnd() {
+        int opened = 0;
+        for (int name = 0; name < Openings.MAX_UNCONFIRMED / 2; name++) {
+            PublicKey stranger = PrivateKey.wrap(ref(name).value().toArray()).publicKey();
+            ChannelState accepted = TestStates.accepted(1, stranger);
+            ChannelState open = accepted.apply(new Event.FundingConfirmed(TestStates.id(1)))
+                    .apply(new Event.ChannelReadyReceived(known, Optional.empty()));
+            channels.update(TestStates.ref(1), open, true, 1);
+            for (int i = 0; i < 8 && openings.judge(stranger, ANY).toCompletableFuture().join()
+                    instanceof Verdict.Accepted; i++) {
+                channels.update(ref(opened++), accepted, true, 1);
+            }
+            channels.left(TestStates.ref(1));
+        }
+        assertThat(opened).isLessThanOrEqualTo(2 * Openings.MAX_UNCONFIRMED + MOST_CHANNELS);
     }
 
     /** No number of blocks ends them and nobody can abandon them, so the places would never be free again. */

@@ -11,6 +11,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -101,11 +102,25 @@ class CloseBehindAForgottenFeeRateTest {
     /** He can keep a close that she has signed, and bring her back to a fee rate that is not settled. */
     @Test
     void whoHasLostNothingMayStillCloseByForce() {
+        requireForceAfter(false);
+    }
+
+    /** He need only keep it until she has restarted, or the channel has moved to another process. */
+    @Test
+    @Tag("found")
+    void alsoWhenHeShowsItAfterARestart() {
+        requireForceAfter(true);
+    }
+
+    private void requireForceAfter(boolean restart) {
         Pair pair = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(1_000)).pair;
         pair.alice.propose(new Update.Fee(2_000));
         pair.alice.sign();
         pair.bob.tell(new Command.Close());
         pair.deliver(pair.bob);
+        if (restart) {
+            pair.alice.crash();
+        }
         assertThat(pair.alice.state()).isInstanceOf(Normal.class);
         pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
         assertThat(pair.alice.state()).isInstanceOf(Closing.class);
