@@ -204,9 +204,9 @@ final class ClaimPlan {
         ToLongFunction<ClaimBatch> rates =
                 batch -> Math.max(batch.rate(given.size(), script, context), raised(published, batch, given.size()));
         Purse purse = new Purse(given, script, state, context);
-        boolean hasOneRival = !rivals().divide(published.outputs()) && raced(published, all, given.size()) > 0;
-        ClaimBatch wanted = raises(published, rates.applyAsLong(worthwhile)) && !hasOneRival
-                ? toRaise(worthwhile, rates, replacedFeeSat, purse) : worthwhile;
+        ClaimBatch wanted = !rivals().divide(published.outputs()) && raced(published, all, given.size()) > 0
+                ? reserved.map(got -> purse.againstOneRival(worthwhile, published)).orElse(worthwhile)
+                : toRaise(published, worthwhile, rates, replacedFeeSat, purse);
         long rate = wanted.isQuiet(context.feerateWithin()) ? published.feeratePerKw() : rates.applyAsLong(wanted);
         if (wanted.needsCoins() && Math.max(rate, published.feeratePerKw()) < wanted.leastWorthACoin(context)) {
             giveBack(wanted, rate, replacedFeeSat);
@@ -231,13 +231,11 @@ final class ClaimPlan {
         }
     }
 
-    /** Nobody is left out for a rate that the coins do not pay: those that stay would spend all of them. */
-    private ClaimBatch toRaise(ClaimBatch all, ToLongFunction<ClaimBatch> rates, long replacedFeeSat, Purse purse) {
-        int nextHeight = context.blockHeight() + 1;
-        ClaimBatch part = all.replaceable(rates, replacedFeeSat, purse.coins().size(), nextHeight);
-        return reserved.isEmpty() || purse.gainsBy(part, all, rates.applyAsLong(part)) ? part
-                : all.replaceable(batch -> purse.affordable(batch, rates.applyAsLong(batch)), replacedFeeSat,
-                        purse.coins().size(), nextHeight);
+    private ClaimBatch toRaise(PublishedClaim published, ClaimBatch all, ToLongFunction<ClaimBatch> rates,
+            long replacedFeeSat, Purse purse) {
+        return !raises(published, rates.applyAsLong(all)) ? all : reserved.isPresent()
+                ? purse.toRaise(all, rates, replacedFeeSat)
+                : all.replaceable(rates, replacedFeeSat, purse.coins().size(), context.blockHeight() + 1);
     }
 
     /** Coins may have been given back, and pay for something else by now: it would be replaced, and never come back. */

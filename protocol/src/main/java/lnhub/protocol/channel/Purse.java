@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FeeInput;
@@ -52,8 +53,32 @@ record Purse(List<FeeInput> coins, Bytes script, OnChain state, Context context)
                 : ClaimBatch.leastStep(wanted.ratePaidWith(replacedFeeSat, coins.size()));
     }
 
+    /**
+     * What goes on against a rival for all. Where he has beaten all that the coins pay, the more valuable half does:
+     * for the same fee that pays twice the rate, and his rate must be outbid too (BIP 125, rule 6). Not for more than
+     * a quarter of their worth: it may be his fee that is too high, and more coins may come.
+     */
+    ClaimBatch againstOneRival(ClaimBatch all, PublishedClaim beaten) {
+        long highest = all.highest(coins.size(), script, context);
+        if (!all.isDivisible() || !beaten.isWellBelow(highest) || beaten.isWellBelow(affordable(all, highest))) {
+            return all;
+        }
+        List<Claim> claims = new ArrayList<>(all.claims());
+        claims.subList(1, claims.size()).sort(ClaimBatch.BY_WORTH);
+        ClaimBatch half = batch(claims.subList(0, Math.ceilDiv(claims.size(), 2)));
+        return half.canOutbid(beaten.feeSat()) && 4 * half.sumSat() >= 3 * all.sumSat() ? half : all;
+    }
+
+    /** Nobody is left out for a rate that the coins do not pay: those that stay would spend all of them. */
+    ClaimBatch toRaise(ClaimBatch all, ToLongFunction<ClaimBatch> rates, long replacedFeeSat) {
+        int nextHeight = context.blockHeight() + 1;
+        ClaimBatch part = all.replaceable(rates, replacedFeeSat, coins.size(), nextHeight);
+        return gainsBy(part, all, rates.applyAsLong(part)) ? part : all.replaceable(
+                batch -> affordable(batch, rates.applyAsLong(batch)), replacedFeeSat, coins.size(), nextHeight);
+    }
+
     /** Whether the coins pay about this rate for a part, and no more is given up for that than it saves. */
-    boolean gainsBy(ClaimBatch part, ClaimBatch all, long rate) {
+    private boolean gainsBy(ClaimBatch part, ClaimBatch all, long rate) {
         return pays(part, rate) && !givesUpMoreThanItSaves(part, all, rate);
     }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,9 +39,8 @@ class RivalThatOnlyAPartOutbidsTest {
         assertThat(savedSat(12_500, 165_000)).isGreaterThanOrEqualTo(500_000);
     }
 
-    /** In calm his claim is whole from the start, and stays so. The wallet has a third more than she pays. */
+    /** In calm his claim is whole from the start. The wallet has a third more than she pays. */
     @Test
-    @Tag("found")
     void aWholeClaimThatHasUsedUpTheWalletLeavesOutTheSmallOnes() {
         backAfterOutage(4, 50_000, 2_000_000, Collections.nCopies(40, 20_000L));
         assertThat(savedSat(SilentSender.PER_KW, 150_000)).isGreaterThanOrEqualTo(2_000_000);
