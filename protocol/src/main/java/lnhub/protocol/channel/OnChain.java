@@ -33,6 +33,8 @@ import lnhub.protocol.wire.UpdateFulfillHtlc;
 public record OnChain(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
         List<Long> resolved, List<Long> failed, List<PublishedClaim> claims, List<FeeInput> coins) implements Live {
     private static final int REMEMBERED_COINS = 10 * FeeCoins.MAX_COINS;
+    /** What a transaction ends with: to apply an event must not fail, so none is parsed. */
+    private static final Bytes NO_LOCK_TIME = Bytes.fromHex("00000000");
 
     /** Nothing has spent the funding output yet. */
     static OnChain published(Live state, Event.ForceCloseStarted started) {
@@ -77,8 +79,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 || kind instanceof FundingSpend.Ours ours && ours.age() == FundingSpend.Age.FUTURE;
     }
 
+    /** A mutual close is never revoked, and may be all that can end the channel. No commitment has its lock time. */
     OnChain losing() {
-        return new OnChain(funded, Optional.empty(), reason, true, facts, resolved, failed, claims, coins);
+        Optional<Bytes> close = transaction.filter(raw -> raw.length() > NO_LOCK_TIME.length()
+                && raw.slice(raw.length() - NO_LOCK_TIME.length(), raw.length()).equals(NO_LOCK_TIME));
+        return new OnChain(funded, close, reason, true, facts, resolved, failed, claims, coins);
     }
 
     /** The transaction in the chain that spends the funding output. */

@@ -1,0 +1,112 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.Shutdown;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The database of the hub, Bob, has lost a mutual close, and a revocation before it. He finds the close, with both
+ * signatures. Then mempools drop it, and the peer is gone for good: nothing else could ever end the channel.
+ */
+class DroppedCloseOfALostChannelTest {
+    private static final int FULL_MEMPOOL_PER_KW = 50_000;
+
+    private final SimLedger ledger = new SimLedger(1_000);
+    private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger);
+    private final Pair pair = chained.pair;
+    private Journal open;
+    private Journal negotiating;
+    private Bytes close;
+
+    @BeforeEach
+    void closeTogether() {
+        open = pair.bob.journal.copy(pair.bob.node);
+        pair.bob.receive(new Shutdown(pair.bob.commitments().params().channelId(),
+                pair.alice.commitments().params().closeScript(), TlvStream.EMPTY));
+        negotiating = pair.bob.journal.copy(pair.bob.node);
+        pair.alice.tell(new Command.Close());
+        pair.alice.propose(new Update.Fee(2_000));
+        pair.alice.sign();
+        pair.deliver(pair.alice);
+        pair.exchange();
+        close = ((Closing) pair.bob.state()).transaction();
+        pair.disconnect();
+        chained.alice.react();
+        chained.alice.mute = true;
+    }
+
+    @Test
+    void isPublishedAgain() {
+        findItInTheMempool(negotiating);
+
+        theBalanceComesBack();
+    }
+
+    @Test
+    void alsoWhenThePeerHasProvedTheLoss() {
+        findItInTheMempool(negotiating);
+        hearTheProof();
+
+        theBalanceComesBack();
+    }
+
+    @Test
+    void andWhenHeProvesItAfterAReorganisation() {
+        findItInTheMempool(negotiating);
+        chained.mine(1);
+        assertThat(chained.spender()).isPresent();
+        chained.undo(1);
+        hearTheProof();
+
+        theBalanceComesBack();
+    }
+
+    @Test
+    @Tag("found")
+    void andWhereTheShutdownsAreLostToo() {
+        findItInTheMempool(open);
+
+        theBalanceComesBack();
+    }
+
+    private void findItInTheMempool(Journal older) {
+        chained.bob = new ChainEnd(new End(pair.bob.node, older, pair.alice.node), ledger, chained.book);
+        chained.bob.restart();
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
+    }
+
+    private void hearTheProof() {
+        long number = pair.bob.commitments().local().number();
+        Commitments hers = pair.alice.commitments();
+        chained.bob.tell(new Command.Connected(pair.features));
+        chained.bob.tell(new Command.FromPeer(new ChannelReestablish(hers.params().channelId(),
+                hers.local().number() + 1, number, hers.secrets().get(number - 1).orElseThrow(),
+                hers.remote().point(), TlvStream.EMPTY)));
+        assertThat(((Live) chained.bob.end.state()).isLost()).isTrue();
+    }
+
+    private void theBalanceComesBack() {
+        ledger.spike(FULL_MEMPOOL_PER_KW);
+        ledger.forget(ChainTransaction.parse(close).txid());
+        chained.mine(3);
+        assertThat(chained.spender()).as("while mempools are full").isEmpty();
+        ledger.spike(0);
+        chained.mine(10);
+        chained.bob.restart();
+
+        chained.mine(300);
+
+        assertThat(chained.gainedSat(chained.bob)).as("what he has got of his balance, in state %s",
+                chained.bob.end.state().name()).isGreaterThan(ChainedPair.CAPACITY_SAT / 2 - 50_000);
+    }
+}
