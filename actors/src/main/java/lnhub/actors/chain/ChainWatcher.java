@@ -76,6 +76,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private record Pruned(ChannelRef ref) implements Message {
     }
 
+    /** The funding output is not there, and what may have spent it is in blocks that bitcoind does not have. */
+    private record Absent(LookUp lookUp) implements Message {
+    }
+
     /** @param abandoned how many blocks had been abandoned when it began */
     private record LookUp(ChannelRef ref, Inquiry inquiry, Set<OutPoint> outputs, long abandoned) {
     }
@@ -220,6 +224,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             case Placed placed when placed.lookUp().abandoned() == abandoned ->
                     fundings.confirmed(placed.lookUp().ref(), placed.found(), view.tip().height());
             case Pruned pruned -> fundings.pruned(pruned.ref());
+            case Absent(LookUp asked) -> fundings.tellIfUnconfirmed(asked.ref(), asked.outputs());
             case LookedUp result when isWanted(result.lookUp()) -> lookedUp(result);
             case NotLookedUp failed when isWanted(failed.lookUp()) -> notLookedUp(failed.lookUp());
             case Placed perhapsUndone -> { }
@@ -259,7 +264,8 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         CompletionStage<LookedUp> found = unspentAt(lookUp, request.watch(), told).thenCompose(at ->
                 at.orElse(-1) >= told
                 ? CompletableFuture.completedFuture(new LookedUp(lookUp, Optional.empty(), List.of(), at.getAsInt()))
-                : spends(request.watch()).thenCompose(spends -> atTip(lookUp, Optional.empty(), spends)));
+                : Fundings.spends(chain, request.watch().place().isEmpty() ? missing : spent, request.watch(),
+                        () -> self.tell(new Absent(lookUp))).thenCompose(all -> atTip(lookUp, Optional.empty(), all)));
         tellSelf(lookUp, withMempool(lookUp, found));
     }
 
@@ -275,11 +281,6 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         fresh.forEach(output -> outputs.watch(ref, output));
         inquiries.get(ref).lookingUp();
         return new LookUp(ref, inquiries.get(ref), fresh, abandoned);
-    }
-
-    private CompletionStage<List<SpendSearch.Found>> spends(Effect.WatchFunding watch) {
-        return watch.place().isEmpty() ? Fundings.spendsOfMissing(chain, missing, watch)
-                : spent.find(Set.of(watch.funding()), watch.sinceHeight(), Set.of());
     }
 
     private CompletionStage<LookedUp> atTip(LookUp lookUp, Optional<Integer> undone, List<SpendSearch.Found> spends) {

@@ -202,14 +202,21 @@ final class Fundings {
     }
 
     /**
-     * What has spent a funding output that the channel has never seen deep. One that waits longer than blocks are kept
-     * is taken for missing: to be in pruned blocks with its close, both would have had to come during one stop.
+     * What has spent a funding output. One that the channel has never seen deep, and that waits longer than blocks are
+     * kept, is taken for missing: to be in pruned blocks with its close, both would have had to come during one stop.
+     *
+     * @param absent run for one that was deep. It may be spent, so the search fails; or undone, and to publish it again
+     *     does no harm
      */
-    static CompletionStage<List<SpendSearch.Found>> spendsOfMissing(Chain chain, SpendLookups lookups,
-            Effect.WatchFunding watch) {
+    static CompletionStage<List<SpendSearch.Found>> spends(Chain chain, SpendLookups lookups,
+            Effect.WatchFunding watch, Runnable absent) {
         return lookups.find(Set.of(watch.funding()), watch.sinceHeight(), Set.of()).exceptionallyCompose(failure ->
                 isPruned(chain, failure, watch.sinceHeight()).thenApply(pruned -> {
-                    if (!pruned) {
+                    boolean wasDeep = watch.place().isPresent();
+                    if (pruned && wasDeep) {
+                        absent.run();
+                    }
+                    if (!pruned || wasDeep) {
                         throw new CompletionException(StageFailure.cause(failure));
                     }
                     LOG.warn("the funding output {} is taken for missing, though some blocks since {} are pruned. If"

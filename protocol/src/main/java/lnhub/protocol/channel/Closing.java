@@ -22,6 +22,8 @@ import lnhub.protocol.wire.ClosingSigned;
  *     proved a loss. The close is kept all the same: nothing else that we have could end the channel
  */
 public record Closing(Funded funded, Bytes transaction, boolean lost) implements Live {
+    /** To have waited a block is worth this part of our output: a twentieth after two weeks. */
+    private static final int PART_PER_BLOCK = 20 * 2_016;
 
     public Closing(Funded funded, Bytes transaction) {
         this(funded, transaction, false);
@@ -72,7 +74,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
             case Command.Connected connected when link.patience().isRebuffed(context.nowMs()) -> Decision.none(link);
             case Command.NewBlock block when !UnilateralClose.isNeverFunded(this, link, block.height()) ->
                     payForIt(link, context);
-            case Command.Hasten haste -> Decision.of(link.hastened(haste), child(Optional.of(haste), context));
+            case Command.Hasten haste -> Decision.of(link.hastened(haste), child(link.hastened(haste), context));
             case Command.ForceClose close when lost -> Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
                     "our commitment may be revoked: pay for the mutual close (bumpforceclosefee), or wait for it")));
             // What was agreed may pay too little for any mempool: whichever transaction gets into a block ends it.
@@ -83,24 +85,40 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
 
     /** Fees may have risen since it was agreed. Nothing is at stake but time: it is looked at every few blocks. */
     private Decision payForIt(Link link, Context context) {
-        int waited = link.chain().spend().map(seen -> context.blocksWaited(seen.height())).orElse(0);
+        int waited = blocksWaited(link, context);
         return waited == 0 || waited % FeePolicy.PATIENCE != 0 ? Decision.none(link)
-                : Decision.of(link, child(link.chain().haste(), context));
+                : Decision.of(link, child(link, context));
+    }
+
+    private static int blocksWaited(Link link, Context context) {
+        return link.chain().spend().map(seen -> context.blocksWaited(seen.height())).orElse(0);
     }
 
     /** None where the close pays enough by itself, or a child would cost too much, or more than the operator allows. */
-    private Effect.Unbinding[] child(Optional<Command.Hasten> haste, Context context) {
+    private Effect.Unbinding[] child(Link link, Context context) {
+        Optional<Command.Hasten> haste = link.chain().haste();
         ChainTransaction close = ChainTransaction.parse(transaction);
         int dayPerKw = (int) FeePolicy.lowestPerKw(context.feerateWithin());
         int perKw = wantedPerKw(unconfirmed(close), dayPerKw, context);
         boolean allowed = perKw <= funded.highestClosingPerKw().orElse(perKw);
         Optional<Bytes> usual = ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), perKw)
-                .filter(child -> allowed && isBehind(unconfirmed(close), perKw, context));
+                .filter(child -> allowed && isBehind(unconfirmed(close), perKw, context))
+                .filter(child -> isWorthIt(close, ChainTransaction.parse(child), blocksWaited(link, context)));
         // Who asks for haste with a small budget must not get less than who asks for nothing.
         return Stream.concat(haste.flatMap(wanted -> hastyChild(wanted, dayPerKw)).stream(), usual.stream())
                 .min(Comparator.comparingLong(child -> ChainTransaction.parse(child).outputs().getFirst().amountSat()))
                 .map(child -> new Effect.PublishClaimAgain(new Publication(child, Optional.of(transaction), true)))
                 .stream().toArray(Effect.Unbinding[]::new);
+    }
+
+    /**
+     * The fee is the funder's to pay. Who could count on a fundee's child would offer what just relays: unless the
+     * operator has named a rate, it costs no more than the time that our money has waited.
+     */
+    private boolean isWorthIt(ChainTransaction close, ChainTransaction child, int waited) {
+        long ownSat = close.outputs().get(child.inputs().getFirst().outPoint().index()).amountSat();
+        return funded.params().funder() || funded.chosenClosingPerKw().isPresent()
+                || ownSat - child.outputs().getFirst().amountSat() <= ownSat * waited / PART_PER_BLOCK;
     }
 
     /**

@@ -81,6 +81,10 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int re
         return height - refusedAt < REMEMBERED_BLOCKS ? wantedSat : 0;
     }
 
+    long afterSilenceSat() {
+        return receivedSat >= 0 && receivedSat < sentSat ? sentSat : 2 * sentSat;
+    }
+
     /** Whether the peer comes towards us: its first fee is no reason to think otherwise. */
     boolean isMetBy(long feeSat) {
         return receivedSat < 0

@@ -33,6 +33,8 @@ public record NegotiatingClose(Funded funded) implements Live {
     private static final int HIGHEST_FEERATE_PER_KW = 150_000;
     /** A mutual close cannot be replaced by one that pays more: as funder we want it confirmed within a day. */
     private static final int BLOCKS_PER_DAY = 144;
+    /** By this part of a chosen fee we come down: each answer has to move, and for so little no child is made. */
+    private static final int LEEWAY = 20;
 
     @Override
     public Live with(Funded funded) {
@@ -141,7 +143,10 @@ public record NegotiatingClose(Funded funded) implements Live {
         return offer(link.closingFees().stillWantedSat(context.blockHeight()), mostSat, link, context);
     }
 
-    /** A peer that says nothing may want more. That is not remembered: it may as well have been away. */
+    /**
+     * A peer that says nothing may want more, unless it has asked for less. That is not remembered: it may as well have
+     * been away.
+     */
     private Decision waited(Link link, Context context) {
         if (link.isSilent()) {
             return Reestablish.askAgain(this, link, context);
@@ -152,7 +157,7 @@ public record NegotiatingClose(Funded funded) implements Live {
         ClosingFees fees = link.closingFees().ticking();
         long wantedSat = fees.stillWantedSat(context.blockHeight());
         return fees.ticks() > 0 ? Decision.none(link.with(fees))
-                : offer(Math.max(2 * fees.sentSat(), wantedSat), highestSat(context), link.with(fees), context);
+                : offer(Math.max(fees.afterSilenceSat(), wantedSat), highestSat(context), link.with(fees), context);
     }
 
     /** As funder: proposes what we hold for right, or {@code leastSat}, unless that says nothing new. */
@@ -211,7 +216,9 @@ public record NegotiatingClose(Funded funded) implements Live {
             return begin(link, context);
         }
         Link heard = link.with(fees.receiving(fee));
-        long next = Math.min(highestSat(context), Math.max(relayingSat(context), fees.towards(fee)));
+        long chosenSat = feeSat(funded.chosenClosingPerKw().orElse(0));
+        long leastSat = Math.max(relayingSat(context), Math.min(fees.sentSat(), chosenSat - chosenSat / LEEWAY));
+        long next = Math.min(highestSat(context), Math.max(leastSat, fees.towards(fee)));
         if (next < relayingSat(context)) {
             return Decision.none(heard);
         }

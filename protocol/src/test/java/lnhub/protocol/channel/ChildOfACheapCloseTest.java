@@ -3,12 +3,13 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.OpenChannel;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,6 @@ class ChildOfACheapCloseTest {
     /** Alice has opened the channel, begins its close, and offers a tenth of the estimate, which just relays. */
     @ParameterizedTest
     @CsvSource({"50, 300000", "500, 3000000"})
-    @Tag("found")
     void theFundeeDoesNotPayMostOfTheFundersClose(int satPerVbyte, long hubSat) {
         Pair pair = Pair.open(CommitmentFormat.ANCHORS, CAPACITY_SAT, hubSat * 1000);
         End hub = pair.bob;
@@ -35,6 +35,35 @@ class ChildOfACheapCloseTest {
         long hubPaidSat = childAfterAnHour(hub).map(child -> hubSat - sum(child)).orElse(0L);
 
         assertThat(hubPaidSat).isLessThan(funderPaidSat);
+    }
+
+    /** Else the funder could keep the hub's money from it for as long as fees stay. */
+    @ParameterizedTest
+    @CsvSource({"9000000, 10, false", "9000000, 10, true", "1000000, 88, false", "300000, 294, true"})
+    void theFundeePaysOnceItsMoneyHasWaitedLongEnough(long hubSat, int hours, boolean dropped) {
+        End hub = fundeeOfACheapClose(hubSat, OptionalInt.empty());
+        hub.node.mempoolMinimum *= dropped ? 2 : 1;
+
+        assertThat(IntStream.range(1, 400).filter(hour -> childAfterAnHour(hub).isPresent()).findFirst().orElseThrow())
+                .isBetween(hours, hours + hours / 10 + 1);
+    }
+
+    @Test
+    void itsOperatorNeedNotWait() {
+        assertThat(childAfterAnHour(fundeeOfACheapClose(300_000, OptionalInt.of(50 * PER_VBYTE)))).isPresent();
+        End hub = fundeeOfACheapClose(300_000, OptionalInt.empty());
+        hub.tell(new Command.Hasten(50 * PER_VBYTE, 20_000));
+        assertThat(hub.effects(Effect.PublishClaimAgain.class)).hasSize(1);
+    }
+
+    private static End fundeeOfACheapClose(long hubSat, OptionalInt chosenPerKw) {
+        Pair pair = Pair.open(CommitmentFormat.ANCHORS, CAPACITY_SAT, hubSat * 1000);
+        pair.bob.node.feeratePerKw = 50 * PER_VBYTE;
+        pair.bob.node.mempoolMinimum = 5 * PER_VBYTE;
+        pair.alice.node.feeratePerKw = 5 * PER_VBYTE;
+        pair.bob.tell(new Command.Close(chosenPerKw));
+        pair.exchange();
+        return pair.bob;
     }
 
     /** Bob has 1,000 sat, and has them paid to the address that the hub has named in open_channel. */

@@ -7,7 +7,6 @@ import java.util.OptionalInt;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ClosingSigned;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,14 +55,49 @@ class ClosingLimitTest {
                 .stream().mapToLong(ChainTransaction.Output::amountSat).sum()).isBetween(1_500L, 2_000L);
     }
 
-    /** Bob says the same again and again. His signature is from a twin channel. */
+    /** Bob says the same again and again. */
     @Test
-    @Tag("found")
     void aPeerWhoRepeatsALowFeeDoesNotUndoTheChosenRate() {
+        List<ClosingSigned> signed = toldTenTimes(bobsWord(TEN_PER_VBYTE / 8)).sent(ClosingSigned.class);
+        assertThat(signed.getLast().feeSat()).isGreaterThan(signed.getFirst().feeSat() * 9 / 10);
+    }
+
+    /** Every other word of his comes towards us, and is worth a satoshi. */
+    @Test
+    void norDoesOneWhoGoesBackAndForth() {
+        List<ClosingSigned> words = List.of(bobsWord(TEN_PER_VBYTE / 8), bobsWord(TEN_PER_VBYTE));
+        End alice = toldTenTimes(words.getFirst());
+        long leastSat = alice.sent(ClosingSigned.class).getLast().feeSat();
+        for (int round = 0; round < 10; round++) {
+            words.forEach(word -> alice.tell(new Command.FromPeer(word)));
+        }
+        assertThat(alice.sent(ClosingSigned.class).getLast().feeSat()).isEqualTo(leastSat);
+    }
+
+    @Test
+    void heIsOfferedNoMoreForHisSilenceAndTheOperatorCanGiveIn() {
+        ClosingSigned low = bobsWord(TEN_PER_VBYTE / 8);
+        End alice = toldTenTimes(low);
+        for (int tick = 0; tick < 30; tick++) {
+            alice.tell(new Command.PayDebts());
+        }
+        List<ClosingSigned> signed = alice.sent(ClosingSigned.class);
+        assertThat(signed).allMatch(offer -> offer.feeSat() <= signed.getFirst().feeSat());
+
+        alice.tell(new Command.Close(OptionalInt.empty(), OptionalInt.of(TEN_PER_VBYTE / 8)));
+        alice.tell(new Command.FromPeer(low));
+        assertThat(alice.state()).isInstanceOf(Closing.class);
+    }
+
+    /** His signature is from a twin channel. */
+    private static ClosingSigned bobsWord(int feeratePerKw) {
         Pair twin = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 0);
-        twin.alice.tell(new Command.Close(OptionalInt.of(TEN_PER_VBYTE / 8)));
+        twin.alice.tell(new Command.Close(OptionalInt.of(feeratePerKw)));
         twin.exchange();
-        ClosingSigned low = twin.bob.sent(ClosingSigned.class).getLast();
+        return twin.bob.sent(ClosingSigned.class).getLast();
+    }
+
+    private static End toldTenTimes(ClosingSigned low) {
         Pair pair = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 0);
         pair.alice.node.feeratePerKw = 10 * TEN_PER_VBYTE;
         pair.alice.tell(new Command.Close(OptionalInt.of(10 * TEN_PER_VBYTE)));
@@ -72,8 +106,7 @@ class ClosingLimitTest {
         for (int word = 0; word < 10; word++) {
             pair.alice.tell(new Command.FromPeer(low));
         }
-        List<ClosingSigned> signed = pair.alice.sent(ClosingSigned.class);
-        assertThat(signed.getLast().feeSat()).isGreaterThan(signed.getFirst().feeSat() * 9 / 10);
+        return pair.alice;
     }
 
     @Test
