@@ -155,8 +155,8 @@ final class Enforcement {
         if (state.facts().spend().isEmpty() && state.transaction().isEmpty() && !state.lost()) {
             Bytes again = former.orElseGet(() ->
                     CommitmentTransactions.signedLocal(state.funded().commitments(), context.signer()));
-            Event closing = new Event.ForceCloseStarted("a reorganisation removed the transaction that had closed it",
-                    again);
+            Event closing = new Event.ForceCloseStarted(former.isPresent() ? OnChain.REPEATED
+                    : "a reorganisation removed the transaction that had closed it", again);
             draft.bind(closing, new Effect.PublishTx(again));
             state = (OnChain) state.apply(closing);
         }

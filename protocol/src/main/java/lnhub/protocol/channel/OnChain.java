@@ -32,6 +32,8 @@ import lnhub.protocol.wire.UpdateFulfillHtlc;
  */
 public record OnChain(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
         List<Long> resolved, List<Long> failed, List<PublishedClaim> claims, List<FeeInput> coins) implements Live {
+    /** The reason where what is published is what a block had, and no commitment of ours. Journals have these words. */
+    static final String REPEATED = "a reorganisation removed its close, which is published again";
     private static final int REMEMBERED_COINS = 10 * FeeCoins.MAX_COINS;
     /** What a transaction ends with: to apply an event must not fail, so none is parsed. */
     private static final Bytes NO_LOCK_TIME = Bytes.fromHex("00000000");
@@ -79,9 +81,13 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 || kind instanceof FundingSpend.Ours ours && ours.age() == FundingSpend.Age.FUTURE;
     }
 
-    /** A mutual close is never revoked, and may be all that can end the channel. No commitment has its lock time. */
+    /**
+     * A mutual close, or the peer's commitment, does no harm and may be all that can end the channel. No commitment has
+     * the lock time of the former.
+     */
     OnChain losing() {
-        Optional<Bytes> close = transaction.filter(raw -> raw.length() > NO_LOCK_TIME.length()
+        Optional<Bytes> close = transaction.filter(raw -> reason.equals(REPEATED)
+                || raw.length() > NO_LOCK_TIME.length()
                 && raw.slice(raw.length() - NO_LOCK_TIME.length(), raw.length()).equals(NO_LOCK_TIME));
         return new OnChain(funded, close, reason, true, facts, resolved, failed, claims, coins);
     }

@@ -79,9 +79,24 @@ class DroppedCloseOfALostChannelTest {
         theBalanceComesBack();
     }
 
-    private void findItInTheMempool(Journal older) {
+    /** His own mempool takes the close only later. */
+    @Test
+    @Tag("found")
+    void andWhereTheProofComesFirst() {
+        startWith(negotiating);
+        hearTheProof();
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
+
+        theBalanceComesBack();
+    }
+
+    private void startWith(Journal older) {
         chained.bob = new ChainEnd(new End(pair.bob.node, older, pair.alice.node), ledger, chained.book);
         chained.bob.restart();
+    }
+
+    private void findItInTheMempool(Journal older) {
+        startWith(older);
         chained.bob.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
     }
 

@@ -56,4 +56,26 @@ class LossProvenBeforeAReorganisationTest {
         assertThat(chained.spender().orElseThrow().txid()).as("what has ended it; the peer has %d sat",
                 chained.gainedSat(chained.bob)).isEqualTo(peers);
     }
+
+    /** He is gone for good after his proof, and mempools drop what the block had: she alone still has it. */
+    @Test
+    void thePeersIsKeptWhereHeProvesItOnlyAfterwards() {
+        ChannelReestablish proof = revokeAndForget();
+        chained.bob.tell(new Command.ForceClose("test"));
+        chained.mine(1);
+        Bytes32 peers = chained.spender().orElseThrow().txid();
+        chained.bob.mute = true;
+        chained.undo(1);
+        chained.alice.tell(new Command.FromPeer(proof));
+        assertThat(((Live) chained.alice.end.state()).isLost()).isTrue();
+        ledger.forget(peers);
+        chained.alice.restart();
+        long beforeSat = chained.gainedSat(chained.alice);
+
+        chained.mine(300);
+
+        assertThat(chained.gainedSat(chained.alice) - beforeSat).as("what she has got of her balance")
+                .isGreaterThan(ChainedPair.CAPACITY_SAT / 2 - 150_000);
+        assertThat(chained.spender().orElseThrow().txid()).isEqualTo(peers);
+    }
 }
