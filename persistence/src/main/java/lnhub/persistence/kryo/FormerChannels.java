@@ -92,6 +92,13 @@ final class FormerChannels {
         }
     }
 
+    /** Before it kept a mutual close. */
+    record DataLostV2(Funded funded, String reason) {
+        DataLost now() {
+            return new DataLost(funded, reason);
+        }
+    }
+
     record DataLostV1(Funded funded, String reason, Optional<Bytes32> spentBy) {
         DataLost now() {
             return new DataLost(funded, reason);
@@ -193,6 +200,7 @@ final class FormerChannels {
         table.former(Closing.class, 1, ClosingV1.class, ClosingV1::now);
         table.former(Closing.class, 2, ClosingV2.class, ClosingV2::now);
         table.former(DataLost.class, 1, DataLostV1.class, DataLostV1::now);
+        table.former(DataLost.class, 2, DataLostV2.class, DataLostV2::now);
         table.former(OnChain.class, 1, OnChainV1.class, OnChainV1::now);
         table.former(OnChain.class, 2, OnChainV2.class, OnChainV2::now);
         table.former(Closed.class, 1, ClosedV1.class, ClosedV1::now);

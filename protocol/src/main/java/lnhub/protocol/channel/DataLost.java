@@ -1,6 +1,8 @@
 package lnhub.protocol.channel;
 
 import java.util.Optional;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 
@@ -9,14 +11,36 @@ import lnhub.protocol.wire.ErrorMessage;
  * revoked, so publishing it could lose everything: we only ask the peer to close, and wait
  * (BOLT 2, "Message Retransmission"). We ask again until it answers: Core Lightning ends the process that is to read
  * the request when it hears of our old numbers.
+ *
+ * @param close a mutual close that the mempool has had: should it be dropped, and the peer be gone, nothing else could
+ *     end the channel
  */
-public record DataLost(Funded funded, String reason) implements Live {
+public record DataLost(Funded funded, String reason, Optional<Bytes> close) implements Live {
     /** A day of blocks. */
     private static final int CLOSES_WITHIN = 144;
 
+    public DataLost(Funded funded, String reason) {
+        this(funded, reason, Optional.empty());
+    }
+
+    /** The close may itself be what shows the loss. We have signed it, and no commitment has its lock time (BOLT 3). */
+    static Decision keepingClose(Live before, Bytes seen, Decision decision) {
+        ChannelState after = before;
+        for (Event event : decision.events()) {
+            after = after.apply(event);
+        }
+        if (after instanceof DataLost lost && lost.close.isEmpty()) {
+            ChainTransaction spend = ChainTransaction.parse(seen);
+            if (spend.lockTime() == 0 && UnilateralClose.spendsOurs(lost.funded.params(), spend)) {
+                return decision.and(Decision.recorded(decision.link(), new Event.ClosingAgreed(seen)));
+            }
+        }
+        return decision;
+    }
+
     @Override
     public Live with(Funded funded) {
-        return new DataLost(funded, reason);
+        return new DataLost(funded, reason, close);
     }
 
     @Override
@@ -72,6 +96,7 @@ public record DataLost(Funded funded, String reason) implements Live {
             draft.effect(new Effect.Send(request()));
         }
         draft.effect(Live.watch(funded));
+        close.map(Effect.PublishAgain::new).ifPresent(draft::effect);
         // Not only with the next block: from then on the wallet may publish it, for a claim that lacks coins.
         if (link.chain().unfunded() && funded.fundingTx().isPresent()) {
             draft.effect(new Effect.FindFunding(funded.params().funding()));
@@ -105,7 +130,8 @@ public record DataLost(Funded funded, String reason) implements Live {
     @Override
     public ChannelState applyHere(Event event) {
         return switch (event) {
-            case Event.FundingSpent spent -> OnChain.spent(this, Optional.empty(), true, spent);
+            case Event.ClosingAgreed seen -> new DataLost(funded, reason, Optional.of(seen.transaction()));
+            case Event.FundingSpent spent -> OnChain.spent(this, close, true, spent);
             default -> Live.impossible(this, event);
         };
     }

@@ -11,7 +11,6 @@ import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -72,7 +71,6 @@ class DroppedCloseOfALostChannelTest {
     }
 
     @Test
-    @Tag("found")
     void andWhereTheShutdownsAreLostToo() {
         findItInTheMempool(open);
 
@@ -81,7 +79,6 @@ class DroppedCloseOfALostChannelTest {
 
     /** His own mempool takes the close only later. */
     @Test
-    @Tag("found")
     void andWhereTheProofComesFirst() {
         startWith(negotiating);
         hearTheProof();
