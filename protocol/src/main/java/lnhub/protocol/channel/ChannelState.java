@@ -28,6 +28,7 @@ package lnhub.protocol.channel;
  * AwaitingReady      DataLost                 DataLost
  * Normal             DataLost                 DataLost
  * NegotiatingClose   DataLost                 DataLost
+ * Closing            DataLost                 DataLost
  * Live               FundingAbandoned         Closed
  * OnChain            ChannelClosed            Closed
  * Closed             Restored                 DataLost

@@ -18,8 +18,7 @@ import lnhub.protocol.wire.ClosingSigned;
 /**
  * A mutual close is signed by both and published; it waits to be confirmed, and is then {@link OnChain}.
  *
- * @param lost whether our commitment may be revoked: the database has lost the whole negotiation, or the peer has
- *     proved a loss. The close is kept all the same: nothing else that we have could end the channel
+ * @param lost whether the database has lost its whole negotiation, and so perhaps commitments before that
  */
 public record Closing(Funded funded, Bytes transaction, boolean lost) implements Live {
     /** To have waited a block is worth this part of our output: a twentieth after two weeks. */
@@ -42,7 +41,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
     /** Nothing is signed from here on, but an older database comes here by finding the close in the mempool. */
     @Override
     public Optional<Command> lossProvedBy(ChannelMessage message, Signer signer) {
-        return !lost && message instanceof ChannelReestablish theirs
+        return message instanceof ChannelReestablish theirs
                 && ReestablishNumbers.provesLoss(funded.commitments(), theirs, signer)
                 ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();
     }
@@ -60,11 +59,6 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
             }
             case Command.FromPeer(ChannelReestablish theirs) when lossProvedBy(theirs, context.signer()).isPresent() ->
                     Reestablish.lateProof(this, link, theirs);
-            // Known already. The connection is the other channels' too.
-            case Command.FromPeer(ChannelReestablish theirs)
-                    when ReestablishNumbers.provesLoss(funded.commitments(), theirs, context.signer()) ->
-                    Decision.of(link, new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())),
-                            new Effect.Send(Channel.error(funded.params().channelId(), "data is lost")));
             // The peer may have agreed to more as well: a child of ours would pay to push that one out.
             case Command.OutputSpentUnconfirmed seen when new NegotiatingClose(funded).isAgreed(seen, context)
                     && paysMore(seen.transaction()) ->

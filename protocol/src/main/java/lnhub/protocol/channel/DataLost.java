@@ -12,8 +12,8 @@ import lnhub.protocol.wire.ErrorMessage;
  * (BOLT 2, "Message Retransmission"). We ask again until it answers: Core Lightning ends the process that is to read
  * the request when it hears of our old numbers.
  *
- * @param close a mutual close that the mempool has had: should it be dropped, and the peer be gone, nothing else could
- *     end the channel
+ * @param close a mutual close that was agreed, or that the mempool has had: should it be dropped, and the peer be
+ *     gone, nothing else could end the channel
  */
 public record DataLost(Funded funded, String reason, Optional<Bytes> close) implements Live {
     /** A day of blocks. */

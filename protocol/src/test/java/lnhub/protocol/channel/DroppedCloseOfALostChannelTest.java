@@ -8,6 +8,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +86,32 @@ class DroppedCloseOfALostChannelTest {
         chained.bob.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
 
         theBalanceComesBack();
+    }
+
+    @Test
+    void andAfterTheOperatorHasSaidRecover() {
+        startWith(negotiating);
+        chained.bob.tell(new Command.DeclareLost("the database was restored from an older backup"));
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
+
+        theBalanceComesBack();
+    }
+
+    /** Here he is not gone, but has missed the first request, as Core Lightning does behind old numbers. */
+    @Test
+    void whileNoMempoolTakesItAPeerWhoHasProvedTheLossIsAskedAgain() {
+        findItInTheMempool(negotiating);
+        hearTheProof();
+        hearTheProof();
+        ledger.spike(FULL_MEMPOOL_PER_KW);
+        ledger.forget(ChainTransaction.parse(close).txid());
+        chained.bob.end.sent.clear();
+
+        chained.mine(300);
+        chained.bob.tell(new Command.PayDebts());
+
+        assertThat(chained.spender()).as("while mempools are full").isEmpty();
+        assertThat(chained.bob.end.sent).hasAtLeastOneElementOfType(ErrorMessage.class);
     }
 
     private void startWith(Journal older) {
