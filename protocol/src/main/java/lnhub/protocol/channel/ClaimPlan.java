@@ -52,7 +52,7 @@ final class ClaimPlan {
         last = LastBlocks.of(open, nextHeight).after(state.facts(), draft.link().chain(), context);
         Map<OutPoint, Claim> byOutPoint = new HashMap<>();
         open.forEach(claim -> byOutPoint.put(claim.outPoint(), claim));
-        for (PublishedClaim published : BeatenParts.joined(state.claims(), open, script, context, draft)) {
+        for (PublishedClaim published : BeatenParts.joined(state, open, script, context, draft)) {
             List<Claim> claims = published.outputs().stream().map(byOutPoint::get).toList();
             if (!claims.contains(null)) {
                 published.outputs().forEach(byOutPoint::remove);

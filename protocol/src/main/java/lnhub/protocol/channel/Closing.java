@@ -79,13 +79,14 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
 
     /** Fees may have risen since it was agreed. Nothing is at stake but time: it is looked at every few blocks. */
     private Decision payForIt(Link link, Context context) {
-        int waited = blocksWaited(link, context);
+        int waited = link.chain().spend().map(seen -> context.blocksWaited(seen.height())).orElse(0);
         return waited == 0 || waited % FeePolicy.PATIENCE != 0 ? Decision.none(link)
                 : Decision.of(link, child(link, context));
     }
 
-    private static int blocksWaited(Link link, Context context) {
-        return link.chain().spend().map(seen -> context.blocksWaited(seen.height())).orElse(0);
+    /** Also blocks that came at once: our money has waited for them, and in weeks some always do. */
+    private static int blocksSinceSeen(Link link, Context context) {
+        return link.chain().spend().map(seen -> context.blockHeight() - seen.height()).orElse(0);
     }
 
     /** None where the close pays enough by itself, or a child would cost too much, or more than the operator allows. */
@@ -97,7 +98,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
         boolean allowed = perKw <= funded.highestClosingPerKw().orElse(perKw);
         Optional<Bytes> usual = ChildTransaction.of(close, unconfirmed(close), funded.params().closeScript(), perKw)
                 .filter(child -> allowed && isBehind(unconfirmed(close), perKw, context))
-                .filter(child -> isWorthIt(close, ChainTransaction.parse(child), blocksWaited(link, context)));
+                .filter(child -> isWorthIt(close, ChainTransaction.parse(child), blocksSinceSeen(link, context)));
         // Who asks for haste with a small budget must not get less than who asks for nothing.
         return Stream.concat(haste.flatMap(wanted -> hastyChild(wanted, dayPerKw)).stream(), usual.stream())
                 .min(Comparator.comparingLong(child -> ChainTransaction.parse(child).outputs().getFirst().amountSat()))

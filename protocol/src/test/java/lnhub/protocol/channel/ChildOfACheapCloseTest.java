@@ -48,6 +48,17 @@ class ChildOfACheapCloseTest {
                 .isBetween(hours, hours + hours / 10 + 1);
     }
 
+    /** Once a week two blocks come at once, or one is replaced: the node takes that for an outage. */
+    @Test
+    void aBurstOfBlocksDoesNotUndoTheWaiting() {
+        End hub = fundeeOfACheapClose(300_000, OptionalInt.empty());
+
+        assertThat(IntStream.range(1, 2_000).filter(hour -> {
+            hub.node.followedSince = hour % (7 * 24) == 0 ? hub.node.height : hub.node.followedSince;
+            return childAfterAnHour(hub).isPresent();
+        }).findFirst()).as("the hour of its first child").isPresent();
+    }
+
     @Test
     void itsOperatorNeedNotWait() {
         assertThat(childAfterAnHour(fundeeOfACheapClose(300_000, OptionalInt.of(50 * PER_VBYTE)))).isPresent();

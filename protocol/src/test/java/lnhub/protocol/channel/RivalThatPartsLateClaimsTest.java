@@ -9,6 +9,8 @@ import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The hub, Bob, has the preimages of many HTLCs, closes, and is away until they have expired. Fees are calm, he sees
@@ -42,6 +44,30 @@ class RivalThatPartsLateClaimsTest {
         assertOutbids(htlcs, FOR_ALL_SAT);
     }
 
+    /**
+     * No part reaches its budget with this wallet. The first to outbid her would spend it, and leave her the others for
+     * the estimate; none of her dearer claims is ever in a block.
+     */
+    @ParameterizedTest
+    @CsvSource({"4, 100000, 4, 1000000, 150000", "8, 100000, 4, 1000000, 250000", "10, 100000, 10, 400000, 150000"})
+    void andWhereTheWalletPaysHerFeeOnlyAFewTimes(int coins, long coinSat, int count, long htlcSat, long feeSat) {
+        backAfterOutage(coins, coinSat, count, htlcSat);
+        htlcs.forEach(htlc -> race.sheClaims(List.of(htlc), COIN_SAT, RIVAL_FEE_SAT));
+        race.hub.walletCatchesUp();
+        IntStream.range(0, LOOKS_IN_TWO_MINUTES).forEach(look -> race.hub.tell(new Command.PayDebts()));
+        race.sheClaims(htlcs, COIN_SAT, feeSat);
+        IntStream.range(0, LOOKS_IN_TWO_MINUTES).forEach(look -> race.hub.tell(new Command.PayDebts()));
+
+        List<OutPoint> left = htlcs.stream().filter(htlc -> race.ledger.waitingSpends(List.of(htlc)).isEmpty())
+                .toList();
+        if (!left.isEmpty()) {
+            race.sheClaims(left, COIN_SAT, RIVAL_FEE_SAT * left.size());
+        }
+        race.heAnswers(htlcs, LOOKS_IN_TWO_MINUTES);
+
+        assertThat(htlcs.stream().filter(htlc -> !race.heHas(htlc)).count() * htlcSat).as("lost").isZero();
+    }
+
     @Test
     void andOneForAllButOne() {
         backAfterOutage(2);
@@ -56,6 +82,17 @@ class RivalThatPartsLateClaimsTest {
         assertOutbids(htlcs.subList(1, HTLCS), RIVAL_FEE_SAT * (HTLCS - 1));
     }
 
+    /** Three of his four coins go to outbid a claim for one that costs her nothing; she pays a fifth of his wallet. */
+    @Test
+    @Tag("found")
+    void alsoAfterADearClaimForOneHasDrawnHisCoins() {
+        backAfterOutage(4, 100_000, 4, 1_000_000);
+        race.sheClaims(htlcs.subList(0, 1), COIN_SAT, 100_000);
+        race.hub.walletCatchesUp();
+        IntStream.range(0, LOOKS_IN_TWO_MINUTES).forEach(look -> race.hub.tell(new Command.PayDebts()));
+        assertOutbids(htlcs.subList(1, 4), 74_000);
+    }
+
     private void assertOutbids(List<OutPoint> hers, long feeSat) {
         race.sheClaims(hers, COIN_SAT, feeSat);
         race.hub.walletCatchesUp();
@@ -65,11 +102,15 @@ class RivalThatPartsLateClaimsTest {
     }
 
     private void backAfterOutage(int coins) {
-        race = new SilentSender(coins, COIN_SAT, Collections.nCopies(HTLCS, HTLC_SAT), 0);
+        backAfterOutage(coins, COIN_SAT, HTLCS, HTLC_SAT);
+    }
+
+    private void backAfterOutage(int coins, long coinSat, int count, long htlcSat) {
+        race = new SilentSender(coins, coinSat, Collections.nCopies(count, htlcSat), 0);
         race.hubClosesAndIsAwayUntilExpiry();
         race.hub.walletIsBusy = true;
         race.hub.startAfterOutage();
-        htlcs = race.herClaims(claim -> claim.amountSat() == HTLC_SAT).stream().map(Claim::outPoint).toList();
-        assertThat(htlcs).hasSize(HTLCS);
+        htlcs = race.herClaims(claim -> claim.amountSat() == htlcSat).stream().map(Claim::outPoint).toList();
+        assertThat(htlcs).hasSize(count);
     }
 }
