@@ -23,8 +23,12 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
         this(funded, reason, Optional.empty());
     }
 
-    /** The close may itself be what shows the loss. We have signed it, and no commitment has its lock time (BOLT 3). */
-    static Decision keepingClose(Live before, Bytes seen, Decision decision) {
+    /**
+     * In any state: a close in the mempool may itself be what shows the loss, and is kept then. We have signed it, and
+     * no commitment has its lock time (BOLT 3).
+     */
+    static Decision seeingSpend(Live before, Link link, Bytes seen, Context context) {
+        Decision decision = UnilateralClose.fundingSpentUnconfirmed(before, link, seen, context);
         ChannelState after = before;
         for (Event event : decision.events()) {
             after = after.apply(event);
