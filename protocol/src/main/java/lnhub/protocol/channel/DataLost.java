@@ -28,14 +28,19 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
      * no commitment has its lock time (BOLT 3).
      */
     static Decision seeingSpend(Live before, Link link, Bytes seen, Context context) {
-        Decision decision = UnilateralClose.fundingSpentUnconfirmed(before, link, seen, context);
+        return keepingClose(before, seen, UnilateralClose.fundingSpentUnconfirmed(before, link, seen, context));
+    }
+
+    /** Also in the place of a commitment of ours, which is not published any more once the loss is known. */
+    static Decision keepingClose(Live before, Bytes seen, Decision decision) {
         ChannelState after = before;
         for (Event event : decision.events()) {
             after = after.apply(event);
         }
-        if (after instanceof DataLost lost && lost.close.isEmpty()) {
+        if (after instanceof DataLost lost && lost.close.isEmpty()
+                || after instanceof OnChain ending && ending.lost() && ending.transaction().isEmpty()) {
             ChainTransaction spend = ChainTransaction.parse(seen);
-            if (spend.lockTime() == 0 && UnilateralClose.spendsOurs(lost.funded.params(), spend)) {
+            if (spend.lockTime() == 0 && UnilateralClose.spendsOurs(before.funded().params(), spend)) {
                 return decision.and(Decision.recorded(decision.link(), new Event.ClosingAgreed(seen)));
             }
         }

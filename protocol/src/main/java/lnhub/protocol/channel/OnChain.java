@@ -220,7 +220,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         if (!isMutual()) {
             draft.effect(new Effect.Send(Channel.error(funded.params().channelId(), "the channel is closed on chain")));
         }
-        return draft.decision();
+        return link.chain().spend().map(seen -> DataLost.keepingClose(this, seen.transaction(), draft.decision()))
+                .orElseGet(draft::decision);
     }
 
     /** Whether what we publish is our commitment already. */
@@ -279,6 +280,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     public ChannelState applyHere(Event event) {
         return switch (event) {
             case Event.FundingSpent spent -> spent(spent);
+            case Event.ClosingAgreed seen -> new OnChain(funded, Optional.of(seen.transaction()), reason, lost, facts,
+                    resolved, failed, claims, coins);
             case Event.RevokedHtlcsFound found -> with(facts.found(found.htlcs()), claims);
             case Event.OutputTaken taken -> with(facts.with(taken.output(), taken.how()), claims.stream()
                     .filter(claim -> !claim.spends(taken.output()) || claim.txid().equals(taken.how().txid()))

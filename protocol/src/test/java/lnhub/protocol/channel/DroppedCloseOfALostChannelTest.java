@@ -2,11 +2,13 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Shutdown;
@@ -97,6 +99,25 @@ class DroppedCloseOfALostChannelTest {
         theBalanceComesBack();
     }
 
+    /** His mempool did not have the close when he gave up on the peer. Now he publishes his commitment no more. */
+    @Test
+    void andWhereHeHadClosedByForceBeforeHeFoundIt() {
+        findItInThePlaceOfHisCommitment(open);
+        assertThat(((Live) chained.bob.end.state()).isLost()).isTrue();
+
+        theBalanceComesBack();
+    }
+
+    /** Until then he has published his commitment again, which mempools drop too. */
+    @Test
+    void andWhereTheProofComesAfterBoth() {
+        Bytes32 commitment = findItInThePlaceOfHisCommitment(negotiating);
+        hearTheProof();
+        ledger.forget(commitment);
+
+        theBalanceComesBack();
+    }
+
     /** Here he is not gone, but has missed the first request, as Core Lightning does behind old numbers. */
     @Test
     void whileNoMempoolTakesItAPeerWhoHasProvedTheLossIsAskedAgain() {
@@ -122,6 +143,16 @@ class DroppedCloseOfALostChannelTest {
     private void findItInTheMempool(Journal older) {
         startWith(older);
         chained.bob.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
+    }
+
+    private Bytes32 findItInThePlaceOfHisCommitment(Journal older) {
+        startWith(older);
+        chained.bob.tell(new Command.ForceClose("the peer has said for a day that he knows no such channel"));
+        Bytes32 his = ChainTransaction.parse(((OnChain) chained.bob.end.state()).transaction().orElseThrow()).txid();
+        ledger.forget(his);
+        assertThat(ledger.publish(List.of(close))).isEmpty();
+        chained.bob.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
+        return his;
     }
 
     private void hearTheProof() {
