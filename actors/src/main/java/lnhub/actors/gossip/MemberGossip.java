@@ -103,10 +103,8 @@ final class MemberGossip {
     }
 
     private void heard(SharedGossip.Unannounced said) {
-        Optional<ChannelUpdate> before = unannounced.theirs(said.shortChannelId());
-        unannounced.put(said);
-        said.theirs().filter(theirs ->
-                UnannouncedChannels.newer(before, said.theirs()).filter(theirs::equals).isPresent())
+        unannounced.put(said, services.nowSeconds());
+        unannounced.theirs(said.shortChannelId()).filter(kept -> said.theirs().equals(Optional.of(kept)))
                 .ifPresent(services.graph()::publish);
         unannounced.ours(said.shortChannelId()).ifPresent(services.graph()::publishUnannounced);
         said.ours().ifPresent(own::heardOfMember);

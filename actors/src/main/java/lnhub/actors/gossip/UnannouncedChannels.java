@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.routing.gossip.GossipRules;
 
 /**
  * What was said of our channels that are not public, wherever they are hosted: whoever hosts one next goes on from it,
@@ -32,10 +33,15 @@ final class UnannouncedChannels {
     }
 
     /** Keeps what is newer in it. */
-    void put(SharedGossip.Unannounced said) {
+    void put(SharedGossip.Unannounced said, long nowSeconds) {
         channels.merge(said.shortChannelId(), said, (known, news) -> new SharedGossip.Unannounced(
-                said.shortChannelId(), said.peer(), newer(known.ours(), news.ours()),
-                newer(known.theirs(), news.theirs())));
+                said.shortChannelId(), said.peer(), kept(known.ours(), news.ours(), nowSeconds),
+                kept(known.theirs(), news.theirs(), nowSeconds)));
+    }
+
+    private static Optional<ChannelUpdate> kept(Optional<ChannelUpdate> known, Optional<ChannelUpdate> news, long now) {
+        return news.filter(m -> known.isEmpty() || GossipRules.isNewer(m.timestamp(), known.get().timestamp(), now))
+                .or(() -> known);
     }
 
     void remove(ShortChannelId shortChannelId) {

@@ -51,6 +51,27 @@ class ClockJumpTest extends GossipFixture {
         }
     }
 
+    /** Whoever pays by old terms is told the new ones by the process that hosts the incoming channel. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60})
+    void otherProcessesStillLearnTheTermsOfAPrivateChannel(int ahead) {
+        TestNode host = node(US);
+        TestNode other = node(US);
+        RawPeer alice = peer(host, A);
+        host.has(ID, A, false, true, Party.POLICY, Optional.of(alice.connection()));
+        eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id())).isPresent());
+
+        clock.advance(Duration.ofDays(ahead));
+        passes(TestNode.LIMITS.syncTimeout());
+        alice.settled();
+        eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id())).isEqualTo(host.graph.ownUpdate(ID, US.id())));
+        clock.advance(Duration.ofDays(-ahead));
+
+        host.has(ID, A, false, true, DEARER, Optional.of(alice.connection()));
+        eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id()).map(ChannelUpdate::feeBaseMsat))
+                .contains(DEARER.feeBaseMsat()));
+    }
+
     /** As LDK and Core Lightning judge: nothing from more than a day ahead, nothing older than what is known. */
     private void hears(RawPeer third) {
         List<ChannelUpdate> updates = updates(flushed(third));
