@@ -264,7 +264,7 @@ final class Limits {
         if (leftMsat < 0 || Math.max(leftMsat, next.toHolderMsat()) < highestDustMsat(commitments.params())) {
             return Optional.of("the funder cannot pay " + rate);
         }
-        return next.dustMsat() > Math.max(before.dustMsat(), context.policy().maxDustExposureMsat())
+        return next.addsDustBeyond(context.policy().maxDustExposureMsat(), before)
                 || crossesTooMuch(commitments, link.proposed(), next.feeratePerKw(), context)
                 || areClaimsTooDear(next, context.policy()) || areClaimsOverpaid(next, context)
                 ? Optional.of(rate + " turns too much value into dust and fees") : Optional.empty();

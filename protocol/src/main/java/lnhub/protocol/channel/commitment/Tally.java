@@ -173,6 +173,12 @@ public final class Tally {
         return Math.max(dustMsat, otherDustMsat);
     }
 
+    /** In either commitment: much dust in one says nothing of what the other gets. @param before of the same side */
+    public boolean addsDustBeyond(long mostMsat, Tally before) {
+        return dustMsat > Math.max(before.dustMsat, mostMsat)
+                || otherDustMsat > Math.max(before.otherDustMsat, mostMsat);
+    }
+
     /** What HTLC transactions pay at this rate where it is signed in advance, without anchors: it is lost too. */
     public long claimFeesMsat() {
         return claimFeesMsat;
