@@ -20,6 +20,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.crypto.PublicKey;
@@ -111,6 +112,18 @@ final class ChannelEffects {
             // What was told to an incarnation that could not record it must be told again.
             services.chain().watcher().tell(new ChainWatcher.Forget(ref));
             services.chain().watcher().tell(new ChainWatcher.Blocks(ref));
+            tellGossipIfEnding(live);
+        }
+    }
+
+    /** Its last host may have gone before the network was told that nothing goes through it any more. */
+    private void tellGossipIfEnding(Live live) {
+        ChannelParams params = live.funded().params();
+        boolean spent = live instanceof OnChain ended && ended.spentBy().isPresent();
+        if (params.announced() && !live.mayForwardLater() && !spent) {
+            live.funded().shortChannelId().ifPresent(id -> tellGossip(new NodeChannel(ref, params, id,
+                    live.funded().remoteAlias(), false, 0, 0,
+                    NodeChannel.possible(services.node().channels().policy(ref), params))));
         }
     }
 

@@ -48,7 +48,7 @@ public record NodeChannel(ChannelRef ref, ChannelParams params, ShortChannelId s
     }
 
     /** What is wanted within what the channel can carry (BOLT 7, "The channel_update Message"). */
-    static RelayPolicy possible(RelayPolicy wanted, ChannelParams params) {
+    public static RelayPolicy possible(RelayPolicy wanted, ChannelParams params) {
         return wanted.between(Math.max(wanted.htlcMinimumMsat(), params.remote().htlcMinimumMsat()),
                 Math.min(wanted.htlcMaximumMsat(), largestHtlcMsat(params)));
     }

@@ -48,7 +48,7 @@ public final class NodeChannels {
     private final Map<ChannelRef, RelayPolicy> policies = new ConcurrentHashMap<>();
     private final FormerPolicies formerPolicies;
     private final Set<ChannelRef> funding = ConcurrentHashMap.newKeySet();
-    private final Set<ChannelRef> unconfirmed = ConcurrentHashMap.newKeySet();
+    private final UnconfirmedChannels unconfirmed = new UnconfirmedChannels();
     private final Set<ChannelRef> restarting = ConcurrentHashMap.newKeySet();
     private final AtomicLong claimWeight = new AtomicLong();
     private final List<Consumer<ChannelRef>> listeners = new CopyOnWriteArrayList<>();
@@ -173,9 +173,7 @@ public final class NodeChannels {
 
     /** The same of those with one peer. */
     public int unconfirmed(PublicKey peer) {
-        return (int) unconfirmed.stream().flatMap(ref -> seen(ref).stream())
-                .filter(known -> known.state() instanceof Live live
-                        && live.funded().params().remoteNodeId().equals(peer)).count();
+        return unconfirmed.with(peer);
     }
 
     /**
@@ -188,7 +186,7 @@ public final class NodeChannels {
         funding.remove(ref);
         restarting.remove(ref);
         if (state instanceof Live live && live.countsAsUnconfirmed()) {
-            unconfirmed.add(ref);
+            unconfirmed.add(ref, live.funded().params().remoteNodeId());
         } else {
             unconfirmed.remove(ref);
         }

@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +65,7 @@ public final class Openings {
     private final AtomicBoolean toldFull = new AtomicBoolean();
     /** The oldest first; no more than there are places. */
     private final Deque<GivenUp> givenUp = new ArrayDeque<>();
+    private final Map<PublicKey, Integer> givenUpBy = new HashMap<>();
     /** Those without a record yet: nobody is asked again before they get one, however long the peer waits with it. */
     private final Set<ChannelRef> begun = ConcurrentHashMap.newKeySet();
     private final Semaphore awaitingScript = new Semaphore(MAX_AWAITING_SCRIPT);
@@ -99,7 +101,7 @@ public final class Openings {
     boolean admits(PublicKey peer) {
         long places = !channels.with(peer).isEmpty() ? 2 * MAX_UNCONFIRMED + mostChannels
                 : isKnown.test(peer) ? 2 * MAX_UNCONFIRMED : MAX_UNCONFIRMED;
-        return begun.size() + channels.unconfirmed() + givenUp().size() < places;
+        return begun.size() + channels.unconfirmed() + givenUp() < places;
     }
 
     /** Those that wait for their funding are left out: anybody could fill the node with them. */
@@ -123,15 +125,24 @@ public final class Openings {
 
     /** How many channels with this peer wait for their funding, or were given up since yesterday. */
     int unconfirmed(PublicKey peer) {
-        return channels.unconfirmed(peer) + (int) givenUp().stream().filter(one -> one.peer.equals(peer)).count();
+        return channels.unconfirmed(peer) + givenUp(peer);
     }
 
-    private synchronized List<GivenUp> givenUp() {
+    private synchronized int givenUp() {
+        freePlaces();
+        return givenUp.size();
+    }
+
+    private synchronized int givenUp(PublicKey peer) {
+        freePlaces();
+        return givenUpBy.getOrDefault(peer, 0);
+    }
+
+    private void freePlaces() {
         Instant yesterday = clock.instant().minus(PLACE_KEPT_FOR);
         while (!givenUp.isEmpty() && !givenUp.getFirst().at.isAfter(yesterday)) {
-            givenUp.removeFirst();
+            givenUpBy.computeIfPresent(givenUp.removeFirst().peer, (peer, count) -> count == 1 ? null : count - 1);
         }
-        return List.copyOf(givenUp);
     }
 
     /** Whether the peer may open this channel, as the operator's programs say, and then where it pays us. */
@@ -176,6 +187,7 @@ public final class Openings {
         if (change.after() instanceof Closed closed && change.before().orElse(null) instanceof Live live
                 && live.funded().awaitsFunding()) {
             givenUp.add(new GivenUp(closed.params().remoteNodeId(), clock.instant()));
+            givenUpBy.merge(closed.params().remoteNodeId(), 1, Integer::sum);
         }
         if (change.after() instanceof Live live && live.funded().shortChannelId().isPresent()) {
             spare = spare.filter(script -> script.isCompletedExceptionally()
