@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.Optional;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
@@ -12,8 +13,8 @@ import lnhub.protocol.wire.ErrorMessage;
  * (BOLT 2, "Message Retransmission"). We ask again until it answers: Core Lightning ends the process that is to read
  * the request when it hears of our old numbers.
  *
- * @param close a mutual close that was agreed, or that the mempool has had: should it be dropped, and the peer be
- *     gone, nothing else could end the channel
+ * @param close a mutual close that was agreed, or one that the mempool has had, or the peer's commitment from there:
+ *     should it be dropped, and the peer be gone, nothing else could end the channel
  */
 public record DataLost(Funded funded, String reason, Optional<Bytes> close) implements Live {
     /** A day of blocks. */
@@ -23,28 +24,35 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
         this(funded, reason, Optional.empty());
     }
 
-    /**
-     * In any state: a close in the mempool may itself be what shows the loss, and is kept then. We have signed it, and
-     * no commitment has its lock time (BOLT 3).
-     */
+    /** In any state: a close in the mempool may itself be what shows the loss, and is kept then. */
     static Decision seeingSpend(Live before, Link link, Bytes seen, Context context) {
-        return keepingClose(before, seen, UnilateralClose.fundingSpentUnconfirmed(before, link, seen, context));
+        return keepingClose(before, seen, UnilateralClose.fundingSpentUnconfirmed(before, link, seen, context),
+                context);
     }
 
     /** Also in the place of a commitment of ours, which is not published any more once the loss is known. */
-    static Decision keepingClose(Live before, Bytes seen, Decision decision) {
+    static Decision keepingClose(Live before, Bytes seen, Decision decision, Context context) {
         ChannelState after = before;
         for (Event event : decision.events()) {
             after = after.apply(event);
         }
         if (after instanceof DataLost lost && lost.close.isEmpty()
                 || after instanceof OnChain ending && ending.lost() && ending.transaction().isEmpty()) {
-            ChainTransaction spend = ChainTransaction.parse(seen);
-            if (spend.lockTime() == 0 && UnilateralClose.spendsOurs(before.funded().params(), spend)) {
+            if (isHarmless(before, seen, context)) {
                 return decision.and(Decision.recorded(decision.link(), new Event.ClosingAgreed(seen)));
             }
         }
         return decision;
+    }
+
+    /** A mutual close, whose lock time no commitment has (BOLT 3), or what the peer could publish at any time. */
+    private static boolean isHarmless(Live state, Bytes seen, Context context) {
+        ChainTransaction spend = ChainTransaction.parse(seen);
+        if (!UnilateralClose.spendsOurs(state.funded().params(), spend)) {
+            return false;
+        }
+        FundingSpend kind = UnilateralClose.kind(state, context.signer(), seen);
+        return spend.lockTime() == 0 || kind instanceof FundingSpend.Peers || kind instanceof FundingSpend.PeersFuture;
     }
 
     @Override

@@ -220,7 +220,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         if (!isMutual()) {
             draft.effect(new Effect.Send(Channel.error(funded.params().channelId(), "the channel is closed on chain")));
         }
-        return link.chain().spend().map(seen -> DataLost.keepingClose(this, seen.transaction(), draft.decision()))
+        return link.chain().spend()
+                .map(seen -> DataLost.keepingClose(this, seen.transaction(), draft.decision(), context))
                 .orElseGet(draft::decision);
     }
 

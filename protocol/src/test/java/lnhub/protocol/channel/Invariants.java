@@ -16,6 +16,7 @@ import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.CommitmentNumber;
 import lnhub.protocol.units.Bytes;
@@ -220,13 +221,16 @@ final class Invariants {
         return closingFees.computeIfAbsent(ref, r -> new HashSet<>());
     }
 
-    /** What an honest node publishes is recorded, and if it is a commitment it is the current one. */
+    /** What an honest node publishes is recorded; a commitment is the current one, or a later one of the peer's. */
     void published(Journal journal, Bytes transaction) {
         boolean recorded = journal.records().stream().flatMap(record -> record.events().stream()).anyMatch(event ->
                 switch (event) {
                     case Event.ForceCloseStarted forced -> forced.transaction().equals(transaction);
                     case Event.ClosingAgreed agreed -> agreed.transaction().equals(transaction);
                     case Event.ClaimPublished claim -> claim.claim().transaction().equals(transaction);
+                    // Who has lost data publishes again what a block has had.
+                    case Event.FundingSpent spent -> spent.transaction().equals(transaction)
+                            && !(spent.kind() instanceof FundingSpend.Ours);
                     default -> false;
                 });
         check(recorded, "durable before binding", journal.ref, "publishes what no event explains");
@@ -237,7 +241,9 @@ final class Invariants {
                     && CommitmentNumber.read(published.inputs().getFirst().sequence(), published.lockTime(),
                     commitments.params().localCommitment().funderPaymentBasepoint(),
                     commitments.params().localCommitment().fundeePaymentBasepoint()).isPresent();
-            check(!isCommitment || isInForce(published.txid(), commitments, journal.node.signer(journal.ref)),
+            Signer signer = journal.node.signer(journal.ref);
+            check(!isCommitment || isInForce(published.txid(), commitments, signer) || live.isLost()
+                            && UnilateralClose.kind(live, signer, transaction) instanceof FundingSpend.PeersFuture,
                     "never publish a revoked commitment", journal.ref, "commitment is not the current one");
         }
     }
