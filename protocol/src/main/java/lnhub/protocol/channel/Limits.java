@@ -264,10 +264,18 @@ final class Limits {
         if (leftMsat < 0 || Math.max(leftMsat, next.toHolderMsat()) < highestDustMsat(commitments.params())) {
             return Optional.of("the funder cannot pay " + rate);
         }
-        return next.addsDustBeyond(context.policy().maxDustExposureMsat(), before)
+        return addsTooMuchDust(commitments, link, context.policy())
                 || crossesTooMuch(commitments, link.proposed(), next.feeratePerKw(), context)
                 || areClaimsTooDear(next, context.policy()) || areClaimsOverpaid(next, context)
                 ? Optional.of(rate + " turns too much value into dust and fees") : Optional.empty();
+    }
+
+    /** HTLCs that are signed with the rate are not taken on yet: they are judged at it, and failed if too many. */
+    private static boolean addsTooMuchDust(Commitments commitments, Link link, ChannelPolicy policy) {
+        List<Update> raised = link.received().stream().filter(update -> !(update instanceof Update.Add)).toList();
+        List<Update> before = raised.stream().filter(update -> !(update instanceof Update.Fee)).toList();
+        return Tally.of(commitments, View.LOCAL_NEXT, raised)
+                .addsDustBeyond(policy.maxDustExposureMsat(), Tally.of(commitments, View.LOCAL_NEXT, before));
     }
 
     /**
