@@ -119,7 +119,9 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
             draft.effect(new Effect.FindFunding(funded.params().funding()));
         }
         Forwarding.repeatDebts(this, draft, context);
-        return draft.decision();
+        // What was told before the loss was known is not told again.
+        return link.chain().spend().map(seen -> keepingClose(this, seen.transaction(), draft.decision(), context))
+                .orElseGet(draft::decision);
     }
 
     /**
