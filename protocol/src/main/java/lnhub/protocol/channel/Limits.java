@@ -264,18 +264,19 @@ final class Limits {
         if (leftMsat < 0 || Math.max(leftMsat, next.toHolderMsat()) < highestDustMsat(commitments.params())) {
             return Optional.of("the funder cannot pay " + rate);
         }
-        return addsTooMuchDust(commitments, link, context.policy())
+        return takesTooMuchOfSigned(commitments, link, context)
                 || crossesTooMuch(commitments, link.proposed(), next.feeratePerKw(), context)
-                || areClaimsTooDear(next, context.policy()) || areClaimsOverpaid(next, context)
                 ? Optional.of(rate + " turns too much value into dust and fees") : Optional.empty();
     }
 
     /** HTLCs that are signed with the rate are not taken on yet: they are judged at it, and failed if too many. */
-    private static boolean addsTooMuchDust(Commitments commitments, Link link, ChannelPolicy policy) {
+    private static boolean takesTooMuchOfSigned(Commitments commitments, Link link, Context context) {
         List<Update> raised = link.received().stream().filter(update -> !(update instanceof Update.Add)).toList();
         List<Update> before = raised.stream().filter(update -> !(update instanceof Update.Fee)).toList();
-        return Tally.of(commitments, View.LOCAL_NEXT, raised)
-                .addsDustBeyond(policy.maxDustExposureMsat(), Tally.of(commitments, View.LOCAL_NEXT, before));
+        Tally next = Tally.of(commitments, View.LOCAL_NEXT, raised);
+        ChannelPolicy policy = context.policy();
+        return next.addsDustBeyond(policy.maxDustExposureMsat(), Tally.of(commitments, View.LOCAL_NEXT, before))
+                || areClaimsTooDear(next, policy) || areClaimsOverpaid(next, context);
     }
 
     /**
