@@ -197,11 +197,11 @@ final class MemberSyncs {
         long before = now() - services.limits().retry().toMillis();
         for (Member member : all.values()) {
             boolean asks = member.next == 0 || member.isFollowed();
-            if (asks && !member.merging && member.askedMs <= before) {
+            if (asks && !member.merging && isDue(member.askedMs, before)) {
                 ask(member);
             }
         }
-        comparison.filter(running -> !running.merging && running.askedMs <= before).ifPresent(running -> {
+        comparison.filter(running -> !running.merging && isDue(running.askedMs, before)).ifPresent(running -> {
             if (++running.tries < MAX_TRIES) {
                 compare(running);
             } else if (running.lags && !running.leftOut) {
@@ -244,7 +244,7 @@ final class MemberSyncs {
         long due = dueMs();
         comparison = all.values().stream().filter(member -> member.next > 0 && member.toCompare).findFirst()
                 .or(() -> all.values().stream()
-                        .filter(member -> member.isFollowed() && member.comparedMs < due).findFirst())
+                        .filter(member -> member.isFollowed() && isDue(member.comparedMs, due - 1)).findFirst())
                 .map(Comparison::new);
         comparison.ifPresent(running -> {
             running.member.comparedMs = now();
@@ -288,6 +288,11 @@ final class MemberSyncs {
     private void ask(Member member) {
         member.askedMs = now();
         member.ref.tell(new MemberMessage.Ask(others.self(), member.next));
+    }
+
+    /** A time to come is of a clock that was ahead, and says nothing of how long ago it was. */
+    private boolean isDue(long lastMs, long untilMs) {
+        return lastMs <= untilMs || lastMs > now();
     }
 
     private long now() {

@@ -131,7 +131,8 @@ final class PeerSyncs {
     void tick(Collection<GossipPeer> peers) {
         peers.forEach(peer -> peer.partner = isPartner(peer));
         long now = services.clock().millis();
-        if (now - resyncedMs >= services.limits().resync().toMillis()) {
+        // Times to come are of a clock that was ahead: they are not waited for.
+        if (Math.abs(now - resyncedMs) >= services.limits().resync().toMillis()) {
             resyncedMs = now;
             peers.stream().filter(peer -> peer.queries && !peer.closing && !active.contains(peer))
                     .min(Comparator.comparing(this::isStranger).thenComparingLong(peer -> peer.syncedAtMs))
@@ -140,8 +141,8 @@ final class PeerSyncs {
         queued.stream().filter(peer -> !isStranger(peer)).toList().reversed().forEach(queued::addFirst);
         long timeoutMs = services.limits().syncTimeout().toMillis();
         for (GossipPeer peer : List.copyOf(active)) {
-            boolean silent = peer.heldEnd.isEmpty() && now - peer.syncedAtMs >= timeoutMs;
-            if (silent || now - peer.syncStartedMs >= MAX_TIMEOUTS * timeoutMs) {
+            boolean silent = peer.heldEnd.isEmpty() && Math.abs(now - peer.syncedAtMs) >= timeoutMs;
+            if (silent || Math.abs(now - peer.syncStartedMs) >= MAX_TIMEOUTS * timeoutMs) {
                 peer.late = true;
                 finished(peer);
             }

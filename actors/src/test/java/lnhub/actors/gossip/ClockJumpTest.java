@@ -3,10 +3,14 @@ package lnhub.actors.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.QueryChannelRange;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,6 +74,46 @@ class ClockJumpTest extends GossipFixture {
         host.has(ID, A, false, true, DEARER, Optional.of(alice.connection()));
         eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id()).map(ChannelUpdate::feeBaseMsat))
                 .contains(DEARER.feeBaseMsat()));
+    }
+
+    /** Meanwhile it takes the private channels of the others for ended, and compares with them before it does. */
+    @Test
+    void aProcessWhoseClockAloneWasAheadStillComparesWithTheOthers() {
+        TestClock wrong = new TestClock();
+        TestNode host = node(US);
+        TestNode other = new TestNode(kit, US, chain, wrong, TestNode.LIMITS, Runnable::run);
+        host.has(ID, A, false, true, Party.POLICY, Optional.empty());
+        eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id())).isPresent());
+
+        wrong.advance(Duration.ofDays(60));
+        passes(TestNode.LIMITS.syncTimeout());
+        eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id())).isEmpty());
+        wrong.advance(Duration.ofDays(-60).plus(TestNode.LIMITS.resync().multipliedBy(2)));
+        clock.advance(TestNode.LIMITS.resync().multipliedBy(2));
+
+        eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id())).as("two hours later").isPresent());
+    }
+
+    /** A block that comes meanwhile prunes the graph, and peers do not tell again unasked. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60})
+    void peersAreStillAskedForChannelsThatWeLack(int ahead) {
+        RawPeer alice = peer(node(US), A);
+        alice.settled();
+        clock.advance(Duration.ofDays(ahead));
+        for (int minute = 0; minute < 2; minute++) {
+            passes(TestNode.LIMITS.syncTimeout());
+            alice.settled();
+        }
+        clock.advance(Duration.ofDays(-ahead));
+
+        List<Message> told = new ArrayList<>();
+        for (int hour = 0; hour < 3; hour++) {
+            clock.advance(TestNode.LIMITS.resync());
+            passes(TestNode.LIMITS.syncTimeout());
+            told.addAll(alice.settled());
+        }
+        assertThat(told).as("within three hours").anyMatch(QueryChannelRange.class::isInstance);
     }
 
     /** As LDK and Core Lightning judge: nothing from more than a day ahead, nothing older than what is known. */
