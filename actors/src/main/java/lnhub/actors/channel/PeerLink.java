@@ -57,7 +57,8 @@ final class PeerLink {
 
     /** Whether the peer is connected, and may have gone without a word. @param justNow whether it must be heard anew */
     boolean isSilent(boolean justNow) {
-        return connection.isPresent() && clock.millis() - heardAtMs >= (justNow ? JUST_NOW_MS : LATELY_MS);
+        // A time to come is of a clock that was ahead.
+        return connection.isPresent() && Math.abs(clock.millis() - heardAtMs) >= (justNow ? JUST_NOW_MS : LATELY_MS);
     }
 
     void disconnected() {

@@ -110,7 +110,7 @@ final class MemberSyncs {
         if (!inStep) {
             boolean known = all.isEmpty() ? !others.areExpected()
                     : all.values().stream().allMatch(Member::isFollowed);
-            boolean late = now() - startedMs >= services.limits().syncTimeout().toMillis();
+            boolean late = Math.abs(now() - startedMs) >= services.limits().syncTimeout().toMillis();
             inStep = late || listed && known;
             return inStep || known;
         }

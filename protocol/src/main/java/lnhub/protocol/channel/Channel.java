@@ -134,7 +134,7 @@ public final class Channel {
         Acks acks = decision.link().acks();
         boolean revoked = acks.revokedStored() > debts.revoked().stored();
         boolean old = (revoked || !acks.paid().isEmpty())
-                && context.nowMs() - acks.heardMs() > ACKNOWLEDGED_JUST_NOW_MS;
+                && Math.abs(context.nowMs() - acks.heardMs()) > ACKNOWLEDGED_JUST_NOW_MS;
         if (decision instanceof Decision.Unrecorded && !arePilingUp(live, decision.link(), revoked, context)) {
             return decision;
         }
