@@ -233,7 +233,14 @@ public record NegotiatingClose(Funded funded) implements Live {
         return Decision.of(link, new Effect.Send(new Warning(funded.params().channelId(), Channel.text(reason))));
     }
 
-    private Decision propose(long feeSat, Link link, Context context) {
+    /**
+     * Never two equal outputs. A peer can pass all that we say to another channel of ours, which then has the other
+     * key: where both close to one address, each would take that output for its own and sign the other one away to him.
+     * A fundee signs nothing before the funder has.
+     */
+    private Decision propose(long wantedSat, Link link, Context context) {
+        boolean halves = funded.params().funder() && balanceSat(true) - wantedSat == balanceSat(false);
+        long feeSat = halves ? wantedSat + 1 : wantedSat;
         Signature signature = context.signer().signFunding(closing(feeSat, highestDustSat()).sighash());
         return Decision.recorded(link.with(link.closingFees().sending(feeSat)), new Event.ClosingSignedSent(feeSat),
                 new Effect.SendBinding(message(signature, feeSat, link, context)));
