@@ -374,6 +374,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
             return;
         }
         pulse.begin();
+        // A write that seemed to fail may have ended it.
+        services.node().channels().seen(ref).ifPresent(last -> effects.stateChanged(last.state(), state));
         show(state, false);
         effects.recovered(state);
         context.getSelf().tell(new ChannelCommand.Tick());

@@ -263,7 +263,8 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         if (!state.isInFlight() || open.isEmpty()) {
             return Effect().none();
         }
-        return (lastSequenceNumber(context) == read ? Effect().persist(new PaymentEvent.Resumed()) : Effect().none())
+        boolean writes = lastSequenceNumber(context) == read || !state.isOver(ports.clock().millis());
+        return (writes ? Effect().persist(new PaymentEvent.Resumed()) : Effect().none())
                 .thenRun(() -> makeOffer(open.get().start(), state.offer(open.get())));
     }
 

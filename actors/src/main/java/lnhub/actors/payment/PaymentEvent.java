@@ -73,7 +73,8 @@ public sealed interface PaymentEvent {
 
     /**
      * Before an attempt that was read from the journal is offered again. A former host could otherwise still end it,
-     * have its channel forget it, and the offer would be carried a second time.
+     * have its channel forget it, and the offer would be carried a second time. Also before each repetition that may
+     * begin an HTLC: a failover may have left the attempt in memory alone, and then the database takes no record.
      */
     record Resumed() implements PaymentEvent {
     }

@@ -156,7 +156,7 @@ abstract class ChannelEntityFixture {
         return kit.spawn(ChannelEntity.create(ref, services(), entities, passivated.ref()::tell));
     }
 
-    private void journal(List<Event> events) {
+    void journal(List<Event> events) {
         TestProbe<Boolean> written = kit.createTestProbe();
         ActorRef<Boolean> writer = kit.spawn(new EventSourcedBehavior<Boolean, Event.Recorded, Boolean>(
                 PersistenceId.ofUniqueId(ChannelEntity.persistenceId(REF))) {

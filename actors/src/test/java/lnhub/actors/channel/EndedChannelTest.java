@@ -1,13 +1,16 @@
 package lnhub.actors.channel;
 
+import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.List;
 import lnhub.actors.api.TestStates;
+import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Live;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
@@ -32,5 +35,26 @@ class EndedChannelTest extends ChannelEntityFixture {
         ended.tell(new ChannelCommand.Query(answered.ref()));
         answered.receiveMessage(SOON);
         connection.expectNoMessage(Duration.ZERO);
+    }
+
+    /** Else this process would keep it, and sign updates for it, for as long as it runs. */
+    @Test
+    void leavesGossipThoughItsLastWriteSeemedToFail() {
+        ActorRef<ChannelCommand> channel = recovered(TestStates.normalEvents(1));
+        TestProbe<ChannelCommand.Snapshot> answered = kit.createTestProbe();
+        channel.tell(new ChannelCommand.Query(answered.ref()));
+        Live live = (Live) answered.receiveMessage(SOON).state();
+
+        journal(List.of(new Event.FundingAbandoned("it has ended")));
+        starting = () -> later = Duration.ZERO;
+        // Its clock throws until it starts again.
+        later = null;
+        channel.tell(new ChannelCommand.Tick());
+        passivated.expectMessage(SOON, channel);
+        kit.stop(channel);
+
+        GossipCommand closed = new GossipCommand.LocalChannelClosed(live.funded().shortChannelId().orElseThrow());
+        gossip.fishForMessage(SOON, told -> told.equals(closed)
+                ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
     }
 }

@@ -4,19 +4,22 @@ import akka.dispatch.Futures;
 import akka.persistence.AtomicWrite;
 import akka.persistence.journal.inmem.InmemJournal;
 import com.typesafe.config.Config;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
+import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
 import scala.util.Try;
 
-/** The journal in memory. It counts what it writes, and refuses a number that is taken, or all when it is told to. */
+/** The journal in memory. It counts what it writes, and takes only the next number, or none when it is told to. */
 public final class TestJournal extends InmemJournal {
     private static final Map<String, Integer> EVENTS = new ConcurrentHashMap<>();
     private static final Set<String> BROKEN = ConcurrentHashMap.newKeySet();
     private static final Set<String> UNANSWERED = ConcurrentHashMap.newKeySet();
+    private static final Set<String> UNREPLICATED = ConcurrentHashMap.newKeySet();
 
     public TestJournal(Config config) {
         super(config);
@@ -40,14 +43,22 @@ public final class TestJournal extends InmemJournal {
         UNANSWERED.add(persistenceId);
     }
 
+    /** The next write of this id is confirmed, and then a standby takes over that lacks it. */
+    static void loseNextRecordFor(String persistenceId) {
+        UNREPLICATED.add(persistenceId);
+    }
+
     @Override
     public Future<Seq<Try<BoxedUnit>>> asyncWriteMessages(Seq<AtomicWrite> writes) {
+        if (writes.nonEmpty() && UNREPLICATED.remove(writes.head().persistenceId())) {
+            return super.asyncWriteMessages(CollectionConverters.asScala(List.<AtomicWrite>of()).toSeq());
+        }
         for (int i = 0; i < writes.size(); i++) {
             AtomicWrite write = writes.apply(i);
             if (BROKEN.contains(write.persistenceId())) {
                 return Futures.failed(new IllegalStateException("told to fail for " + write.persistenceId()));
             }
-            if (write.lowestSequenceNr() <= highestSequenceNr(write.persistenceId())) {
+            if (write.lowestSequenceNr() != highestSequenceNr(write.persistenceId()) + 1) {
                 return Futures.failed(new IllegalStateException("another has written " + write.persistenceId()));
             }
             EVENTS.merge(write.persistenceId(), write.payload().size(), Integer::sum);
