@@ -94,8 +94,8 @@ final class ChainClaims {
             case FundingSpend.Ours ours -> forgotten(ours, signer);
             case FundingSpend.Peers peers -> peers(peers.number());
             case FundingSpend.Revoked revoked -> revoked(revoked);
-            case FundingSpend.PeersFuture future -> toRemoteAlone();
-            case FundingSpend.Unknown unknown -> toRemoteAlone();
+            case FundingSpend.PeersFuture future -> toRemote();
+            case FundingSpend.Unknown unknown -> toRemote();
         }
         claims.forEach(claim -> watched.add(claim.outPoint()));
         return this;
@@ -111,13 +111,16 @@ final class ChainClaims {
         secondStages(ours);
     }
 
-    /** Its HTLCs are not known. But what has taken one for us pays to the same script as our balance. */
+    /**
+     * Its HTLCs are not known. But what has taken one for us pays to the same script as our balance. It may as well be
+     * the peer's, if he has named our keys as his own: then to_remote is our balance.
+     */
     private void forgotten(FundingSpend.Ours commitment, Signer signer) {
         OurCommitmentClaims ours = new OurCommitmentClaims(channel, signer.commitmentPoint(commitment.number()));
         claims.addAll(ours.toLocal(transaction, spend.height(), commitment.age() == FundingSpend.Age.OUTDATED));
         forgottenHtlcs.addAll(ours.htlcOutputs(transaction));
         secondStages(ours);
-        watchAll();
+        toRemote();
     }
 
     private void secondStages(OurCommitmentClaims ours) {
@@ -149,7 +152,7 @@ final class ChainClaims {
         watchAll();
     }
 
-    private void toRemoteAlone() {
+    private void toRemote() {
         claims.addAll(PeerCommitmentClaims.toRemote(channel, transaction, spend.height()));
         watchAll();
     }
