@@ -259,6 +259,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private Effect<Event.Recorded, ChannelState> decide(ChannelState state, Command command) {
         opening.notice(command);
         return switch (Channel.decide(state, attempts.checked(command), link, world())) {
+            case Decision.Recorded ours when Reflection.isAcceptedBy(ours, services) ->
+                decide(state, Reflection.REFUSAL);
             case Decision.Recorded recorded -> Effect().persist(new Event.Recorded(recorded.events()))
                     .thenRun(after -> {
                         linked(recorded.link(), after);

@@ -141,7 +141,13 @@ public final class NodeChannels {
                 + remote.withAnchors(ref -> seen.containsKey(ref) || funding.contains(ref));
     }
 
-    /** How many of them this process has. */
+    /** Those among them that are not open: all that the node is funding, and some that end. */
+    public Stream<ChannelRef> mayBeFunding() {
+        return Stream.of(funding.stream(), seen.values().stream().filter(Seen::hasAnchors).map(Seen::ref),
+                remote.withAnchors()).flatMap(refs -> refs).filter(ref -> index.get(ref).isEmpty());
+    }
+
+    /** How many with anchors this process has. */
     public int withAnchorsHere() {
         return (int) seen.values().stream().filter(Seen::hasAnchors).count();
     }
@@ -352,8 +358,7 @@ public final class NodeChannels {
             return Optional.of(new HostedChannel(ref, Optional.ofNullable(open.get(ref)),
                     known.hasAnchors() || funding.contains(ref), known.revision()));
         }
-        return funding.contains(ref) ? Optional.of(new HostedChannel(ref, Optional.empty(), true, 0))
-                : Optional.empty();
+        return Optional.of(new HostedChannel(ref, Optional.empty(), true, 0)).filter(any -> funding.contains(ref));
     }
 
     public List<HostedChannel> hosted() {

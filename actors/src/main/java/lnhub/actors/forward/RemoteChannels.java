@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
 
@@ -205,6 +206,12 @@ public final class RemoteChannels {
         long hosted = claims.entrySet().stream().filter(entry -> !here.test(entry.getKey())
                 && entry.getValue().stream().anyMatch(claim -> claim.channel.anchors())).count();
         return (int) (hosted + between(here));
+    }
+
+    /** Which they are; some may be here too, or come twice. */
+    Stream<ChannelRef> withAnchors() {
+        return Stream.concat(claims.entrySet().stream().filter(entry -> entry.getValue().stream()
+                .anyMatch(claim -> claim.channel.anchors())).map(Map.Entry::getKey), moving.keySet().stream());
     }
 
     /** How many of them nobody hosts. Strangers can have this asked: those that have come here are looked for once. */

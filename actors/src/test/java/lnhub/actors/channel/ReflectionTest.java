@@ -1,0 +1,110 @@
+package lnhub.actors.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.forward.HostedChannel;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.FundeeTerms;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.ErrorMessage;
+import lnhub.protocol.wire.FundingSigned;
+import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.OpenChannel;
+import org.junit.jupiter.api.Test;
+
+/** The peer hands all that a channel of ours says to another one, which takes it for his. */
+class ReflectionTest extends ChannelEntityFixture {
+    private static final ChannelRef FUNDER = new ChannelRef(TestStates.bytes32(78));
+    private static final ChannelRef FUNDEE = new ChannelRef(TestStates.bytes32(80));
+    private static final Bytes SCRIPT = Bytes.fromHex("0014" + "11".repeat(20));
+
+    @Test
+    void ourOwnFundingIsNotSigned() {
+        assertRefused(answerToFundingCreated(() -> { }));
+    }
+
+    @Test
+    void norWhereAnotherProcessHostsIt() {
+        assertRefused(answerToFundingCreated(() -> {
+            HostedChannel hosted = directory.hosted(FUNDER).orElseThrow();
+            directory.left(FUNDER);
+            directory.remote().here("another member", hosted);
+        }));
+    }
+
+    @Test
+    void norWhileItMoves() {
+        assertRefused(answerToFundingCreated(() -> directory.left(FUNDER)));
+    }
+
+    /** The same messages, so nothing else is wrong with them. */
+    @Test
+    void oneThatIsNoChannelOfOursIs() {
+        assertThat(answerToFundingCreated(() -> {
+            directory.left(FUNDER);
+            directory.remote().ended(FUNDER);
+        })).isInstanceOf(FundingSigned.class);
+    }
+
+    private static void assertRefused(Message answer) {
+        assertThat(answer).isInstanceOfSatisfying(ErrorMessage.class,
+                error -> assertThat(new String(error.data().toArray(), StandardCharsets.UTF_8))
+                        .isEqualTo("funding_pubkey is a key of this node"));
+    }
+
+    private Message answerToFundingCreated(Runnable meanwhile) {
+        End funder = begun(FUNDER, new Command.OpenUnfunded(new Command.Open(FUNDER, TestStates.PEER,
+                TestStates.bytes32(79), 1_000_000, 0, true, CommitmentFormat.ANCHORS, SCRIPT)));
+        End fundee = begun(FUNDEE, new Command.Accept(FUNDEE, TestStates.PEER, (OpenChannel) funder.says(), SCRIPT,
+                FundeeTerms.AS_ALWAYS));
+        funder.hears(fundee.says());
+        funder.tell(new Command.FundingPrepared(Bytes.EMPTY, new OutPoint(TestStates.bytes32(81), 0)));
+        Message created = funder.says();
+        kit.createTestProbe().awaitAssert(SOON, () -> assertThat(directory.seen(FUNDER)).isPresent());
+        meanwhile.run();
+        fundee.hears(created);
+        return fundee.says();
+    }
+
+    /** It starts only when it has its order: one without would leave at its first look. */
+    private End begun(ChannelRef ref, Command order) {
+        CompletableFuture<Void> ordered = new CompletableFuture<>();
+        starting = ordered::join;
+        End end = new End(spawned(ref), kit.createTestProbe());
+        end.channel.tell(new ChannelCommand.PeerConnected(end.connection.ref(),
+                new Command.PeerFeatures(true, true, true, true)));
+        end.tell(order);
+        ordered.complete(null);
+        return end;
+    }
+
+    private record End(ActorRef<ChannelCommand> channel, TestProbe<ConnectionCommand> connection) {
+        void tell(Command command) {
+            channel.tell(new ChannelCommand.Tell(command));
+        }
+
+        void hears(Message message) {
+            channel.tell(new ChannelCommand.FromPeer(connection.ref(), ChannelCommand.FromPeer.UNCOUNTED,
+                    (ChannelMessage) message));
+        }
+
+        Message says() {
+            while (true) {
+                if (connection.receiveMessage(SOON) instanceof ConnectionCommand.FromChannel said) {
+                    return said.message();
+                }
+            }
+        }
+    }
+}
