@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.forward.HostedChannel;
@@ -21,6 +22,7 @@ import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.FundingSigned;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.OpenChannel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The peer hands all that a channel of ours says to another one, which takes it for his. */
@@ -28,6 +30,9 @@ class ReflectionTest extends ChannelEntityFixture {
     private static final ChannelRef FUNDER = new ChannelRef(TestStates.bytes32(78));
     private static final ChannelRef FUNDEE = new ChannelRef(TestStates.bytes32(80));
     private static final Bytes SCRIPT = Bytes.fromHex("0014" + "11".repeat(20));
+
+    /** What others can know of the funder while it waits for its transaction. */
+    private Optional<HostedChannel> shownUnpaid = Optional.empty();
 
     @Test
     void ourOwnFundingIsNotSigned() {
@@ -40,6 +45,17 @@ class ReflectionTest extends ChannelEntityFixture {
             HostedChannel hosted = directory.hosted(FUNDER).orElseThrow();
             directory.left(FUNDER);
             directory.remote().here("another member", hosted);
+        }));
+    }
+
+    /** As in a batch, which the wallet pays for. The others have heard all, but what funding_created leaves with. */
+    @Test
+    @Tag("found")
+    void norWhereThePeerIsFasterThanTheNewsOfItsFirstRecord() {
+        assertRefused(answerToFundingCreated(() -> {
+            directory.left(FUNDER);
+            directory.remote().ended(FUNDER);
+            shownUnpaid.ifPresent(hosted -> directory.remote().here("another member", hosted));
         }));
     }
 
@@ -69,6 +85,10 @@ class ReflectionTest extends ChannelEntityFixture {
         End fundee = begun(FUNDEE, new Command.Accept(FUNDEE, TestStates.PEER, (OpenChannel) funder.says(), SCRIPT,
                 FundeeTerms.AS_ALWAYS));
         funder.hears(fundee.says());
+        TestProbe<ChannelCommand.Snapshot> accepted = kit.createTestProbe();
+        funder.channel.tell(new ChannelCommand.Query(accepted.ref()));
+        accepted.receiveMessage(SOON);
+        shownUnpaid = directory.hosted(FUNDER);
         funder.tell(new Command.FundingPrepared(Bytes.EMPTY, new OutPoint(TestStates.bytes32(81), 0)));
         Message created = funder.says();
         kit.createTestProbe().awaitAssert(SOON, () -> assertThat(directory.seen(FUNDER)).isPresent());

@@ -8,6 +8,7 @@ import java.util.List;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,25 @@ class AttemptOnlyInMemoryTest extends PaymentHarness {
         carrying.add(third.channel());
 
         assertThat(carrying).as("channels that pay the whole amount").containsExactly(third.channel());
+    }
+
+    /** The channel tells it every five seconds until then, also after its end, and each time an error is logged. */
+    @Test
+    @Tag("found")
+    void itsRefusalIsAcknowledgedThoughNoAttemptTakesItsNumber() {
+        offeredBeforeTheFailover();
+        Settlement refusal = new Settlement.Rejected(BUSY.encode());
+        settle(other, 2, refusal);
+        answers.expectTerminated(entity, Duration.ofSeconds(60));
+        clock.advance(order(1).limits().timeoutMs());
+        entity = spawn(3);
+        answers.awaitAssert(Duration.ofSeconds(60), () -> assertThat(now().isOver()).isTrue());
+
+        settle(other, 2, refusal);
+        now();
+
+        assertThat(channels.isQuiet()).as("the channel is left without an answer").isFalse();
+        expectAck(other, 2);
     }
 
     /** A channel whose peer is away may not answer for weeks. */
