@@ -62,6 +62,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private static final int LOOKS = 12;
     /** What is asked for all the time is read anew so often: a former host may have taken or ended a payment. */
     private static final long READ_AGAIN_MS = 60_000;
+    /** More than a standby can lack without the epoch telling. */
+    private static final long CONFIRM_AFTER_MS = 15_000;
 
     private final ChannelGateway channels;
     private final InstantSource clock;
@@ -74,6 +76,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private final long sinceMs;
     /** Whether this incarnation has told of the payment that waits for the operator. */
     private boolean toldOfHeld;
+    /** When it writes once more for that payment: if a failover has left it in memory alone, that write fails. */
+    private long confirmAtMs = Long.MAX_VALUE;
     /** Whether it has made sure that no former host holds a payment of which it does not know. */
     private boolean sureOfOpen;
 
@@ -209,16 +213,11 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         Bytes32 preimage = receive.delivery().payload().keysendPreimage().orElseThrow();
         StoredInvoice invoice = StoredInvoice.ofKeysend(receive.delivery().paymentHash(), preimage,
                 receive.delivery().amountMsat(), clock.millis());
-        return Effect().persist(List.of(new InvoiceAdded(invoice), settled(receive, clock.millis())))
+        return Effect().persist(List.of(new InvoiceAdded(invoice), InvoiceSettled.of(receive, clock.millis())))
                 .thenRun(after -> {
                     settle(after, receive.htlc(), new Settlement.Fulfilled(preimage));
                     after.view().ifPresent(news);
                 });
-    }
-
-    private static InvoiceSettled settled(Receive htlc, long nowMs) {
-        return new InvoiceSettled(htlc.htlc(), htlc.delivery().amountMsat(), nowMs, htlc.delivery().payload().custom(),
-                Optional.of(htlc.arrival(nowMs)));
     }
 
     // --- payments in parts ---
@@ -252,11 +251,11 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         }
         long nowMs = clock.millis();
         if (invoice.preimage().isEmpty()) {
-            return Effect().persist(all.stream().<InvoiceEvent>map(part -> held(part, nowMs)).toList())
+            return Effect().persist(all.stream().<InvoiceEvent>map(part -> HtlcHeld.of(part, nowMs)).toList())
                     .thenRun(this::tellOfHeld);
         }
         Settlement fulfilled = new Settlement.Fulfilled(invoice.preimage().get());
-        return Effect().persist(all.stream().<InvoiceEvent>map(part -> settled(part, nowMs)).toList())
+        return Effect().persist(all.stream().<InvoiceEvent>map(part -> InvoiceSettled.of(part, nowMs)).toList())
                 .thenRun(after -> {
                     all.forEach(part -> settle(after, part.htlc(), fulfilled));
                     after.view().ifPresent(news);
@@ -277,13 +276,9 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
 
     // --- payments that wait for the operator ---
 
-    private static HtlcHeld held(Receive htlc, long nowMs) {
-        return new HtlcHeld(htlc.htlc(), htlc.delivery().amountMsat(), htlc.arrival(nowMs),
-                htlc.delivery().payload().custom());
-    }
-
     private void tellOfHeld(InvoiceState state) {
         toldOfHeld = true;
+        confirmAtMs = clock.millis() + CONFIRM_AFTER_MS;
         state.view().ifPresent(view -> {
             listed(view);
             news.accept(view);
@@ -297,6 +292,10 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private Effect<InvoiceEvent, InvoiceState> hold(InvoiceState state, int tip) {
         if (state.isTooShort(tip)) {
             return cancel(state);
+        }
+        if (clock.millis() >= confirmAtMs) {
+            confirmAtMs = Long.MAX_VALUE;
+            return Effect().persist(new InvoiceAdded(state.invoice().orElseThrow()));
         }
         if (toldOfHeld) {
             return Effect().none();

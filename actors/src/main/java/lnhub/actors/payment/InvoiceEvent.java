@@ -29,6 +29,10 @@ public sealed interface InvoiceEvent {
      * @param records what applications have put in for us, by type
      */
     record HtlcHeld(HtlcKey htlc, long amountMsat, Arrival arrival, Map<Long, Bytes> records) implements InvoiceEvent {
+        static HtlcHeld of(InvoiceCommand.Receive htlc, long nowMs) {
+            return new HtlcHeld(htlc.htlc(), htlc.delivery().amountMsat(), htlc.arrival(nowMs),
+                    htlc.delivery().payload().custom());
+        }
     }
 
     /** By the operator, for a hold invoice. In the same write are the HTLCs that get it. */
@@ -56,5 +60,9 @@ public sealed interface InvoiceEvent {
      */
     record InvoiceSettled(HtlcKey htlc, long amountMsat, long atMs, Map<Long, Bytes> records,
             Optional<Arrival> arrival) implements InvoiceEvent {
+        static InvoiceSettled of(InvoiceCommand.Receive htlc, long nowMs) {
+            return new InvoiceSettled(htlc.htlc(), htlc.delivery().amountMsat(), nowMs,
+                    htlc.delivery().payload().custom(), Optional.of(htlc.arrival(nowMs)));
+        }
     }
 }
