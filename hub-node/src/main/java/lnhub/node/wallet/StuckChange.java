@@ -92,6 +92,11 @@ final class StuckChange {
             return output().amountSat();
         }
 
+        /** The wallet splits its change: to give up one part may free the others. */
+        private long ownSat() {
+            return own.stream().mapToLong(coin -> parent.outputs().get(coin.index()).amountSat()).sum();
+        }
+
         /** What the parent and its child spend: together they would replace whatever else does. */
         private Set<OutPoint> spent() {
             return Stream.concat(parent.inputs().stream().map(ChainTransaction.Input::outPoint),
@@ -155,7 +160,7 @@ final class StuckChange {
      * second one would pay for the parent all over again, and a payee can leave room for only one.
      */
     private CompletionStage<Boolean> comes(Change largest, long mostSat) {
-        long budgetSat = Math.min(mostSat, largest.sat() / 2);
+        long budgetSat = Math.min(mostSat, largest.ownSat() / 2);
         return chain.unconfirmedSpends(largest.own).thenCompose(this::childless).thenApply(largest::paying)
                 .thenCompose(change -> payFrom(change, budgetSat, () -> change.index == largest.index ? NO
                         : payFrom(largest, budgetSat, () -> NO)));
@@ -187,10 +192,15 @@ final class StuckChange {
                 .thenCompose(all -> chain.unconfirmedSpends(change.spent()))
                 .thenCombine(chain.unmined(parent.txid()), (spends, waiting) -> {
                     List<Unspent> coins = inputs.stream().flatMap(input -> input.join().stream())
-                            .filter(coin -> FeeCoins.isP2wpkh(coin.scriptPubkey())).toList();
+                            .filter(coin -> !isOfAChannel(coin.scriptPubkey())).toList();
                     return coins.size() < inputs.size() || !spends.stream().allMatch(change::isParentOrChild)
                             ? Optional.empty() : waiting.map(Unmined::alone).or(() -> dropped(parent, coins));
                 });
+    }
+
+    /** P2WSH (BIP 141). A wallet that is older than the hub may pay with coins of any other kind. */
+    private static boolean isOfAChannel(Bytes script) {
+        return script.length() == 34 && script.at(0) == 0 && script.at(1) == 32;
     }
 
     /** Only after a block: a payment that the network refuses just now would be made, and its payer told no. */
