@@ -137,7 +137,7 @@ final class StuckChange {
         long mostSat = DEAREST * amountSat;
         if (!waiting.isEmpty() && mostSat > 2 * allowedSat) {
             allowedSat = mostSat;
-            first(waiting.stream().sorted(Comparator.comparingLong(Change::sat).reversed()).toList().iterator(),
+            first(waiting.stream().sorted(Comparator.comparingLong(Change::ownSat).reversed()).toList().iterator(),
                     mostSat).exceptionally(this::failed);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,7 +21,9 @@ import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +36,8 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
     private static final long LEAST_RESERVE_SAT = 300_000;
     /** A commitment with one HTLC, and its child. */
     private static final long CLAIM_VBYTES = 500;
+    /** Without a coin, as it asks. */
+    private static final long HTLC_VBYTES = 240;
 
     private volatile int estimatePerKw = 500;
 
@@ -77,18 +82,69 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
         isHurried(payOut(), 10);
     }
 
+    /** The other has the largest output, but that is too little for the claim. */
+    @Test
+    void thePaymentWithTheMostChangeComesFirstThoughItsPartsAreSmaller() throws Exception {
+        deposit(100_000, 2_000_000);
+        OutPoint small = get(wallet.utxos()).stream().map(Wallet.Coin::output)
+                .filter(coin -> coin.amountSat() == 100_000).findAny().orElseThrow().outPoint();
+        get(wallet.send(Wallet.UNNAMED, FUNDING, 44_000, estimatePerKw, new CoinChoice(List.of(small), 1)));
+        isHurried(payOut(), 100);
+    }
+
+    /** Every coin adds to what one part must pay for. The child would take a fifth of the reserve. */
+    @Test
+    @Tag("found")
+    void splitChangeIsPaidForWhereADozenCoinsHavePaid() throws Exception {
+        depositCoins(12);
+        isHurried(payOut(), 50);
+    }
+
+    @Test
+    void theChangeOfADozenCoinsInOnePieceIsPaidFor() throws Exception {
+        depositCoins(12);
+        isHurried(ChainTransaction.parse(get(wallet.send(Wallet.UNNAMED, FUNDING, 11_697_000, 500)).signedTx()), 50);
+    }
+
+    /** The wallet is not told what the HTLC is worth. The child would cost 52,500 sat, and the change is one coin. */
+    @Test
+    @Tag("found")
+    void changeOfFortyCoinsIsPaidForWhereOneHtlcTransactionLacksIt() throws Exception {
+        isHurried(payOutFortyCoins(), 20, HTLC_VBYTES);
+    }
+
+    @Test
+    void changeOfFortyCoinsIsPaidForWhereACommitmentLacksIt() throws Exception {
+        isHurried(payOutFortyCoins(), 20);
+    }
+
+    private ChainTransaction payOutFortyCoins() throws Exception {
+        depositCoins(40);
+        return ChainTransaction.parse(get(wallet.send(Wallet.UNNAMED, FUNDING, 39_690_000, 500)).signedTx());
+    }
+
+    private void depositCoins(int count) throws Exception {
+        for (int i = 0; i < count; i++) {
+            deposit(1_000_000);
+        }
+    }
+
     private ChainTransaction payOut() throws Exception {
         wallet.feeReserve(() -> LEAST_RESERVE_SAT);
-        long amountSat = get(wallet.balance()).confirmedSat() - LEAST_RESERVE_SAT - 2_000;
+        long amountSat = get(wallet.balance()).confirmedSat() - LEAST_RESERVE_SAT - 3_000;
         return ChainTransaction.parse(get(wallet.send(Wallet.UNNAMED, FUNDING, amountSat, estimatePerKw)).signedTx());
     }
 
     private void isHurried(ChainTransaction payment, int satPerVbyte) {
+        isHurried(payment, satPerVbyte, CLAIM_VBYTES);
+    }
+
+    private void isHurried(ChainTransaction payment, int satPerVbyte, long claimVbytes) {
         estimatePerKw = 250 * satPerVbyte;
         Set<OutPoint> outputs = IntStream.range(0, payment.outputs().size()).mapToObj(payment::outPoint)
                 .collect(Collectors.toSet());
         assertThat(Await.holds("a child", Duration.ofSeconds(10), () -> {
-            assertThatThrownBy(() -> get(wallet.reserveForFees(PURPOSE, CLAIM_VBYTES * satPerVbyte, estimatePerKw)))
+            assertThatThrownBy(() -> get(wallet.reserveForFees(PURPOSE, claimVbytes * satPerVbyte, estimatePerKw)))
                     .hasCauseInstanceOf(InsufficientFunds.class);
             return !Await.get(chain.unconfirmedSpends(outputs)).isEmpty();
         })).as("a child of the payment with %s", payment.outputs().stream().map(out -> out.amountSat()).toList())
