@@ -31,7 +31,7 @@ public final class Channel {
     public static Decision decide(ChannelState state, Command command, Link link, Context context) {
         Link following = link.following(command);
         try {
-            Decision decision = offeringDurably(state.decide(command, following, context));
+            Decision decision = state.decide(command, following, context);
             boolean takesOver = command instanceof Command.CaughtUp && link.chainHeight().isEmpty();
             return recordAcknowledgements(state, takesOver ? fencing(state, decision) : decision, context);
         } catch (Violation violation) {
@@ -46,20 +46,7 @@ public final class Channel {
     private static Decision fencing(ChannelState state, Decision decision) {
         boolean mayMissOne = state instanceof Live live && !decision.link().acks().latest()
                 && (live.mayForwardLater() || !live.funded().commitments().received().isEmpty());
-        return mayMissOne ? written(decision) : decision;
-    }
-
-    /**
-     * A failover may have left the choice of the next channel in our memory alone: then the database takes no record of
-     * ours. An HTLC that began all the same would be failed back, or sent on once more, when we are read again.
-     */
-    private static Decision offeringDurably(Decision decision) {
-        return decision instanceof Decision.Unrecorded && decision.effects().stream().anyMatch(effect ->
-                effect instanceof Effect.OfferTo to && to.offer().untilMs() > 0) ? written(decision) : decision;
-    }
-
-    private static Decision written(Decision decision) {
-        return decision instanceof Decision.Unrecorded unrecorded ? new Decision.Recorded(
+        return mayMissOne && decision instanceof Decision.Unrecorded unrecorded ? new Decision.Recorded(
                 unrecorded.link(), List.of(new Event.Connected()), List.copyOf(unrecorded.effects())) : decision;
     }
 

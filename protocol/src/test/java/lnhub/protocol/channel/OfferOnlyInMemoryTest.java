@@ -18,6 +18,7 @@ class OfferOnlyInMemoryTest extends ForwardFixture {
 
     /** The outgoing channel was about to sign when the database went, and starts again. */
     @Test
+    @Tag("found")
     void whatIsOfferedAgainAfterTheFailoverIsCollected() {
         offeredBeforeTheFailover();
         out.alice.crash();
