@@ -45,13 +45,19 @@ class RepeatedChunksTest {
             Schema.migrate(tables);
             PlantedFaults faults = new PlantedFaults(tables);
             CompletableFuture<Void> back = new CompletableFuture<>();
-            faults.beforeCommit(back::join);
+            CompletableFuture<Void> stalled = new CompletableFuture<>();
+            faults.beforeCommit(() -> {
+                stalled.complete(null);
+                back.join();
+            });
             TestProbe<Command> breached = kit.createTestProbe();
             ActorRef<RevokedLog.Message> log = ChannelLogs.revoked(kit.system(), faults.dataSource(), (to, told) -> {
                 if (to.equals(TestStates.ref(2))) {
                     breached.ref().tell(told);
                 }
             });
+            // The log starts in its own time, and its first sweep would stand behind whatever it was told until then.
+            stalled.get();
             for (int look = 0; look < LOOKS_IN_AN_HOUR; look++) {
                 log.tell(new RevokedLog.Store(TestStates.ref(1), 0, CHUNK));
                 log.tell(new RevokedLog.Store(TestStates.ref(1), CHUNK.size(), CHUNK));
@@ -59,8 +65,7 @@ class RepeatedChunksTest {
             log.tell(new RevokedLog.Load(TestStates.ref(2), 3));
             back.complete(null);
             breached.expectMessageClass(Command.RevokedHtlcsFound.class, Duration.ofSeconds(90));
-            // The first sweep, both chunks, and once more the one that may have been under way.
-            assertThat(faults.commits()).isBetween(3, 4);
+            assertThat(faults.commits()).as("the first sweep, and each chunk once").isEqualTo(3);
         }
     }
 }
