@@ -25,7 +25,7 @@ class FeeReserveTest {
 
     @BeforeEach
     void open() {
-        channels.funding(new ChannelRef(Bytes32.ZEROES));
+        channels.funding(new ChannelRef(Bytes32.ZEROES), true);
     }
 
     private long reserveSat(boolean mainnet, long perChannelSat, int feeratePerKw) {

@@ -24,7 +24,7 @@ final class ExpectedChannels {
     static <T> CompletionStage<T> count(ApiServices services, int channels, Supplier<CompletionStage<T>> task) {
         NodeChannels all = services.channels().all();
         List<ChannelRef> expected = Stream.generate(ExpectedChannels::anyRef).limit(channels).toList();
-        return CompletableFuture.allOf(expected.stream().map(all::funding).map(CompletionStage::toCompletableFuture)
+        return CompletableFuture.allOf(expected.stream().map(ref -> all.funding(ref, true).toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .thenCompose(heard -> task.get())
                 .whenComplete((done, failure) -> expected.forEach(all::notFunding));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainWatcher;
 import lnhub.actors.forward.NodeChannel;
@@ -242,6 +243,7 @@ final class ChannelEffects {
             case Effect.StoreForwards forwards -> store(forwards);
             case Effect.AnnounceChannel open -> announce(open);
             case Effect.ChannelIdAssigned assigned -> peer.tell(new ConnectionCommand.Route(assigned.channelId(), ref));
+            case Effect.Answer(Effect.Outcome.FundingWanted wanted) -> askForFunding(wanted);
             case Effect.Answer answer -> answer(answer.outcome());
         }
     }
@@ -291,7 +293,8 @@ final class ChannelEffects {
 
     private void fund(Effect.FundChannel fund) {
         // Another process may keep the wallet, and must keep this channel's fee reserve too.
-        context.pipeToSelf(services.node().channels().funding(ref).thenCompose(heard -> services.chain().publisher()
+        CompletionStage<Void> known = services.node().channels().funding(ref, true);
+        context.pipeToSelf(known.thenCompose(heard -> services.chain().publisher()
                 .fund(fund.script(), fund.amountSat(), fund.feeratePerKw(), fund.coins())), (funded, failure) -> {
                     if (failure == null) {
                         return new ChannelCommand.Tell(new Command.FundingPrepared(funded.signedTx(),
@@ -301,6 +304,12 @@ final class ChannelEffects {
                     return new ChannelCommand.Tell(new Command.FundingFailed(
                             String.valueOf(StageFailure.cause(failure).getMessage())));
                 });
+    }
+
+    /** All must know it before funding_created can leave, see {@link Reflection}. Who pays sees to the fee reserve. */
+    private void askForFunding(Effect.Outcome.FundingWanted wanted) {
+        context.pipeToSelf(services.node().channels().funding(ref, false),
+                (heard, never) -> new ChannelCommand.Published(wanted));
     }
 
     private void tell(ChannelRef to, Command command) {

@@ -47,7 +47,7 @@ public final class NodeChannels {
     private final ChangedChannels changed = new ChangedChannels();
     private final Map<ChannelRef, RelayPolicy> policies = new ConcurrentHashMap<>();
     private final FormerPolicies formerPolicies;
-    private final Set<ChannelRef> funding = ConcurrentHashMap.newKeySet();
+    private final Map<ChannelRef, Boolean> funding = new ConcurrentHashMap<>();
     private final UnconfirmedChannels unconfirmed = new UnconfirmedChannels();
     private final Set<ChannelRef> restarting = ConcurrentHashMap.newKeySet();
     private final AtomicLong claimWeight = new AtomicLong();
@@ -120,9 +120,9 @@ public final class NodeChannels {
         return Optional.ofNullable(seen.get(ref));
     }
 
-    /** Until it is live or {@link #notFunding} it counts as a channel. @return when the wallet may be asked for it */
-    public CompletionStage<Void> funding(ChannelRef ref) {
-        funding.add(ref);
+    /** Until it is live or {@link #notFunding}. @param counts for the fee reserve @return when it may be paid for */
+    public CompletionStage<Void> funding(ChannelRef ref, boolean counts) {
+        funding.put(ref, counts);
         changed.add(ref, false);
         return changed.heard();
     }
@@ -137,14 +137,14 @@ public final class NodeChannels {
      * funded and those that are on the way from one member to another.
      */
     public int withAnchors() {
-        return funding.size() + (int) seen.values().stream().filter(Seen::hasAnchors).count()
-                + remote.withAnchors(ref -> seen.containsKey(ref) || funding.contains(ref));
+        return (int) funding.values().stream().filter(counts -> counts).count() + withAnchorsHere()
+                + remote.withAnchors(ref -> seen.containsKey(ref) || funding.containsKey(ref));
     }
 
-    /** Those among them that are not open: all that the node is funding, and some that end. */
+    /** All that the node is funding, whoever pays for them, and some that end. */
     public Stream<ChannelRef> mayBeFunding() {
-        return Stream.of(funding.stream(), seen.values().stream().filter(Seen::hasAnchors).map(Seen::ref),
-                remote.withAnchors()).flatMap(refs -> refs).filter(ref -> index.get(ref).isEmpty());
+        return Stream.of(funding.keySet().stream(), seen.values().stream().filter(Seen::hasAnchors).map(Seen::ref),
+                remote.mayBeFunding()).flatMap(refs -> refs).filter(ref -> index.get(ref).isEmpty());
     }
 
     /** How many with anchors this process has. */
@@ -189,7 +189,6 @@ public final class NodeChannels {
      * @return the channel, if others must be told that it can be used now, or cannot any more
      */
     public Optional<NodeChannel> update(ChannelRef ref, ChannelState state, boolean connected, long revision) {
-        funding.remove(ref);
         restarting.remove(ref);
         if (state instanceof Live live && live.countsAsUnconfirmed()) {
             unconfirmed.add(ref, live.funded().params().remoteNodeId());
@@ -205,6 +204,7 @@ public final class NodeChannels {
             weigh(seen.put(ref, new Seen(ref, state, connected, revision)), Optional.of(state));
             uptimes.saw(ref, connected);
         }
+        funding.remove(ref); // Only now: who asks meanwhile must find it in one or the other.
         NodeChannel before = open.get(ref);
         // Its policy is read in the same step: one that is set meanwhile is found here, or applied afterwards.
         Optional<NodeChannel> now = Optional.ofNullable(open.compute(ref, (key, was) ->
@@ -251,7 +251,7 @@ public final class NodeChannels {
     public void left(ChannelRef ref) {
         restarting.remove(ref);
         unconfirmed.remove(ref);
-        boolean wasFunding = funding.remove(ref);
+        boolean wasFunding = funding.remove(ref) != null;
         Seen was = seen.remove(ref);
         if (was != null && was.hasAnchors()) {
             remote.keep(ref, ClaimWeight.of(was.state));
@@ -353,16 +353,14 @@ public final class NodeChannels {
 
     /** A channel of this process as others are told of it; empty when it is not here, or has ended. */
     public Optional<HostedChannel> hosted(ChannelRef ref) {
-        Seen known = seen.get(ref);
-        if (known != null) {
-            return Optional.of(new HostedChannel(ref, Optional.ofNullable(open.get(ref)),
-                    known.hasAnchors() || funding.contains(ref), known.revision()));
-        }
-        return Optional.of(new HostedChannel(ref, Optional.empty(), true, 0)).filter(any -> funding.contains(ref));
+        Optional<Boolean> counts = Optional.ofNullable(funding.get(ref));
+        return seen(ref).map(known -> new HostedChannel(ref, Optional.ofNullable(open.get(ref)),
+                        known.hasAnchors() || counts.orElse(false), known.revision()))
+                .or(() -> counts.map(anchors -> new HostedChannel(ref, Optional.empty(), anchors, 0)));
     }
 
     public List<HostedChannel> hosted() {
-        return Stream.concat(seen.keySet().stream(), funding.stream()).distinct()
+        return Stream.concat(seen.keySet().stream(), funding.keySet().stream()).distinct()
                 .flatMap(ref -> hosted(ref).stream()).toList();
     }
 

@@ -208,10 +208,11 @@ public final class RemoteChannels {
         return (int) (hosted + between(here));
     }
 
-    /** Which they are; some may be here too, or come twice. */
-    Stream<ChannelRef> withAnchors() {
+    /** Those, and those that wait for their funding transaction; some may be here too, or come twice. */
+    Stream<ChannelRef> mayBeFunding() {
         return Stream.concat(claims.entrySet().stream().filter(entry -> entry.getValue().stream()
-                .anyMatch(claim -> claim.channel.anchors())).map(Map.Entry::getKey), moving.keySet().stream());
+                .anyMatch(claim -> claim.channel.anchors() || !claim.channel.isRecorded())).map(Map.Entry::getKey),
+                moving.keySet().stream());
     }
 
     /** How many of them nobody hosts. Strangers can have this asked: those that have come here are looked for once. */

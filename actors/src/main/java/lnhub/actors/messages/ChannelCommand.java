@@ -53,7 +53,7 @@ public sealed interface ChannelCommand {
     record Snapshot(ChannelState state, boolean connected) {
     }
 
-    /** The chain has been given a transaction: whoever waits may rely on it. */
+    /** The chain has been given a transaction, or other members an opening: whoever waits may rely on it. */
     record Published(Effect.Outcome outcome) implements ChannelCommand {
     }
 

@@ -309,7 +309,7 @@ class ChannelEntityTest extends ChannelEntityFixture {
         fresh.tell(new ChannelCommand.Query(answered.ref()));
         answered.receiveMessage(SOON);
 
-        directory.funding(ref);
+        directory.funding(ref, true);
 
         assertThat(directory.hosted(ref)).hasValueSatisfying(told -> assertThat(told.anchors()).isTrue());
     }

@@ -12,6 +12,7 @@ import lnhub.actors.forward.HostedChannel;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
@@ -22,7 +23,6 @@ import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.FundingSigned;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.OpenChannel;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The peer hands all that a channel of ours says to another one, which takes it for his. */
@@ -30,6 +30,8 @@ class ReflectionTest extends ChannelEntityFixture {
     private static final ChannelRef FUNDER = new ChannelRef(TestStates.bytes32(78));
     private static final ChannelRef FUNDEE = new ChannelRef(TestStates.bytes32(80));
     private static final Bytes SCRIPT = Bytes.fromHex("0014" + "11".repeat(20));
+    private static final Command OPEN = new Command.OpenUnfunded(new Command.Open(FUNDER, TestStates.PEER,
+            TestStates.bytes32(79), 1_000_000, 0, true, CommitmentFormat.ANCHORS, SCRIPT));
 
     /** What others can know of the funder while it waits for its transaction. */
     private Optional<HostedChannel> shownUnpaid = Optional.empty();
@@ -50,7 +52,6 @@ class ReflectionTest extends ChannelEntityFixture {
 
     /** As in a batch, which the wallet pays for. The others have heard all, but what funding_created leaves with. */
     @Test
-    @Tag("found")
     void norWhereThePeerIsFasterThanTheNewsOfItsFirstRecord() {
         assertRefused(answerToFundingCreated(() -> {
             directory.left(FUNDER);
@@ -73,6 +74,25 @@ class ReflectionTest extends ChannelEntityFixture {
         })).isInstanceOf(FundingSigned.class);
     }
 
+    @Test
+    void whoPaysIsAskedOnlyOnceOthersCanHaveHeardOfItAndTheyKeepNoReserveForIt() {
+        directory.share(true);
+        TestProbe<Effect.Outcome> payer = kit.createTestProbe();
+        End funder = begun(FUNDER, new ChannelCommand.Ask(OPEN, payer.ref()));
+        Message accept = fundeeOf(funder).says();
+        long began = System.nanoTime();
+        funder.hears(accept);
+
+        payer.expectMessageClass(Effect.Outcome.FundingWanted.class, SOON);
+        assertThat(System.nanoTime() - began).isGreaterThan(400_000_000L);
+        assertThat(directory.takeChanged()).containsKey(FUNDER);
+        assertThat(directory.hosted(FUNDER).orElseThrow().anchors()).isFalse();
+        assertThat(directory.withAnchors()).isZero();
+
+        kit.stop(funder.channel, SOON);
+        assertThat(directory.mayBeFunding()).isEmpty();
+    }
+
     private static void assertRefused(Message answer) {
         assertThat(answer).isInstanceOfSatisfying(ErrorMessage.class,
                 error -> assertThat(new String(error.data().toArray(), StandardCharsets.UTF_8))
@@ -80,10 +100,8 @@ class ReflectionTest extends ChannelEntityFixture {
     }
 
     private Message answerToFundingCreated(Runnable meanwhile) {
-        End funder = begun(FUNDER, new Command.OpenUnfunded(new Command.Open(FUNDER, TestStates.PEER,
-                TestStates.bytes32(79), 1_000_000, 0, true, CommitmentFormat.ANCHORS, SCRIPT)));
-        End fundee = begun(FUNDEE, new Command.Accept(FUNDEE, TestStates.PEER, (OpenChannel) funder.says(), SCRIPT,
-                FundeeTerms.AS_ALWAYS));
+        End funder = begun(FUNDER, new ChannelCommand.Tell(OPEN));
+        End fundee = fundeeOf(funder);
         funder.hears(fundee.says());
         TestProbe<ChannelCommand.Snapshot> accepted = kit.createTestProbe();
         funder.channel.tell(new ChannelCommand.Query(accepted.ref()));
@@ -97,14 +115,19 @@ class ReflectionTest extends ChannelEntityFixture {
         return fundee.says();
     }
 
+    private End fundeeOf(End funder) {
+        return begun(FUNDEE, new ChannelCommand.Tell(new Command.Accept(FUNDEE, TestStates.PEER,
+                (OpenChannel) funder.says(), SCRIPT, FundeeTerms.AS_ALWAYS)));
+    }
+
     /** It starts only when it has its order: one without would leave at its first look. */
-    private End begun(ChannelRef ref, Command order) {
+    private End begun(ChannelRef ref, ChannelCommand order) {
         CompletableFuture<Void> ordered = new CompletableFuture<>();
         starting = ordered::join;
         End end = new End(spawned(ref), kit.createTestProbe());
         end.channel.tell(new ChannelCommand.PeerConnected(end.connection.ref(),
                 new Command.PeerFeatures(true, true, true, true)));
-        end.tell(order);
+        end.channel.tell(order);
         ordered.complete(null);
         return end;
     }

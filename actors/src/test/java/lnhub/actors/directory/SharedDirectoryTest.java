@@ -193,7 +193,7 @@ class SharedDirectoryTest {
         assertThat(balance.channels()).isEmpty();
         assertThat(balance.balances()).extracting(BalanceChange::revision).containsExactly(4L);
         channels.update(TestStates.ref(1), TestStates.withOutgoing(TestStates.normal(1), 30_000_000), true, 5);
-        channels.funding(TestStates.ref(2));
+        channels.funding(TestStates.ref(2), true);
         DirectoryMessage.Changes funding = next(DirectoryMessage.Changes.class);
         assertThat(funding.sequence()).isEqualTo(balance.sequence() + 1);
         assertThat(funding.balances()).as("its revision is no news").isEmpty();
@@ -212,7 +212,7 @@ class SharedDirectoryTest {
     /** Else it would not be missed while it moves: lists would lack it, and the wallet keep nothing for it. */
     @Test
     void thatAnOpeningWasRecordedIsNews() {
-        channels.funding(TestStates.ref(1));
+        channels.funding(TestStates.ref(1), true);
         start(new DirectoryTiming(LONG, LONG, LONG));
         NodeChannels picture = new NodeChannels(DEFAULTS);
         OtherMember host = new OtherMember(kit.createTestProbe(DirectoryMessage.class).ref(), other.ref(),
@@ -250,7 +250,7 @@ class SharedDirectoryTest {
         next(DirectoryMessage.Ask.class);
 
         other.awaitAssert(Duration.ofSeconds(60), () -> {
-            channels.funding(TestStates.ref(1));
+            channels.funding(TestStates.ref(1), true);
             return assertThat(channels.takeChanged()).hasSize(0);
         });
     }

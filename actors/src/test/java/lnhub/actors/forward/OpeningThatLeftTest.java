@@ -21,7 +21,7 @@ class OpeningThatLeftTest {
     @ValueSource(booleans = {true, false})
     void othersMissItOnlyIfItWasRecorded(boolean recorded) {
         host.share(true);
-        host.funding(REF);
+        host.funding(REF, true);
         if (recorded) {
             host.update(REF, TestStates.normal(1), true, 1);
         }
@@ -51,10 +51,10 @@ class OpeningThatLeftTest {
 
     @Test
     void theWalletIsAskedForAnOpeningOnlyOnceOthersCanHaveHeardOfIt() {
-        assertThat(host.funding(REF)).as("alone").isCompleted();
+        assertThat(host.funding(REF, true)).as("alone").isCompleted();
         host.share(true);
         long began = System.nanoTime();
-        host.funding(TestStates.ref(2)).toCompletableFuture().join();
+        host.funding(TestStates.ref(2), true).toCompletableFuture().join();
         assertThat(System.nanoTime() - began).isGreaterThan(400_000_000L);
     }
 }

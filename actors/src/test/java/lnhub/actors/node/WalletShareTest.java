@@ -55,7 +55,7 @@ class WalletShareTest {
 
     private void open(int count) {
         for (int i = 0; i < count; i++) {
-            channels.funding(new ChannelRef(Hashes.sha256(new byte[] {(byte) i, (byte) (i >> 8)})));
+            channels.funding(new ChannelRef(Hashes.sha256(new byte[] {(byte) i, (byte) (i >> 8)})), true);
         }
     }
 
