@@ -95,10 +95,12 @@ public final class RemoteChannels {
     public void left(Object member, ChannelRef ref) {
         claims.computeIfPresent(ref, (key, known) -> {
             List<Claim> rest = without(known, member);
-            keep(member, claimWeights.getOrDefault(member, 0L));
-            if (rest.isEmpty() && known.stream().anyMatch(claim -> claim.channel.anchors()
-                    && claim.channel.isRecorded())) {
-                moves(ref);
+            // Others weigh nothing, and strangers can have openings leave all the time.
+            if (known.stream().anyMatch(claim -> claim.channel.anchors() && claim.channel.isRecorded())) {
+                keep(member, claimWeights.getOrDefault(member, 0L));
+                if (rest.isEmpty()) {
+                    moves(ref);
+                }
             }
             return rest.isEmpty() ? null : rest;
         });
