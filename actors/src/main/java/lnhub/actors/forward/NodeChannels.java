@@ -51,6 +51,7 @@ public final class NodeChannels {
     private final UnconfirmedChannels unconfirmed = new UnconfirmedChannels();
     private final Set<ChannelRef> restarting = ConcurrentHashMap.newKeySet();
     private final AtomicLong claimWeight = new AtomicLong();
+    private final AtomicLong lives = new AtomicLong();
     private final List<Consumer<ChannelRef>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean policiesStored = new AtomicBoolean();
     private final AtomicBoolean policiesInDoubt = new AtomicBoolean();
@@ -163,13 +164,14 @@ public final class NodeChannels {
     }
 
     private void weigh(Seen before, Optional<ChannelState> now) {
-        claimWeight.addAndGet(
-                now.map(ClaimWeight::of).orElse(0L) - (before == null ? 0 : ClaimWeight.of(before.state)));
+        ChannelState was = before == null ? null : before.state;
+        claimWeight.addAndGet(now.map(ClaimWeight::of).orElse(0L) - (was == null ? 0 : ClaimWeight.of(was)));
+        lives.addAndGet((now.orElse(null) instanceof Live ? 1 : 0) - (was instanceof Live ? 1 : 0));
     }
 
     /** The node's open channels, or the funded ones of this process in whatever state: which are more. */
-    public int confirmed() {
-        return Math.max(index.size(), seen.size() - unconfirmed.size());
+    public long confirmed() {
+        return Math.max(index.size(), lives.get() - unconfirmed.size());
     }
 
     /** How many channels of this process wait for their funding to confirm, though they may be closing already. */

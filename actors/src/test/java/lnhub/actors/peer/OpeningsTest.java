@@ -15,6 +15,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -90,6 +91,7 @@ class OpeningsTest {
     void noChannelIsAcceptedBeyondWhatTheHeapIsFor() {
         for (int i = 1; i <= MOST_CHANNELS; i++) {
             channels.update(ref(-i), TestStates.awaitingReady(1), true, 1);
+            channels.update(ref(-i - MOST_CHANNELS), new Unfunded(), true, 0);
             assertThat(verdict()).as("unfunded ones do not count").isInstanceOf(Verdict.Accepted.class);
             channels.update(TestStates.ref(i), TestStates.normal(i), true, 1);
         }
