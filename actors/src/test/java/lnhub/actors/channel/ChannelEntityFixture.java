@@ -156,6 +156,18 @@ abstract class ChannelEntityFixture {
         return kit.spawn(ChannelEntity.create(ref, services(), entities, passivated.ref()::tell));
     }
 
+    /** A new channel that starts only when it has its order: one without would leave at its first look. */
+    ActorRef<ChannelCommand> ordered(ChannelRef ref, TestProbe<ConnectionCommand> connection, ChannelCommand order) {
+        CompletableFuture<Void> told = new CompletableFuture<>();
+        starting = told::join;
+        ActorRef<ChannelCommand> channel = spawned(ref);
+        channel.tell(new ChannelCommand.PeerConnected(connection.ref(),
+                new Command.PeerFeatures(true, true, true, true)));
+        channel.tell(order);
+        told.complete(null);
+        return channel;
+    }
+
     void journal(List<Event> events) {
         TestProbe<Boolean> written = kit.createTestProbe();
         ActorRef<Boolean> writer = kit.spawn(new EventSourcedBehavior<Boolean, Event.Recorded, Boolean>(

@@ -318,13 +318,11 @@ class ChannelEntityTest extends ChannelEntityFixture {
     @Test
     void anOpeningThatThePeerDoesNotAnswerIsGivenUpAndThenRefused() {
         ChannelRef ref = new ChannelRef(TestStates.bytes32(78));
-        ActorRef<ChannelCommand> fresh = spawned(ref);
         TestProbe<ConnectionCommand> connection = kit.createTestProbe();
         TestProbe<Effect.Outcome> operator = kit.createTestProbe();
-        fresh.tell(new ChannelCommand.PeerConnected(connection.ref(),
-                new Command.PeerFeatures(true, true, true, true)));
-        fresh.tell(new ChannelCommand.Ask(new Command.Open(ref, TestStates.PEER, TestStates.bytes32(79), 1_000_000, 0,
-                true, CommitmentFormat.ANCHORS, Bytes.fromHex("0014" + "11".repeat(20))), operator.ref()));
+        Command open = new Command.Open(ref, TestStates.PEER, TestStates.bytes32(79), 1_000_000, 0, true,
+                CommitmentFormat.ANCHORS, Bytes.fromHex("0014" + "11".repeat(20)));
+        ordered(ref, connection, new ChannelCommand.Ask(open, operator.ref()));
         assertThat(sent(connection)).isInstanceOf(OpenChannel.class);
         assertThat(sent(connection)).isInstanceOf(ErrorMessage.class);
         assertThat(operator.receiveMessage(SOON)).isInstanceOfSatisfying(Effect.Outcome.Refused.class, refused ->

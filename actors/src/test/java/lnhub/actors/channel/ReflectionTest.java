@@ -6,7 +6,6 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.forward.HostedChannel;
 import lnhub.actors.messages.ChannelCommand;
@@ -120,16 +119,9 @@ class ReflectionTest extends ChannelEntityFixture {
                 (OpenChannel) funder.says(), SCRIPT, FundeeTerms.AS_ALWAYS)));
     }
 
-    /** It starts only when it has its order: one without would leave at its first look. */
     private End begun(ChannelRef ref, ChannelCommand order) {
-        CompletableFuture<Void> ordered = new CompletableFuture<>();
-        starting = ordered::join;
-        End end = new End(spawned(ref), kit.createTestProbe());
-        end.channel.tell(new ChannelCommand.PeerConnected(end.connection.ref(),
-                new Command.PeerFeatures(true, true, true, true)));
-        end.channel.tell(order);
-        ordered.complete(null);
-        return end;
+        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
+        return new End(ordered(ref, connection, order), connection);
     }
 
     private record End(ActorRef<ChannelCommand> channel, TestProbe<ConnectionCommand> connection) {

@@ -178,6 +178,8 @@ class PaymentCrashTest extends PaymentHarness {
         Offer offer = payOver(route);
         time.timePasses(Duration.ofSeconds(30));
         assertThat(nextOffer(route, 1)).isEqualTo(offer);
+        // The offer leaves before the timer for the next one is started.
+        now();
         time.timePasses(Duration.ofSeconds(30));
         assertThat(nextOffer(route, 1)).isEqualTo(offer);
         entity.tell(new PaymentCommand.Taken(1));

@@ -23,8 +23,10 @@ import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** One call to bitcoind goes wrong, and all is well afterwards. Without the next blocks nobody sees a cheater. */
+@Isolated("it finds the thread of its HTTP client among the new ones, and other tests start such clients too")
 class BrokenOffCallsTest {
     private static final Duration SHORT = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(10);

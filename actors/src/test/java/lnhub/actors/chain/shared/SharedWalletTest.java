@@ -250,7 +250,10 @@ class SharedWalletTest {
     @Test
     void coinsThatWereFundedTooLateAreFreeAgain() throws Exception {
         WalletMember one = started(new WalletMember("one", answerWithin(Duration.ofSeconds(3))));
-        get(one.wallet.newAddress());
+        // On a busy machine the owner may take longer to start than an answer is waited for here.
+        while (failure(one.wallet.balance()) != null) {
+            assertThat(one.isUp()).isTrue();
+        }
         CompletableFuture<Wallet.FundedTransaction> late = new CompletableFuture<>();
         one.own.funded.add(late);
         assertThat(failure(one.wallet.fund(SCRIPT, 5, 253))).isInstanceOf(ChainException.class)
