@@ -114,8 +114,14 @@ public interface Wallet extends AutoCloseable {
      * <p>Fails with {@link InsufficientFunds} when there is not one.
      *
      * @param purpose names who needs them: whatever the caller finds again after a restart
+     * @param worthSat what may be lost soon without them: the more, the more is paid to hurry change that they wait in
      */
-    CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw);
+    CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat);
+
+    /** The same where nothing is lost soon. */
+    default CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
+        return reserveForFees(purpose, amountSat, feeratePerKw, 0);
+    }
 
     /** The same for what can wait: where coins are lacking no fee is paid to bring any back. */
     CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw);

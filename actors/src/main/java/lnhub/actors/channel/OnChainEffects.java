@@ -171,7 +171,8 @@ final class OnChainEffects {
         Wallet wallet = services.chain().wallet();
         return reserve.takesOnlyFreeCoins()
                 ? wallet.reserveFreeForFees(reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw())
-                : wallet.reserveForFees(reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw());
+                : wallet.reserveForFees(reserve.purpose(), reserve.amountSat(), reserve.feeratePerKw(),
+                        reserve.need().isUrgent() ? reserve.worthSat() : 0);
     }
 
     /** While the wallet has not answered the channel asks again each time that it looks. */

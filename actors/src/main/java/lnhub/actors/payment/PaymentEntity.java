@@ -8,6 +8,7 @@ import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
+import akka.persistence.typed.javadsl.EffectBuilder;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
@@ -302,15 +303,14 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         if (attempt.filter(each -> each.isOpenIn(settled.channel())).isPresent()) {
             return failed(state, attempt.get(), settled.settlement(), acknowledge);
         }
-        return run(() -> {
-            if (settled.number() > state.lastNumber()) {
-                context.getLog().error("{} tells of attempt {} at {}, of which the journal knows nothing",
-                        settled.channel(), settled.number(), paymentHash);
-            } else {
-                acknowledge.run();
-            }
-            rest(state);
-        });
+        if (settled.number() <= state.lastNumber()) {
+            return run(acknowledge).thenRun(this::rest);
+        }
+        context.getLog().error("{} tells of attempt {} at {}, of which the journal knows nothing",
+                settled.channel(), settled.number(), paymentHash);
+        // The record comes first: a late repetition could fail an attempt of that number. A search counts on the last.
+        return isBusy(state) || searching ? run(() -> rest(state)) : Effect()
+                .persist(new PaymentEvent.NumberUsed(settled.number())).thenRun(acknowledge::run).thenRun(this::rest);
     }
 
     /** Also of an attempt given up before, should a channel have taken it in spite of all: the preimage is a fact. */
@@ -391,7 +391,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         return Effect().stop();
     }
 
-    private Effect<PaymentEvent, PaymentState> run(Runnable action) {
+    private EffectBuilder<PaymentEvent, PaymentState> run(Runnable action) {
         return Effect().none().thenRun(same -> action.run());
     }
 }

@@ -78,4 +78,8 @@ public sealed interface PaymentEvent {
      */
     record Resumed() implements PaymentEvent {
     }
+
+    /** A channel has told how an attempt ended that a failover has lost: no later one gets that number. */
+    record NumberUsed(long number) implements PaymentEvent {
+    }
 }

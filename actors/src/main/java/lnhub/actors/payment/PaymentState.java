@@ -35,6 +35,7 @@ record PaymentState(Optional<PaymentStarted> start, List<Attempt> attempts, long
             case PaymentFailed failed ->
                     new PaymentState(start, attempts, lastNumber, preimage, Optional.of(failed.reason()));
             case PaymentEvent.Resumed fence -> this;
+            case PaymentEvent.NumberUsed used -> new PaymentState(start, attempts, used.number(), preimage, failure);
         };
     }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.ChannelRef;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,9 +35,8 @@ class AttemptOnlyInMemoryTest extends PaymentHarness {
         assertThat(carrying).as("channels that pay the whole amount").containsExactly(third.channel());
     }
 
-    /** The channel tells it every five seconds until then, also after its end, and each time an error is logged. */
+    /** The channel tells it every five seconds until then, also after its end. The number is not given anew. */
     @Test
-    @Tag("found")
     void itsRefusalIsAcknowledgedThoughNoAttemptTakesItsNumber() {
         offeredBeforeTheFailover();
         Settlement refusal = new Settlement.Rejected(BUSY.encode());
@@ -53,6 +51,9 @@ class AttemptOnlyInMemoryTest extends PaymentHarness {
 
         assertThat(channels.isQuiet()).as("the channel is left without an answer").isFalse();
         expectAck(other, 2);
+        routes.add(other.found());
+        pay(order(2));
+        nextOffer(other, 3);
     }
 
     /** A channel whose peer is away may not answer for weeks. */

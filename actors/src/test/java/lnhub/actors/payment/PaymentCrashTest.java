@@ -121,8 +121,12 @@ class PaymentCrashTest extends PaymentHarness {
     @Test
     void theFailureOfAnAttemptThatWasLostEndsNoOtherWithItsNumber() {
         Settlement refusal = new Settlement.Rejected(BUSY.encode());
+        searchesHang = true;
+        pay(order(1));
         settle(other, 1, refusal);
-        payOver(route, TestRoute.of(3, 3, AMOUNT));
+        searching.complete(route.found());
+        nextOffer(route, 1);
+        assertThat(current().attempts()).hasSize(1);
         settle(other, 1, refusal);
         expectAck(other, 1);
         assertThat(now().attempts()).as("the HTLC of the first is under way").singleElement().matches(Attempt::isOpen);

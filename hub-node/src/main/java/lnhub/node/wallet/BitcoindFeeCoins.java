@@ -39,7 +39,7 @@ final class BitcoindFeeCoins {
     }
 
     /** As {@link lnhub.actors.chain.Wallet#reserveForFees}. @param bringsBack false: only what is free */
-    List<FeeInput> reserve(Bytes32 purpose, long amountSat, int feeratePerKw, boolean bringsBack)
+    List<FeeInput> reserve(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat, boolean bringsBack)
             throws InterruptedException {
         FeeCoinSelection.checkRequest(amountSat, feeratePerKw);
         locks.set();
@@ -64,7 +64,7 @@ final class BitcoindFeeCoins {
             if (lacks && bringsBack) {
                 stuck.bringBack(purpose, amountSat, feeratePerKw,
                         rpc.idle(waiting, StuckCoins.leftAlone(reservedCoins), stuck::isGivenUp));
-                stuck.change().hurry(amountSat, change(waiting), reservedCoins);
+                stuck.change().hurry(amountSat, worthSat, change(waiting), reservedCoins);
             }
         }
         List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw, anew);

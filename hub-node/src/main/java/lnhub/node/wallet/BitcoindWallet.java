@@ -327,13 +327,13 @@ public final class BitcoindWallet implements Wallet {
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return turn.run(() -> fees.reserve(purpose, amountSat, feeratePerKw, true));
+    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int perKw, long worthSat) {
+        return turn.run(() -> fees.reserve(purpose, amountSat, perKw, worthSat, true));
     }
 
     @Override
     public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return turn.run(() -> fees.reserve(purpose, amountSat, feeratePerKw, false));
+        return turn.run(() -> fees.reserve(purpose, amountSat, feeratePerKw, 0, false));
     }
 
     @Override

@@ -321,7 +321,8 @@ final class SeedCoins {
     // --- the fees of claims ---
 
     /** @param stuck told of what it may bring back, when the coins do not suffice */
-    synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, Optional<StuckCoins> stuck) {
+    synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat,
+            Optional<StuckCoins> stuck) {
         List<FeeInput> free = FeeCoinSelection.of(free(reservedCoins.all()));
         if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
             // Only then: what has lost a coin may get it back after all.
@@ -335,7 +336,7 @@ final class SeedCoins {
         if (lacks && stuck.orElse(null) instanceof StuckCoins coins) {
             coins.bringBack(purpose, amountSat, feeratePerKw,
                     ledger.idle(StuckCoins.leftAlone(reservedCoins), coins::isGivenUp));
-            coins.change().hurry(amountSat, ledger.change(), reservedCoins);
+            coins.change().hurry(amountSat, worthSat, ledger.change(), reservedCoins);
         }
         return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw, anew));
     }

@@ -229,23 +229,24 @@ public final class SeedWallet implements Wallet {
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return reserve(purpose, amountSat, feeratePerKw, true);
+    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw,
+            long worthSat) {
+        return reserve(purpose, amountSat, feeratePerKw, worthSat, true);
     }
 
     @Override
     public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return reserve(purpose, amountSat, feeratePerKw, false);
+        return reserve(purpose, amountSat, feeratePerKw, 0, false);
     }
 
-    private CompletionStage<List<FeeInput>> reserve(Bytes32 purpose, long amountSat, int feeratePerKw,
+    private CompletionStage<List<FeeInput>> reserve(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat,
             boolean bringsBack) {
         try {
             FeeCoinSelection.checkRequest(amountSat, feeratePerKw);
         } catch (IllegalArgumentException unusable) {
             return CompletableFuture.failedFuture(unusable);
         }
-        return inTurn(() -> keep(purpose, amountSat, feeratePerKw, bringsBack));
+        return inTurn(() -> keep(purpose, amountSat, feeratePerKw, worthSat, bringsBack));
     }
 
     /**
@@ -259,9 +260,9 @@ public final class SeedWallet implements Wallet {
     }
 
     /** What was kept before may be spent in the mempool, by the claim it was kept for; what is new must not be. */
-    private CompletionStage<List<FeeInput>> keep(Bytes32 purpose, long amountSat, int feeratePerKw,
+    private CompletionStage<List<FeeInput>> keep(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat,
             boolean bringsBack) {
-        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw,
+        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw, worthSat,
                 bringsBack ? Optional.of(stuck) : Optional.empty());
         List<OutPoint> added = fees.missing().stream().map(FeeInput::outPoint).toList();
         return gone(added, () -> { }, coin -> FeeCoinSelection.dueNow(chain, coin)).thenCompose(gone -> {
@@ -270,7 +271,7 @@ public final class SeedWallet implements Wallet {
             return coins.keep(purpose, fees.missing())
                     ? CompletableFuture.completedFuture(
                             Stream.concat(fees.kept().stream(), fees.missing().stream()).toList())
-                    : keep(purpose, amountSat, feeratePerKw, bringsBack);
+                    : keep(purpose, amountSat, feeratePerKw, worthSat, bringsBack);
         });
     }
 

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StuckChange {
     private static final Logger LOG = LoggerFactory.getLogger(StuckChange.class);
-    /** Times the claim's own fee, at most: a funding with a hundred outputs is not worth any small HTLC. */
+    /** Times the claim's own fee, unless it saves more: a funding with a hundred outputs is not worth a small HTLC. */
     private static final int DEAREST = 10;
     private static final CompletionStage<Boolean> NO = CompletableFuture.completedStage(false);
 
@@ -81,7 +81,22 @@ final class StuckChange {
         }
 
         private long feeSat(ChainTransaction child) {
-            return sat() - child.outputs().getFirst().amountSat();
+            return child.inputs().stream().mapToLong(input -> satOf(input.outPoint())).sum()
+                    - child.outputs().getFirst().amountSat();
+        }
+
+        /** This output, then the others that nothing but its child spends, the largest first. */
+        private List<Integer> parts(List<ChainTransaction> spends) {
+            OutPoint first = parent.outPoint(index);
+            List<ChainTransaction> others = spends.stream().filter(tx -> tx.inputSpending(first).isEmpty()).toList();
+            return Stream.concat(Stream.of(first), own.stream().filter(coin -> !coin.equals(first)
+                            && others.stream().noneMatch(tx -> tx.inputSpending(coin).isPresent()))
+                    .sorted(Comparator.comparingLong(this::satOf).reversed().thenComparingInt(OutPoint::index)))
+                    .map(OutPoint::index).toList();
+        }
+
+        private long satOf(OutPoint coin) {
+            return parent.outputs().get(coin.index()).amountSat();
         }
 
         private ChainTransaction.Output output() {
@@ -94,7 +109,7 @@ final class StuckChange {
 
         /** The wallet splits its change: to give up one part may free the others. */
         private long ownSat() {
-            return own.stream().mapToLong(coin -> parent.outputs().get(coin.index()).amountSat()).sum();
+            return own.stream().mapToLong(this::satOf).sum();
         }
 
         /** What the parent and its child spend: together they would replace whatever else does. */
@@ -106,7 +121,8 @@ final class StuckChange {
         /** Anything else is a program's, or has taken the parent's place, and must not be replaced. */
         private boolean isParentOrChild(ChainTransaction spend) {
             return spend.txid().equals(parent.txid()) || spend.inputSpending(parent.outPoint(index)).isPresent()
-                    && spend.inputs().size() == 1 && spend.outputs().size() == 1
+                    && spend.inputs().stream().allMatch(input -> own.contains(input.outPoint()))
+                    && spend.outputs().size() == 1
                     && spend.outputs().getFirst().scriptPubkey().equals(output().scriptPubkey());
         }
     }
@@ -127,14 +143,15 @@ final class StuckChange {
      * Nobody waits for it: the claim asks again.
      *
      * @param amountSat what the claim wants to pay
+     * @param worthSat what it saves: half of that may go to the claim and the child together
      * @param all of transactions that were published and are in no block
      * @param kept has the payments; what else pays the wallet alone, {@link StuckCoins} replaces
      */
-    synchronized void hurry(long amountSat, List<Change> all, ReservedCoins kept) {
+    synchronized void hurry(long amountSat, long worthSat, List<Change> all, ReservedCoins kept) {
         List<Change> waiting = all.stream()
                 .filter(change -> !change.alone || kept.funded(change.parent.txid()).isPresent()).toList();
         waiting.forEach(change -> now.add(change.parent.txid()));
-        long mostSat = DEAREST * amountSat;
+        long mostSat = Math.max(DEAREST * amountSat, worthSat / 2 - amountSat);
         if (!waiting.isEmpty() && mostSat > 2 * allowedSat) {
             allowedSat = mostSat;
             first(waiting.stream().sorted(Comparator.comparingLong(Change::ownSat).reversed()).toList().iterator(),
@@ -156,14 +173,14 @@ final class StuckChange {
     }
 
     /**
-     * Whether the next block is likely to have it. A child that is there is replaced if its output can pay for that: a
+     * Whether the next block is likely to have it. A child that is there is replaced if the change can pay for that: a
      * second one would pay for the parent all over again, and a payee can leave room for only one.
      */
     private CompletionStage<Boolean> comes(Change largest, long mostSat) {
         long budgetSat = Math.min(mostSat, largest.ownSat() / 2);
-        return chain.unconfirmedSpends(largest.own).thenCompose(this::childless).thenApply(largest::paying)
-                .thenCompose(change -> payFrom(change, budgetSat, () -> change.index == largest.index ? NO
-                        : payFrom(largest, budgetSat, () -> NO)));
+        return chain.unconfirmedSpends(largest.own).thenCompose(spends -> childless(spends).thenApply(largest::paying)
+                .thenCompose(change -> payFrom(change, spends, budgetSat, () -> change.index == largest.index ? NO
+                        : payFrom(largest, spends, budgetSat, () -> NO))));
     }
 
     /** What pays the estimate may be too little to replace two. */
@@ -173,12 +190,13 @@ final class StuckChange {
                         .noneMatch(child -> child.inputSpending(tx.outPoint(0)).isPresent())).toList());
     }
 
-    private CompletionStage<Boolean> payFrom(Change change, long budgetSat, Supplier<CompletionStage<Boolean>> ifDear) {
+    private CompletionStage<Boolean> payFrom(Change change, List<ChainTransaction> spends, long budgetSat,
+            Supplier<CompletionStage<Boolean>> ifDear) {
         return paid(change).thenCompose(paid -> paid.isEmpty() ? NO : chain.feeRates().thenCompose(rates -> {
             if (paid.get().feeSat() * 1000 >= rates.within(1) * paid.get().weight()) {
                 return CompletableFuture.completedStage(true);
             }
-            return ChildTransaction.of(change.parent, change.index, paid.get(), rates.within(1), budgetSat)
+            return ChildTransaction.of(change.parent, change.parts(spends), paid.get(), rates.within(1), budgetSat)
                     .map(child -> publish(change, child)).orElseGet(ifDear);
         }));
     }

@@ -23,7 +23,6 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +39,7 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
     private static final long HTLC_VBYTES = 240;
 
     private volatile int estimatePerKw = 500;
+    private long worthSat;
 
     @Override
     Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
@@ -94,10 +94,22 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
 
     /** Every coin adds to what one part must pay for. The child would take a fifth of the reserve. */
     @Test
-    @Tag("found")
     void splitChangeIsPaidForWhereADozenCoinsHavePaid() throws Exception {
         depositCoins(12);
         isHurried(payOut(), 50);
+    }
+
+    @Test
+    void aChildOfSeveralPartsIsReplacedWhenFeesRiseFurther() throws Exception {
+        depositCoins(12);
+        ChainTransaction payment = payOut();
+        isHurried(payment, 50);
+        ChainTransaction first = children(payment).getFirst();
+        assertThat(first.inputs()).hasSize(2);
+        isHurried(payment, 105);
+        assertThat(Await.holds("a replacement", Duration.ofSeconds(10), () -> children(payment).stream()
+                .noneMatch(child -> child.txid().equals(first.txid())))).isTrue();
+        assertThat(children(payment)).hasSize(1);
     }
 
     @Test
@@ -106,10 +118,10 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
         isHurried(ChainTransaction.parse(get(wallet.send(Wallet.UNNAMED, FUNDING, 11_697_000, 500)).signedTx()), 50);
     }
 
-    /** The wallet is not told what the HTLC is worth. The child would cost 52,500 sat, and the change is one coin. */
+    /** The HTLC is worth it. The child would cost 52,500 sat, and the change is one coin. */
     @Test
-    @Tag("found")
     void changeOfFortyCoinsIsPaidForWhereOneHtlcTransactionLacksIt() throws Exception {
+        worthSat = 1_000_000;
         isHurried(payOutFortyCoins(), 20, HTLC_VBYTES);
     }
 
@@ -121,6 +133,12 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
     private ChainTransaction payOutFortyCoins() throws Exception {
         depositCoins(40);
         return ChainTransaction.parse(get(wallet.send(Wallet.UNNAMED, FUNDING, 39_690_000, 500)).signedTx());
+    }
+
+    private List<ChainTransaction> children(ChainTransaction payment) {
+        Set<OutPoint> outputs = IntStream.range(0, payment.outputs().size()).mapToObj(payment::outPoint)
+                .collect(Collectors.toSet());
+        return Await.get(chain.unconfirmedSpends(outputs));
     }
 
     private void depositCoins(int count) throws Exception {
@@ -141,12 +159,11 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
 
     private void isHurried(ChainTransaction payment, int satPerVbyte, long claimVbytes) {
         estimatePerKw = 250 * satPerVbyte;
-        Set<OutPoint> outputs = IntStream.range(0, payment.outputs().size()).mapToObj(payment::outPoint)
-                .collect(Collectors.toSet());
         assertThat(Await.holds("a child", Duration.ofSeconds(10), () -> {
-            assertThatThrownBy(() -> get(wallet.reserveForFees(PURPOSE, claimVbytes * satPerVbyte, estimatePerKw)))
+            assertThatThrownBy(() -> get(
+                    wallet.reserveForFees(PURPOSE, claimVbytes * satPerVbyte, estimatePerKw, worthSat)))
                     .hasCauseInstanceOf(InsufficientFunds.class);
-            return !Await.get(chain.unconfirmedSpends(outputs)).isEmpty();
+            return !children(payment).isEmpty();
         })).as("a child of the payment with %s", payment.outputs().stream().map(out -> out.amountSat()).toList())
                 .isTrue();
     }

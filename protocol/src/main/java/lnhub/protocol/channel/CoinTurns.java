@@ -67,6 +67,11 @@ public final class CoinTurns {
             return this == DUE || this == DUE_TOO_DEAR || this == DUE_SLOW;
         }
 
+        /** Whether HTLCs are lost while it waits for coins. Not what may be pinned: no fee would save that. */
+        public boolean isUrgent() {
+            return isDue() || this == EXPIRED || this == LATE;
+        }
+
         /** Whether it would hold its coins for hours, and so gives them to what is worth more. */
         public boolean isSlow() {
             return this == PATIENT || this == DUE_SLOW;

@@ -1,5 +1,6 @@
 package lnhub.protocol.claims;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,7 @@ public final class ChildTransaction {
         }
         long mostSat = Math.min(budgetSat,
                 parent.outputs().get(index).amountSat() - ShutdownScript.dustThresholdSat(script));
-        long paidPerKw = (mostSat + unconfirmed.feeSat()) * 1000 / (unconfirmed.weight() + weight(script));
+        long paidPerKw = (mostSat + unconfirmed.feeSat()) * 1000 / (unconfirmed.weight() + weight(1, script));
         return of(parent, index, unconfirmed, Math.min(feeratePerKw, paidPerKw), mostSat);
     }
 
@@ -50,29 +51,38 @@ public final class ChildTransaction {
                 .map(parent.outputs()::indexOf).orElse(-1);
     }
 
-    private static long weight(Bytes script) {
-        return TransactionForm.overheadWeight(1, 1) + Claim.INPUT_WEIGHT + FeeInput.P2WPKH_WITNESS_SIZE
+    private static long weight(int inputs, Bytes script) {
+        return TransactionForm.overheadWeight(inputs, 1) + inputs * (Claim.INPUT_WEIGHT + FeeInput.P2WPKH_WITNESS_SIZE)
                 + TransactionForm.outputWeight(script);
     }
 
     /** The same for a certain output, which is to a P2WPKH of the wallet, and a fee of at most {@code mostSat}. */
     public static Optional<Bytes> of(ChainTransaction parent, int index, ClaimRequest.Unconfirmed unconfirmed,
             long feeratePerKw, long mostSat) {
+        return of(parent, List.of(index), unconfirmed, feeratePerKw, mostSat);
+    }
+
+    /** The same out of as few of these outputs as can pay, taken in their order, to the script of the first. */
+    public static Optional<Bytes> of(ChainTransaction parent, List<Integer> indexes,
+            ClaimRequest.Unconfirmed unconfirmed, long feeratePerKw, long mostSat) {
         if (unconfirmed.feeSat() * 1000 >= feeratePerKw * unconfirmed.weight()) {
             return Optional.empty();
         }
-        Bytes script = parent.outputs().get(index).scriptPubkey();
-        long amountSat = parent.outputs().get(index).amountSat();
-        FeeInput coin = new FeeInput(parent.outPoint(index), amountSat, FeeInput.P2WPKH_WITNESS_SIZE);
-        long weight = weight(script);
-        long feeSat = Math.max(feeratePerKw * (unconfirmed.weight() + weight) / 1000 - unconfirmed.feeSat(),
-                ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000 + 1);
-        long restSat = amountSat - feeSat;
-        if (feeSat > mostSat || restSat < ShutdownScript.dustThresholdSat(script)) {
-            return Optional.empty();
+        Bytes script = parent.outputs().get(indexes.getFirst()).scriptPubkey();
+        List<TransactionForm.Input> inputs = new ArrayList<>();
+        long amountSat = 0;
+        for (int index : indexes) {
+            inputs.add(new TransactionForm.Input(parent.outPoint(index), Claim.REPLACEABLE));
+            amountSat += parent.outputs().get(index).amountSat();
+            long weight = weight(inputs.size(), script);
+            long feeSat = Math.max(feeratePerKw * (unconfirmed.weight() + weight) / 1000 - unconfirmed.feeSat(),
+                    ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000 + 1);
+            long restSat = amountSat - feeSat;
+            if (feeSat <= mostSat && restSat >= ShutdownScript.dustThresholdSat(script)) {
+                return Optional.of(
+                        new TransactionForm(inputs, List.of(new TransactionOutput(restSat, script)), 0).unsigned());
+            }
         }
-        return Optional.of(new TransactionForm(
-                List.of(new TransactionForm.Input(coin.outPoint(), Claim.REPLACEABLE)),
-                List.of(new TransactionOutput(restSat, script)), 0).unsigned());
+        return Optional.empty();
     }
 }

@@ -175,9 +175,10 @@ public final class SharedWallet implements Wallet {
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return all(new WalletRequest.ReserveForFees(purpose, amountSat, feeratePerKw), WalletAnswer.FeeInputs.class,
-                WalletAnswer.FeeInputs::items);
+    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw,
+            long worthSat) {
+        return all(new WalletRequest.ReserveForFees(purpose, amountSat, feeratePerKw, worthSat),
+                WalletAnswer.FeeInputs.class, WalletAnswer.FeeInputs::items);
     }
 
     @Override

@@ -42,7 +42,8 @@ final class WalletCall {
                     send.scriptPubkey(), send.amountSat(), send.feeratePerKw(), coins)
                     .thenApply(WalletAnswer.Made::new).thenApply(List::of);
             case WalletRequest.ReserveForFees reserve -> wallet.reserveForFees(reserve.purpose(), reserve.amountSat(),
-                    reserve.feeratePerKw()).thenApply(coins -> parts(coins, coin -> 0, WalletAnswer.FeeInputs::new));
+                    reserve.feeratePerKw(), reserve.worthSat())
+                    .thenApply(coins -> parts(coins, coin -> 0, WalletAnswer.FeeInputs::new));
             case WalletRequest.ReserveFreeForFees free -> wallet.reserveFreeForFees(free.purpose(), free.amountSat(),
                     free.feeratePerKw()).thenApply(coins -> parts(coins, coin -> 0, WalletAnswer.FeeInputs::new));
             case WalletRequest.SignFeeInputs sign -> wallet.signFeeInputs(sign.transaction(), sign.parent())

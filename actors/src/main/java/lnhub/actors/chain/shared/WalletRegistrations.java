@@ -6,6 +6,7 @@ import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 
 /** 720 to 749, 840 to 846, 857, 893, 894: what the owner of the wallet and those who ask it tell each other. */
 public final class WalletRegistrations {
@@ -18,6 +19,12 @@ public final class WalletRegistrations {
     private record SendV1(Bytes scriptPubkey, long amountSat, int feeratePerKw) {
         WalletRequest.Send now() {
             return new WalletRequest.Send(Wallet.UNNAMED, scriptPubkey, amountSat, feeratePerKw);
+        }
+    }
+
+    private record ReserveForFeesV1(Bytes32 purpose, long amountSat, int feeratePerKw) {
+        WalletRequest.ReserveForFees now() {
+            return new WalletRequest.ReserveForFees(purpose, amountSat, feeratePerKw, 0);
         }
     }
 
@@ -47,7 +54,8 @@ public final class WalletRegistrations {
         table.register(727, WalletRequest.GetUnseen.class, 1);
         table.register(728, WalletRequest.Send.class, 2);
         table.former(WalletRequest.Send.class, 1, SendV1.class, SendV1::now);
-        table.register(729, WalletRequest.ReserveForFees.class, 1);
+        table.register(729, WalletRequest.ReserveForFees.class, 2);
+        table.former(WalletRequest.ReserveForFees.class, 1, ReserveForFeesV1.class, ReserveForFeesV1::now);
         table.register(730, WalletRequest.SignFeeInputs.class, 2);
         table.former(WalletRequest.SignFeeInputs.class, 1, SignFeeInputsV1.class, SignFeeInputsV1::now);
         table.register(731, WalletRequest.ReleaseFees.class, 1);

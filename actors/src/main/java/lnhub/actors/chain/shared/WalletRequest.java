@@ -45,7 +45,7 @@ sealed interface WalletRequest {
     record SendFrom(Send payment, CoinChoice coins) implements WalletRequest {
     }
 
-    record ReserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) implements WalletRequest {
+    record ReserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat) implements WalletRequest {
     }
 
     record ReserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) implements WalletRequest {

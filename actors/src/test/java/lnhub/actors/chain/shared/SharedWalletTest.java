@@ -85,9 +85,9 @@ class SharedWalletTest {
         assertThat(get(two.wallet.sent(TestWallet.TXID, SCRIPT))).contains(TestWallet.FUNDED);
         assertThat(get(two.wallet.sent(PURPOSE, SCRIPT))).isEmpty();
         one.own.reserved.add(CompletableFuture.completedFuture(List.of(feeInput(1), feeInput(2))));
-        assertThat(get(two.wallet.reserveForFees(PURPOSE, 9, 255))).containsExactly(feeInput(1), feeInput(2));
+        assertThat(get(two.wallet.reserveForFees(PURPOSE, 9, 255, 70))).containsExactly(feeInput(1), feeInput(2));
         assertThat(one.own.asked).containsExactly("fund " + SCRIPT.toHex() + " 5 253",
-                "send " + SCRIPT.toHex() + " 6 254", "reserve " + PURPOSE + " 9 255");
+                "send " + SCRIPT.toHex() + " 6 254", "reserve " + PURPOSE + " 9 255 70");
         one.own.reserved.add(CompletableFuture.completedFuture(List.of(feeInput(3))));
         assertThat(get(two.wallet.reserveFreeForFees(PURPOSE, 8, 256))).containsExactly(feeInput(3));
         assertThat(one.own.asked).last().isEqualTo("reserve free " + PURPOSE + " 8 256");
@@ -176,7 +176,7 @@ class SharedWalletTest {
                 .hasMessageContaining("may have happened or not");
         assertThat(get(reserving)).containsExactly(feeInput(4));
         assertThat(get(two.wallet.newAddress())).isEqualTo("two-1");
-        assertThat(two.own.asked).containsExactly("reserve " + PURPOSE + " 9 255");
+        assertThat(two.own.asked).containsExactly("reserve " + PURPOSE + " 9 255 0");
     }
 
     @Test

@@ -105,8 +105,9 @@ final class TestWallet implements Wallet {
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        asked.add("reserve " + purpose + " " + amountSat + " " + feeratePerKw);
+    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw,
+            long worthSat) {
+        asked.add("reserve " + purpose + " " + amountSat + " " + feeratePerKw + " " + worthSat);
         return next(reserved);
     }
 
