@@ -53,6 +53,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     public record Forget(ChannelRef ref) implements Message {
     }
 
+    /** Run by the watcher in its turn: after all that it tells of earlier messages, before anything of later ones. */
+    public record InTurn(Runnable action) implements Message {
+    }
+
     private record Connected(Block block, CompletableFuture<Void> done) implements Message {
     }
 
@@ -70,10 +74,6 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     private record Placed(LookUp lookUp, Fundings.Found found) implements Message {
-    }
-
-    /** The funding output is unspent, and in a block that bitcoind does not have any more. */
-    private record Pruned(ChannelRef ref) implements Message {
     }
 
     /** The funding output is not there, and what may have spent it is in blocks that bitcoind does not have. */
@@ -204,6 +204,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             case WatchFunding watch -> watchFunding(watch);
             case WatchOutputs watch -> watchOutputs(watch.ref(), watch.watch());
             case Forget forget -> forget(forget.ref());
+            case InTurn turn -> turn.action().run();
             case Unconfirmed seen -> outputs.spentBy(seen.transaction(), (ref, output) -> {
                 mempool.told(seen.transaction());
                 channels.accept(ref, new Command.OutputSpentUnconfirmed(output, seen.transaction().raw()));
@@ -223,7 +224,6 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             }
             case Placed placed when placed.lookUp().abandoned() == abandoned ->
                     fundings.confirmed(placed.lookUp().ref(), placed.found(), view.tip().height());
-            case Pruned pruned -> fundings.pruned(pruned.ref());
             case Absent(LookUp asked) -> fundings.tellIfUnconfirmed(asked.ref(), asked.outputs());
             case LookedUp result when isWanted(result.lookUp()) -> lookedUp(result);
             case NotLookedUp failed when isWanted(failed.lookUp()) -> notLookedUp(failed.lookUp());
@@ -314,7 +314,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     private CompletionStage<OptionalInt> unspentAt(LookUp lookUp, Effect.WatchFunding watch, int told) {
         return Fundings.unspentAt(chain, watch, told, place -> self.tell(new Placed(lookUp, place)),
-                () -> self.tell(new Pruned(lookUp.ref())));
+                () -> self.tell(new InTurn(() -> fundings.pruned(lookUp.ref()))));
     }
 
     /** What was spent before it was watched is looked up; what the channel has seen is compared with the chain once. */

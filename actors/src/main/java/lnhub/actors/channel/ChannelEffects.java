@@ -106,12 +106,17 @@ final class ChannelEffects {
         return Math.max(services.chain().view().followedSince(), recoveredAt);
     }
 
+    /** What was told to an incarnation that could not record it must be told again. */
+    void asksAnew(long incarnation) {
+        LocalChannelEntities here = services.node().localEntities();
+        services.chain().watcher().tell(new ChainWatcher.Forget(ref));
+        services.chain().watcher().tell(new ChainWatcher.InTurn(() -> here.answers(ref, incarnation)));
+    }
+
     void recovered(ChannelState state) {
         recoveredAt = services.chain().view().height();
         if (state instanceof Live live) {
             register(live, live.funded().params().channelId());
-            // What was told to an incarnation that could not record it must be told again.
-            services.chain().watcher().tell(new ChainWatcher.Forget(ref));
             services.chain().watcher().tell(new ChainWatcher.Blocks(ref));
             tellGossipIfEnding(live);
         }

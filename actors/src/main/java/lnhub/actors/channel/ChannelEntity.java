@@ -56,6 +56,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private final Pulse pulse;
     private final Consumer<ActorRef<ChannelCommand>> passivate;
     private final Backlog<ChannelCommand, Event.Recorded, ChannelState> backlog;
+    private final long incarnation;
     private final Signer signer;
     private final ChannelEffects effects;
     private Link link = Link.DOWN;
@@ -95,6 +96,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.pulse = new Pulse(timers, services.settings().tick());
         this.passivate = passivate;
         this.backlog = backlog;
+        this.incarnation = services.node().localEntities().nextIncarnation();
         this.signer = services.identity().signers().apply(ref);
         this.peer = new PeerLink(ref, context.getSelf(), services.settings().clock());
         this.unheard = new Unheard(ref, context, services.settings().clock(), backlog::first);
@@ -131,6 +133,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         }
         return switch (message) {
             case ChannelCommand.Tell tell -> told(state, tell.command());
+            case ChannelCommand.CaughtUp all when all.incarnation() == incarnation -> told(state, all.command());
+            case ChannelCommand.CaughtUp stale -> Effect().none();
             case ChannelCommand.FromPeer from when peer.isCurrent(from.connection()) -> fromPeer(state, from);
             case ChannelCommand.FromPeer from -> fromUnused(state, from);
             case ChannelCommand.Ask ask ->
@@ -354,7 +358,6 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.instance(), this::recovered)
                 .onSignal(PreRestart.class, (state, signal) -> {
-                    services.node().localEntities().restarts(context.getSelf());
                     dropConnection();
                     services.node().channels().restarting(ref).ifPresent(effects::tellGossip);
                 })
@@ -367,6 +370,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         backlog.recovered();
         linked(Link.DOWN, state);
         services.node().localEntities().arrived(ref, context.getSelf(), !(state instanceof Unfunded));
+        effects.asksAnew(incarnation);
         caughtUp = !(state instanceof Live live && live.maySignLater());
         if (caughtUp) {
             services.node().localEntities().waking().done(ref);

@@ -3,8 +3,8 @@ package lnhub.actors.channel;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.protocol.channel.CoinTurns;
 import lnhub.protocol.channel.Command;
@@ -15,9 +15,14 @@ import lnhub.protocol.units.ChannelRef;
  * hears of blocks from where it lives now, and never from two processes whose chains are not equally long.
  */
 public final class LocalChannelEntities {
-    private final Map<ChannelRef, ActorRef<ChannelCommand>> channels = new ConcurrentHashMap<>();
-    /** Those that have failed, and have not been read from the journal again. */
-    private final Set<ActorRef<ChannelCommand>> restarting = ConcurrentHashMap.newKeySet();
+    private static final long NOBODY = 0;
+
+    /** @param answered the incarnation whose questions the watcher answers */
+    private record Here(ActorRef<ChannelCommand> channel, long answered) {
+    }
+
+    private final Map<ChannelRef, Here> channels = new ConcurrentHashMap<>();
+    private final AtomicLong incarnations = new AtomicLong(NOBODY);
     private final WakingOrder waking = new WakingOrder();
     private final CoinTurns coinTurns = new CoinTurns();
     private final HtlcMemory htlcs = new HtlcMemory(Runtime.getRuntime().maxMemory());
@@ -36,26 +41,28 @@ public final class LocalChannelEntities {
         return htlcs;
     }
 
+    long nextIncarnation() {
+        return incarnations.incrementAndGet();
+    }
+
     /** @param recovered whether it has records: new ones anybody can open, all the time */
     void arrived(ChannelRef ref, ActorRef<ChannelCommand> channel, boolean recovered) {
-        channels.put(ref, channel);
-        restarting.remove(channel);
+        channels.put(ref, new Here(channel, NOBODY));
         if (recovered) {
             lastNanos = System.nanoTime();
         }
     }
 
     /**
-     * It forgets what it was told of the chain and has not recorded, a preimage perhaps: its next incarnation must not
-     * hear that this was all. That one asks anew.
+     * The watcher has forgotten the incarnations before this one, and answers its questions from now on. Those may have
+     * been told of a preimage that they could not record: this one must not hear that this was all.
      */
-    void restarts(ActorRef<ChannelCommand> channel) {
-        restarting.add(channel);
+    void answers(ChannelRef ref, long incarnation) {
+        channels.computeIfPresent(ref, (same, here) -> new Here(here.channel(), incarnation));
     }
 
     void left(ChannelRef ref, ActorRef<ChannelCommand> channel) {
-        channels.remove(ref, channel);
-        restarting.remove(channel);
+        channels.computeIfPresent(ref, (same, here) -> here.channel().equals(channel) ? null : here);
         waking.done(ref);
         htlcs.left(ref);
     }
@@ -71,9 +78,10 @@ public final class LocalChannelEntities {
 
     /** Says nothing to one that lives elsewhere, or sleeps: it asks anew when it wakes up. Any thread may call it. */
     public void tell(ChannelRef ref, Command command) {
-        ActorRef<ChannelCommand> channel = channels.get(ref);
-        if (channel != null && !(command instanceof Command.CaughtUp && restarting.contains(channel))) {
-            channel.tell(new ChannelCommand.Tell(command));
+        Here here = channels.get(ref);
+        if (here != null) {
+            here.channel().tell(command instanceof Command.CaughtUp all
+                    ? new ChannelCommand.CaughtUp(all, here.answered()) : new ChannelCommand.Tell(command));
         }
     }
 }

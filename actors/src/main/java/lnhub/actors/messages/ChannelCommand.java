@@ -12,6 +12,10 @@ public sealed interface ChannelCommand {
     record Tell(Command command) implements ChannelCommand {
     }
 
+    /** From the watcher of this process, for the incarnation that has asked and no other. */
+    record CaughtUp(Command.CaughtUp command, long incarnation) implements ChannelCommand {
+    }
+
     /** A command whose outcome somebody waits for: every later {@link Effect.Outcome} is sent to {@code replyTo}. */
     record Ask(Command command, ActorRef<Effect.Outcome> replyTo) implements ChannelCommand {
     }

@@ -43,6 +43,7 @@ class CaughtUpBeforeARestartTest extends ChannelEntityFixture {
         Bytes peers = CommitmentTransactions.remote(commitments, commitments.remote().point(),
                 commitments.remote().number(), View.REMOTE).unsignedTransaction();
         channel = recovered(events);
+        watcherHearsOfTheStart();
         channel.tell(new ChannelCommand.Tell(new Command.OutputSpent(TestStates.funding(1), peers, 600,
                 Bytes32.ZEROES)));
         state();
@@ -55,22 +56,44 @@ class CaughtUpBeforeARestartTest extends ChannelEntityFixture {
     }
 
     @Test
+    void norDoesWhatLayInTheMailboxWhenItFailed() {
+        restart(this::caughtUp, () -> { });
+        watcherHearsOfTheStart();
+        assertThat(failedWhenUpstreamExpires()).isEmpty();
+    }
+
+    @Test
+    void norWhatTheWatcherSaysBeforeItHasHeardOfTheRestart() {
+        restart(() -> { });
+        state();
+        caughtUp();
+        assertThat(failedWhenUpstreamExpires()).isEmpty();
+    }
+
+    @Test
     void theAnswerToItsOwnQuestionDoes() {
         restart(() -> { });
         assertThat(failedWhenUpstreamExpires()).isEmpty();
+        watcherHearsOfTheStart();
         caughtUp();
         assertThat(failedWhenUpstreamExpires()).containsExactly(0L);
     }
 
     private void restart(Runnable meanwhile) {
+        restart(() -> { }, meanwhile);
+    }
+
+    private void restart(Runnable justBefore, Runnable meanwhile) {
         CompletableFuture<Void> started = new CompletableFuture<>();
         starting = () -> {
-            later = Duration.ZERO;
+            readingTheClock = () -> { };
             meanwhile.run();
             started.complete(null);
         };
-        // Its clock throws from now on.
-        later = null;
+        readingTheClock = () -> {
+            justBefore.run();
+            throw new IllegalStateException("the channel is to fail");
+        };
         channel.tell(new ChannelCommand.Tick());
         started.join();
     }

@@ -1,6 +1,7 @@
 package lnhub.actors.channel;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -82,6 +83,8 @@ abstract class ChannelEntityFixture {
     Publisher publisher = new Publisher(null, null);
     /** How much later it is for the channel. */
     volatile Duration later = Duration.ZERO;
+    /** Run in the channel's thread whenever it asks for the time. */
+    volatile Runnable readingTheClock = () -> { };
     /** Run when an incarnation begins, before it reads the journal. */
     volatile Runnable starting = () -> { };
     final OnionKey onionKey = new OnionKey(SEED.nodeKey());
@@ -152,6 +155,14 @@ abstract class ChannelEntityFixture {
         connection.expectMessage(Duration.ofMinutes(1), new ConnectionCommand.AskPeer(channel));
     }
 
+    /** The watcher comes to where the next incarnation has begun to ask. */
+    void watcherHearsOfTheStart() {
+        List<ChainWatcher.Message> heard = chain.fishForMessage(Duration.ofMinutes(1), message ->
+                message instanceof ChainWatcher.InTurn ? FishingOutcomes.complete()
+                        : FishingOutcomes.continueAndIgnore());
+        ((ChainWatcher.InTurn) heard.getLast()).action().run();
+    }
+
     ActorRef<ChannelCommand> spawned(ChannelRef ref) {
         return kit.spawn(ChannelEntity.create(ref, services(), entities, passivated.ref()::tell));
     }
@@ -198,6 +209,11 @@ abstract class ChannelEntityFixture {
         return new LocalSigner(ChannelKeys.derive(SEED, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
     }
 
+    private Instant now() {
+        readingTheClock.run();
+        return Instant.now().plus(later);
+    }
+
     private ChannelServices services() {
         Payees nobody = new Payees() {
             @Override
@@ -220,7 +236,7 @@ abstract class ChannelEntityFixture {
                 new ChannelServices.Identity(SEED.nodeKey().publicKey(), TestStates.bytes32(8), onionKey,
                         this::signer),
                 new ChannelServices.Settings(ChannelPolicy.DEFAULT, Duration.ofMillis(100), Duration.ZERO,
-                        () -> Instant.now().plus(later), OPEN_WITHIN),
+                        this::now, OPEN_WITHIN),
                 new ChannelServices.ChainAccess(view, chain.ref(), publisher, new FakeWallet()),
                 new ChannelServices.Surroundings(relay, nobody, directory, localEntities,
                         gossip.ref(), forward -> { }),

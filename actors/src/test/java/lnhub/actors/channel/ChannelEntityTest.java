@@ -155,6 +155,7 @@ class ChannelEntityTest extends ChannelEntityFixture {
     @Test
     void itAsksAnewForWhatAnEarlierIncarnationWasToldOf() {
         assertThat(chain.receiveMessage(SOON)).isEqualTo(new ChainWatcher.Forget(REF));
+        assertThat(chain.receiveMessage(SOON)).isInstanceOf(ChainWatcher.InTurn.class);
         assertThat(chain.receiveMessage(SOON)).isEqualTo(new ChainWatcher.Blocks(REF));
         assertThat(chain.receiveMessage(SOON)).isInstanceOfSatisfying(ChainWatcher.WatchFunding.class, watch ->
                 assertThat(watch.watch().funding()).isEqualTo(TestStates.funding(1)));
@@ -221,6 +222,7 @@ class ChannelEntityTest extends ChannelEntityFixture {
     @Test
     void itHearsNothingOfTheChainHereOnceItHasLeft() {
         assertThat(chain.receiveMessage(SOON)).isEqualTo(new ChainWatcher.Forget(REF));
+        watcherHearsOfTheStart();
         localEntities.tell(REF, new Command.CaughtUp(600));
         TestProbe<ConnectionCommand> connection = kit.createTestProbe();
         connect(connection);

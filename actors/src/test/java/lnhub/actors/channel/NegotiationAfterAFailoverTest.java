@@ -98,7 +98,7 @@ class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
     @Test
     void whereTheMempoolHasNothingAllThatHeHasSaidIsHeard() {
         saysHisNumbersAndSignsAFeeRate();
-        assertThat(chain.receiveSeveralMessages(3, SOON).getLast()).isInstanceOf(ChainWatcher.WatchFunding.class);
+        assertThat(chain.receiveSeveralMessages(4, SOON).getLast()).isInstanceOf(ChainWatcher.WatchFunding.class);
         channel.tell(CAUGHT_UP);
 
         assertThat(commitments(state()).local().number()).isOne();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** A message that can cross from one process to another and is not registered would be lost there, at run time. */
 class MessageRegistrationsTest {
     /** What an actor tells itself, or is told by what lives in its process: its timers, its shard, its socket. */
-    private static final Set<String> STAYS = Set.of("ChannelCommand$Published",
+    private static final Set<String> STAYS = Set.of("ChannelCommand$Published", "ChannelCommand$CaughtUp",
             "ChannelCommand$Next", "ChannelCommand$Vanish", "PeerCommand$Dialled", "PeerCommand$OpenWithScript",
             "PeerCommand$Judged", "PeerCommand$OpenNext", "PeerCommand$Reconnect", "PeerCommand$Next",
             "PeerCommand$Unknown", "PeerCommand$LookAfter",
