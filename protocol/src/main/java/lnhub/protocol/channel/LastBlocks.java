@@ -1,5 +1,6 @@
 package lnhub.protocol.channel;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -36,6 +37,29 @@ record LastBlocks(Set<OutPoint> outputs, long leastPerKw) {
         ToLongFunction<Claim> netSat = claim -> claim.amountSat() - claim.weight() * feeratePerKw / 1000;
         return hasOne.test(stay.getLast()) && stay.stream().filter(hasOne).mapToLong(netSat).sum()
                 > best.stream().filter(hasMore).mapToLong(netSat).sum();
+    }
+
+    /**
+     * Whether claims that nobody else can take yet ask for coins before the races. A race may keep the only coin for a
+     * block and be lost, and what expires meanwhile is the next race: so all that expire block after block are at
+     * stake, and go first where they are worth more.
+     */
+    static boolean outweighRaces(List<Claim> batch, List<ClaimBatch> asking, int nextHeight) {
+        long racedSat = asking.stream().flatMap(each -> each.claims().stream())
+                .filter(claim -> claim.isRacedFor(nextHeight)).mapToLong(Claim::amountSat).sum();
+        if (racedSat == 0 || batch.stream().anyMatch(claim -> claim.isContested(nextHeight))) {
+            return false;
+        }
+        long atStakeSat = 0;
+        long height = nextHeight;
+        for (Claim claim : batch.stream().sorted(Comparator.comparingLong(Claim::deadline)).toList()) {
+            if (!claim.isRacedFor(height + 1)) {
+                break;
+            }
+            atStakeSat += claim.amountSat();
+            height = claim.deadline();
+        }
+        return atStakeSat > racedSat;
     }
 
     /**
