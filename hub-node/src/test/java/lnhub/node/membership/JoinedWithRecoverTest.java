@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -70,14 +71,23 @@ class JoinedWithRecoverTest {
         assertNoneIsLost(0, JoinedWithRecoverTest::frozenAtItsSecondLook);
     }
 
-    /** Two connections are for the epoch, then one for each look. */
     private static DataSource frozenAtItsSecondLook(DataSource tables) {
+        return beforeItsSecondLook(tables, () -> {
+            for (int beats = 0; beats < 10; beats++) {
+                new Processes(tables).heard("a", Processes.Stage.MEMBER);
+                new CompletableFuture<>().completeOnTimeout(null, 2, TimeUnit.SECONDS).join();
+            }
+            return null;
+        });
+    }
+
+    /** Two connections are for the epoch, then one for each look. */
+    private static DataSource beforeItsSecondLook(DataSource tables, Callable<?> happens) {
         AtomicInteger asked = new AtomicInteger();
         return (DataSource) Proxy.newProxyInstance(DataSource.class.getClassLoader(), new Class<?>[] {DataSource.class},
                 (_, method, arguments) -> {
-                    for (int beats = asked.incrementAndGet() == 4 ? 10 : 0; beats > 0; beats--) {
-                        new Processes(tables).heard("a", Processes.Stage.MEMBER);
-                        new CompletableFuture<>().completeOnTimeout(null, 2, TimeUnit.SECONDS).join();
+                    if (asked.incrementAndGet() == 4) {
+                        happens.call();
                     }
                     return method.invoke(tables, arguments);
                 });
@@ -99,27 +109,29 @@ class JoinedWithRecoverTest {
             processes.heard("a", Processes.Stage.MEMBER);
             // HubNode.run opens the epoch before inCluster() lists the new process: only a is in the table.
             try (DatabaseEpoch running = DatabaseEpoch.open(a, tables, OlderDatabase.REFUSE, told::add)) {
-                CompletableFuture<Boolean> heard = hearAgainAfter(outageSeconds, tables, processes);
-                try (DatabaseEpoch joining = DatabaseEpoch.open(fresh, way.apply(tables), OlderDatabase.RECOVER,
-                        told::add)) {
+                CompletableFuture<Void> listens = new CompletableFuture<>();
+                CompletableFuture<Boolean> heard = hearAgainAfter(outageSeconds, tables, listens);
+                DataSource watched = beforeItsSecondLook(way.apply(tables), () -> listens.complete(null));
+                try (DatabaseEpoch joining = DatabaseEpoch.open(fresh, watched, OlderDatabase.RECOVER, told::add)) {
                     assertThat(running.isLost(CHANNEL)).isFalse();
                     assertThat(joining.isLost(CHANNEL)).as("a healthy channel is closed for good").isFalse();
                 } finally {
+                    listens.complete(null);
                     heard.join();
                 }
             }
         }
     }
 
-    /** The next heartbeat comes a second after the database does. */
+    /** The next heartbeat comes a second after the newcomer has begun to listen: an earlier one would not count. */
     private static CompletableFuture<Boolean> hearAgainAfter(int outageSeconds, HikariDataSource tables,
-            Processes processes) throws SQLException {
+            CompletableFuture<Void> listens) throws SQLException {
         try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
             statement.execute("UPDATE hub_process SET heard_at = heard_at - INTERVAL '" + outageSeconds + "' SECOND");
         }
-        return CompletableFuture.supplyAsync(() -> {
+        return listens.thenApplyAsync(_ -> {
             try {
-                return processes.heard("a", Processes.Stage.MEMBER);
+                return new Processes(tables).heard("a", Processes.Stage.MEMBER);
             } catch (SQLException failed) {
                 throw new CompletionException(failed);
             }

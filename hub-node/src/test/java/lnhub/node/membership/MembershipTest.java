@@ -154,7 +154,15 @@ class MembershipTest {
         Membership one = process("one");
         one.alone();
         Logger logger = (Logger) LoggerFactory.getLogger(Membership.class);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        ListAppender<ILoggingEvent> log = new ListAppender<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                // The nodes of other tests write to this log too. Whoever is in a heartbeat of ours holds its lock.
+                if (Thread.holdsLock(one)) {
+                    super.append(line);
+                }
+            }
+        };
         log.start();
         logger.addAppender(log);
         try {

@@ -6,6 +6,7 @@ import fr.acinq.bitcoin.ByteVector;
 import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,8 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
     private static final long CHILD_FEE_SAT = 750;
     private static final long SMALL_SAT = 1_500;
     private static final long LARGE_SAT = 1_300_000;
+    private static final Duration BETWEEN_BLOCKS = Duration.ofMillis(500);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Set<String> OF_THE_MEMPOOL = Set.of("spendableOutput", "unconfirmedSpends");
 
     private volatile boolean mempoolLoads;
@@ -93,22 +96,29 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
         if (displaced) {
             assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
         }
-        List<FeeInput> coins = ask();
-        for (int block = 0; block < BLOCKS && coins.isEmpty(); block++) {
-            rpc.call("generateblock", TestMoney.ELSEWHERE, payingEnough());
-            coins = ask();
+        if (ask(1, BETWEEN_BLOCKS) == 0) {
+            aClaimGetsWithin(BLOCKS, 1);
         }
-        assertThat(coins).as("what a claim gets of %s", get(wallet.balance())).isNotEmpty();
+    }
+
+    /** Blocks are counted and not time: after the last one the wallet may take as long as a busy machine needs. */
+    private void aClaimGetsWithin(int blocks, long leastSat) throws Exception {
+        long gotSat = 0;
+        for (int block = 1; block <= blocks && gotSat < leastSat; block++) {
+            rpc.call("generateblock", TestMoney.ELSEWHERE, payingEnough());
+            gotSat = ask(leastSat, block < blocks ? BETWEEN_BLOCKS : PATIENCE);
+        }
+        assertThat(gotSat).as("what a claim gets of %s", get(wallet.balance())).isGreaterThanOrEqualTo(leastSat);
     }
 
     /** Again and again, as a channel does: the wallet reads blocks and brings coins back in its own time. */
-    private List<FeeInput> ask() throws Exception {
-        List<FeeInput> coins = List.of();
-        for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
-                coins.isEmpty() && System.nanoTime() < end;) {
-            coins = get(wallet.reserveForFees(OTHER_PURPOSE, 20_000, BLOCKS_PER_KW).exceptionally(none -> List.of()));
+    private long ask(long leastSat, Duration atMost) throws Exception {
+        long gotSat = 0;
+        for (long end = System.nanoTime() + atMost.toNanos(); gotSat < leastSat && System.nanoTime() < end;) {
+            gotSat = get(wallet.reserveForFees(OTHER_PURPOSE, 20_000, BLOCKS_PER_KW).exceptionally(none -> List.of()))
+                    .stream().mapToLong(FeeInput::amountSat).sum();
         }
-        return coins;
+        return gotSat;
     }
 
     /** All that waits, where some of it pays what blocks ask for: there is only one transaction, and its child. */
@@ -163,12 +173,7 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
     }
 
     private void aClaimGetsTheLargeCoinWithin(int blocks) throws Exception {
-        long gotSat = 0;
-        for (int block = 0; block < blocks && gotSat < LARGE_SAT; block++) {
-            rpc.call("generateblock", TestMoney.ELSEWHERE, payingEnough());
-            gotSat = ask().stream().mapToLong(FeeInput::amountSat).sum();
-        }
-        assertThat(gotSat).as("what a claim gets of %s", get(wallet.balance())).isGreaterThanOrEqualTo(LARGE_SAT);
+        aClaimGetsWithin(blocks, LARGE_SAT);
     }
 
     @ParameterizedTest
