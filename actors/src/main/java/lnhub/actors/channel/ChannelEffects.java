@@ -248,8 +248,7 @@ final class ChannelEffects {
             case Effect.StoreForwards forwards -> store(forwards);
             case Effect.AnnounceChannel open -> announce(open);
             case Effect.ChannelIdAssigned assigned -> peer.tell(new ConnectionCommand.Route(assigned.channelId(), ref));
-            case Effect.Answer(Effect.Outcome.FundingWanted wanted) -> askForFunding(wanted);
-            case Effect.Answer answer -> answer(answer.outcome());
+            case Effect.Answer answer -> answerOnceKnown(answer.outcome());
         }
     }
 
@@ -311,10 +310,14 @@ final class ChannelEffects {
                 });
     }
 
-    /** All must know it before funding_created can leave, see {@link Reflection}. Who pays sees to the fee reserve. */
-    private void askForFunding(Effect.Outcome.FundingWanted wanted) {
-        context.pipeToSelf(services.node().channels().funding(ref, false),
-                (heard, never) -> new ChannelCommand.Published(wanted));
+    /** All members must know of an opening before it is paid, see {@link Reflection}. Who pays sees to the reserve. */
+    private void answerOnceKnown(Effect.Outcome outcome) {
+        if (outcome instanceof Effect.Outcome.FundingWanted) {
+            context.pipeToSelf(services.node().channels().funding(ref, false),
+                    (heard, never) -> new ChannelCommand.Published(outcome));
+        } else {
+            answer(outcome);
+        }
     }
 
     private void tell(ChannelRef to, Command command) {

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
 import lnhub.actors.chain.Wallet;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 
 /** A request as a call of the wallet, and what it gives as the parts of an answer. */
@@ -41,11 +42,10 @@ final class WalletCall {
             case WalletRequest.SendFrom(WalletRequest.Send send, CoinChoice coins) -> wallet.send(send.request(),
                     send.scriptPubkey(), send.amountSat(), send.feeratePerKw(), coins)
                     .thenApply(WalletAnswer.Made::new).thenApply(List::of);
-            case WalletRequest.ReserveForFees reserve -> wallet.reserveForFees(reserve.purpose(), reserve.amountSat(),
-                    reserve.feeratePerKw(), reserve.worthSat())
-                    .thenApply(coins -> parts(coins, coin -> 0, WalletAnswer.FeeInputs::new));
-            case WalletRequest.ReserveFreeForFees free -> wallet.reserveFreeForFees(free.purpose(), free.amountSat(),
-                    free.feeratePerKw()).thenApply(coins -> parts(coins, coin -> 0, WalletAnswer.FeeInputs::new));
+            case WalletRequest.ReserveForFees reserve -> feeInputs(wallet.reserveForFees(reserve.purpose(),
+                    reserve.amountSat(), reserve.feeratePerKw(), reserve.worthSat()));
+            case WalletRequest.ReserveFreeForFees free -> feeInputs(wallet.reserveFreeForFees(free.purpose(),
+                    free.amountSat(), free.feeratePerKw()));
             case WalletRequest.SignFeeInputs sign -> wallet.signFeeInputs(sign.transaction(), sign.parent())
                     .thenApply(WalletAnswer.Signed::new).thenApply(List::of);
             case WalletRequest.ReleaseFees release -> done(wallet.releaseFees(release.purpose()));
@@ -58,6 +58,10 @@ final class WalletCall {
             case WalletRequest.Keep keep -> done(wallet.keep(keep.name(), keep.transaction()));
             case WalletRequest.Pay pay -> done(wallet.pay(pay.name(), pay.transaction()));
         };
+    }
+
+    private static CompletionStage<List<WalletAnswer>> feeInputs(CompletionStage<List<FeeInput>> reserved) {
+        return reserved.thenApply(coins -> parts(coins, coin -> 0, WalletAnswer.FeeInputs::new));
     }
 
     private static CompletionStage<List<WalletAnswer.Done>> done(CompletionStage<Void> stage) {
