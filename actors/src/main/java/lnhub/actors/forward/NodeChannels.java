@@ -353,11 +353,11 @@ public final class NodeChannels {
         return changed.take();
     }
 
-    /** A channel of this process as others are told of it; empty when it is not here, or has ended. */
+    /** A channel of this process as others are told of it; none that has ended, or is only being negotiated. */
     public Optional<HostedChannel> hosted(ChannelRef ref) {
         Optional<Boolean> counts = Optional.ofNullable(funding.get(ref));
-        return seen(ref).map(known -> new HostedChannel(ref, Optional.ofNullable(open.get(ref)),
-                        known.hasAnchors() || counts.orElse(false), known.revision()))
+        return seen(ref).filter(known -> known.state instanceof Live).map(known -> new HostedChannel(ref,
+                        Optional.ofNullable(open.get(ref)), known.hasAnchors() || counts.orElse(false), known.revision))
                 .or(() -> counts.map(anchors -> new HostedChannel(ref, Optional.empty(), anchors, 0)));
     }
 

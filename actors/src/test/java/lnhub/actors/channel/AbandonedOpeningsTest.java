@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.forward.HostedChannel;
@@ -14,7 +15,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.Test;
 
-/** Anybody can say open_channel every few seconds and hang up. To other processes each is a channel that leaves. */
+/** Anybody can say open_channel every few seconds and hang up. Other processes must keep nothing for them. */
 class AbandonedOpeningsTest extends ChannelEntityFixture {
     private static final String HOST = "host";
     private static final long PEAK = 1_000_000;
@@ -39,12 +40,14 @@ class AbandonedOpeningsTest extends ChannelEntityFixture {
         assertThat(other.promisedWeight()).as("an hour after the peak").isEqualTo(USUAL);
     }
 
-    /** What its process tells of a channel that a peer's entity has only just begun. */
+    /** What its process tells of a channel without a record: no more than this, and only if we fund it. */
     private HostedChannel begun() {
         ActorRef<ChannelCommand> channel = spawned(TestStates.ref(2));
         channel.tell(new ChannelCommand.PeerConnected(kit.<ConnectionCommand>createTestProbe().ref(),
                 new Command.PeerFeatures(true, true, true, true)));
-        return chain.awaitAssert(Duration.ofMinutes(1), () -> directory.hosted(TestStates.ref(2)).orElseThrow());
+        chain.awaitAssert(Duration.ofMinutes(1), () -> directory.seen(TestStates.ref(2)).orElseThrow());
+        assertThat(directory.hosted()).isEmpty();
+        return new HostedChannel(TestStates.ref(2), Optional.empty(), false, 0);
     }
 
     private void abandon(HostedChannel opening) {

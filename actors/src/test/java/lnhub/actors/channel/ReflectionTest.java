@@ -6,22 +6,27 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.forward.HostedChannel;
+import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.FundingSigned;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.OpenChannel;
+import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.Test;
 
 /** The peer hands all that a channel of ours says to another one, which takes it for his. */
@@ -90,6 +95,26 @@ class ReflectionTest extends ChannelEntityFixture {
 
         kit.stop(funder.channel, SOON);
         assertThat(directory.mayBeFunding()).isEmpty();
+    }
+
+    /** Strangers can hold a thousand in each process, and then send a thousand funding_created to another. */
+    @Test
+    void noKeysAreDerivedForOpeningsThatPeersHaveBegunInAnotherProcess() {
+        NodeChannels host = new NodeChannels(new RelayPolicy(0, 0, 40, 1, Long.MAX_VALUE));
+        for (int n = 0; n < 1_000; n++) {
+            host.update(new ChannelRef(Bytes32.fromHex("%08x".formatted(n).repeat(8))), ChannelState.NEW, true, 0);
+        }
+        AtomicInteger derived = new AtomicInteger();
+
+        Message answer = answerToFundingCreated(() -> {
+            directory.left(FUNDER);
+            directory.remote().ended(FUNDER);
+            directory.remote().replace("another member", host.hosted());
+            starting = derived::incrementAndGet;
+        });
+
+        assertThat(answer).isInstanceOf(FundingSigned.class);
+        assertThat(derived).as("channels whose keys were derived for one funding_created").hasValue(0);
     }
 
     private static void assertRefused(Message answer) {
