@@ -47,6 +47,8 @@ final class StuckChange {
     private Set<Bytes32> before = Set.of();
     /** What was allowed since the last block: claims ask every few seconds, and estimates change with blocks. */
     private long allowedSat;
+    /** Whether that has paid for none: then a little more may, and who allows less may ask first in every block. */
+    private volatile boolean inVain;
 
     /**
      * The largest output that a transaction pays to the wallet.
@@ -152,8 +154,9 @@ final class StuckChange {
                 .filter(change -> !change.alone || kept.funded(change.parent.txid()).isPresent()).toList();
         waiting.forEach(change -> now.add(change.parent.txid()));
         long mostSat = Math.max(DEAREST * amountSat, worthSat / 2 - amountSat);
-        if (!waiting.isEmpty() && mostSat > 2 * allowedSat) {
+        if (!waiting.isEmpty() && mostSat > (inVain ? allowedSat : 2 * allowedSat)) {
             allowedSat = mostSat;
+            inVain = false;
             first(waiting.stream().sorted(Comparator.comparingLong(Change::ownSat).reversed()).toList().iterator(),
                     mostSat).exceptionally(this::failed);
         }
@@ -167,8 +170,12 @@ final class StuckChange {
     }
 
     private CompletionStage<Void> first(Iterator<Change> left, long mostSat) {
+        if (!left.hasNext()) {
+            inVain = true;
+            return CompletableFuture.completedStage(null);
+        }
         // Not in this call, which would go as deep as the list is long.
-        return !left.hasNext() ? CompletableFuture.completedStage(null) : comes(left.next(), mostSat)
+        return comes(left.next(), mostSat)
                 .thenComposeAsync(comes -> comes ? CompletableFuture.completedStage(null) : first(left, mostSat));
     }
 

@@ -125,6 +125,17 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
         isHurried(payOutFortyCoins(), 20, HTLC_VBYTES);
     }
 
+    /** The first allows 48,000 sat, too little for the child, and the second not quite twice that. */
+    @Test
+    void alsoWhereAClaimThatAllowsLessHasAskedFirstInThisBlock() throws Exception {
+        ChainTransaction payment = payOutFortyCoins();
+        estimatePerKw = 250 * 20;
+        assertThatThrownBy(() -> get(wallet.reserveForFees(OTHER_PURPOSE, HTLC_VBYTES * 20, estimatePerKw)))
+                .hasCauseInstanceOf(InsufficientFunds.class);
+        worthSat = 200_000;
+        isHurried(payment, 20, HTLC_VBYTES);
+    }
+
     @Test
     void changeOfFortyCoinsIsPaidForWhereACommitmentLacksIt() throws Exception {
         isHurried(payOutFortyCoins(), 20);
