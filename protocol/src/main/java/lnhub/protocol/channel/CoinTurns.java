@@ -67,9 +67,12 @@ public final class CoinTurns {
             return this == DUE || this == DUE_TOO_DEAR || this == DUE_SLOW;
         }
 
-        /** Whether HTLCs are lost while it waits for coins. Not what may be pinned: no fee would save that. */
+        /**
+         * Whether HTLCs are lost while it waits for coins. What is overdue may have had only a crumb to pay with; where
+         * it looks pinned it is worth no more than its fee.
+         */
         public boolean isUrgent() {
-            return isDue() || this == EXPIRED || this == LATE;
+            return isDue() || this == EXPIRED || this == OVERDUE || this == LATE;
         }
 
         /** Whether it would hold its coins for hours, and so gives them to what is worth more. */
