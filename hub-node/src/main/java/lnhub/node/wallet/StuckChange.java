@@ -38,6 +38,7 @@ final class StuckChange {
     private static final Logger LOG = LoggerFactory.getLogger(StuckChange.class);
     /** Times the claim's own fee, unless it saves more: a funding with a hundred outputs is not worth a small HTLC. */
     private static final int DEAREST = 10;
+    private static final CompletionStage<Boolean> YES = CompletableFuture.completedStage(true);
     private static final CompletionStage<Boolean> NO = CompletableFuture.completedStage(false);
 
     private final Chain chain;
@@ -148,18 +149,20 @@ final class StuckChange {
      * @param worthSat what it saves: half of that may go to the claim and the child together
      * @param all of transactions that were published and are in no block
      * @param kept has the payments; what else pays the wallet alone, {@link StuckCoins} replaces
+     * @return ends when all has been tried, and never fails
      */
-    synchronized void hurry(long amountSat, long worthSat, List<Change> all, ReservedCoins kept) {
+    synchronized CompletionStage<Void> hurry(long amountSat, long worthSat, List<Change> all, ReservedCoins kept) {
         List<Change> waiting = all.stream()
                 .filter(change -> !change.alone || kept.funded(change.parent.txid()).isPresent()).toList();
         waiting.forEach(change -> now.add(change.parent.txid()));
         long mostSat = Math.max(DEAREST * amountSat, worthSat / 2 - amountSat);
-        if (!waiting.isEmpty() && mostSat > (inVain ? allowedSat : 2 * allowedSat)) {
-            allowedSat = mostSat;
-            inVain = false;
-            first(waiting.stream().sorted(Comparator.comparingLong(Change::ownSat).reversed()).toList().iterator(),
-                    mostSat).exceptionally(this::failed);
+        if (waiting.isEmpty() || mostSat <= (inVain ? allowedSat : 2 * allowedSat)) {
+            return CompletableFuture.completedStage(null);
         }
+        allowedSat = mostSat;
+        inVain = false;
+        return first(waiting.stream().sorted(Comparator.comparingLong(Change::ownSat).reversed()).toList().iterator(),
+                mostSat).exceptionally(this::failed);
     }
 
     private synchronized Void failed(Throwable failure) {
@@ -200,12 +203,22 @@ final class StuckChange {
     private CompletionStage<Boolean> payFrom(Change change, List<ChainTransaction> spends, long budgetSat,
             Supplier<CompletionStage<Boolean>> ifDear) {
         return paid(change).thenCompose(paid -> paid.isEmpty() ? NO : chain.feeRates().thenCompose(rates -> {
-            if (paid.get().feeSat() * 1000 >= rates.within(1) * paid.get().weight()) {
-                return CompletableFuture.completedStage(true);
-            }
-            return ChildTransaction.of(change.parent, change.parts(spends), paid.get(), rates.within(1), budgetSat)
-                    .map(child -> publish(change, child)).orElseGet(ifDear);
+            int rate = rates.within(1);
+            return paysEnough(change, spends, paid.get(), rate).thenCompose(enough -> enough ? YES
+                    : ChildTransaction.of(change.parent, change.parts(spends), paid.get(), rate, budgetSat)
+                            .map(child -> publish(change, child)).orElseGet(ifDear));
         }));
+    }
+
+    /** Alone, or with the child that is there: after the estimate has fallen, a new one could not replace that. */
+    private CompletionStage<Boolean> paysEnough(Change change, List<ChainTransaction> spends, Unconfirmed parent,
+            long feeratePerKw) {
+        if (parent.feeSat() * 1000 >= feeratePerKw * parent.weight()) {
+            return YES;
+        }
+        return spends.stream().filter(change::isParentOrChild).findAny().map(child -> chain.unmined(child.txid())
+                .thenApply(waiting -> waiting.map(Unmined::alone).filter(paid -> (parent.feeSat() + paid.feeSat())
+                        * 1000 >= feeratePerKw * (parent.weight() + paid.weight())).isPresent())).orElse(NO);
     }
 
     /** Empty where it is to be left alone. A claim is: it would have to outbid the child when it is raised. */

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
@@ -25,6 +26,7 @@ import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -43,10 +45,14 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
 
     @Override
     Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return super.open((Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+        return super.open(withEstimate(on), kept);
+    }
+
+    private Chain withEstimate(Chain on) {
+        return (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
                 (proxy, method, arguments) -> method.getName().equals("feeRates") ? CompletableFuture.completedFuture(
                         new FeeRates(new TreeMap<>(Map.of(1, estimatePerKw)), FeeRates.FLOOR_PER_KW))
-                        : method.invoke(on, arguments)), kept);
+                        : method.invoke(on, arguments));
     }
 
     @Test
@@ -139,6 +145,41 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
     @Test
     void changeOfFortyCoinsIsPaidForWhereACommitmentLacksIt() throws Exception {
         isHurried(payOutFortyCoins(), 20);
+    }
+
+    /** The first child pays 50 sat/vB. The small claims allow enough for the lighter payment only. */
+    @ParameterizedTest
+    @CsvSource({"30, 25000, 0", "50, 25000, 0", "25, 700, 0", "51, 1400, 1"})
+    void anotherPaymentGetsAChildOnlyWhereTheFirstChildPaysTooLittle(int satPerVbyte, long claimSat, int expected)
+            throws Exception {
+        deposit(500_000, 1_000_000, 1_000_000);
+        ChainTransaction first = payOutOf(1_000_000);
+        ChainTransaction second = payOutOf(500_000);
+        hurry(50, 25_000, first, second);
+        List<ChainTransaction> child = children(first);
+        assertThat(child).hasSize(1);
+        assertThat(children(second)).isEmpty();
+
+        hurry(satPerVbyte, claimSat, first, second);
+
+        assertThat(children(first)).isEqualTo(child);
+        assertThat(children(second)).hasSize(expected);
+    }
+
+    /** As after a block, and to its end: only then is it known that no child comes. */
+    private void hurry(int satPerVbyte, long claimSat, ChainTransaction... payments) throws Exception {
+        estimatePerKw = 250 * satPerVbyte;
+        List<StuckChange.Change> all = Stream.of(payments).flatMap(payment -> StuckChange.Change.of(payment,
+                coin -> !payment.outputs().get(coin.index()).scriptPubkey().equals(FUNDING)).stream()).toList();
+        // What is kept is looked at only for payments to the wallet alone.
+        get(new StuckChange(withEstimate(chain), wallet::signFeeInputs).hurry(claimSat, 0, all, null));
+    }
+
+    private ChainTransaction payOutOf(long coinSat) throws Exception {
+        List<OutPoint> coins = get(wallet.utxos()).stream().map(Wallet.Coin::output)
+                .filter(coin -> coin.amountSat() == coinSat).map(coin -> coin.outPoint()).toList();
+        return ChainTransaction.parse(get(wallet.send(Wallet.UNNAMED, FUNDING, coins.size() * coinSat - coinSat / 2,
+                estimatePerKw, new CoinChoice(coins, 1))).signedTx());
     }
 
     private ChainTransaction payOutFortyCoins() throws Exception {
