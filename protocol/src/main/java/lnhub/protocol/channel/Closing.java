@@ -50,9 +50,9 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
     public Decision decide(Command command, Link link, Context context) {
         return switch (command) {
             case Command.PayDebts debts -> {
-                // From now on it waits, whether or not a mempool has it.
-                DecisionDraft draft = new DecisionDraft(
-                        link.seeing(new Hearsay.Seen(transaction, context.blockHeight())));
+                // From now on it waits, whether or not a mempool has it. But what was seen there is told only once.
+                DecisionDraft draft = new DecisionDraft(link.chain().spend().isPresent() ? link
+                        : link.seeing(new Hearsay.Seen(transaction, context.blockHeight())));
                 watch(draft);
                 Forwarding.repeatDebts(this, draft, context);
                 yield draft.decision();
@@ -62,13 +62,15 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
             // The peer may have agreed to more as well: a child of ours would pay to push that one out.
             case Command.OutputSpentUnconfirmed seen when new NegotiatingClose(funded).isAgreed(seen, context)
                     && paysMore(seen.transaction()) ->
-                    Decision.recorded(link, new Event.ClosingAgreed(seen.transaction()));
+                    Decision.recorded(link.seeing(new Hearsay.Seen(seen.transaction(), context.blockHeight())),
+                            new Event.ClosingAgreed(seen.transaction()));
             // It has seen the close in a block, and our chain is silent.
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
             case Command.Connected connected when link.patience().isRebuffed(context.nowMs()) -> Decision.none(link);
             case Command.NewBlock block when !UnilateralClose.isNeverFunded(this, link, block.height()) ->
                     payForIt(link, context);
-            case Command.Hasten haste -> Decision.of(link.hastened(haste), child(link.hastened(haste), context));
+            case Command.Hasten haste -> Decision.of(link.hastened(haste),
+                    inMempool(funded, link, context).orElse(this).child(link.hastened(haste), context));
             case Command.ForceClose close when lost -> Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
                     "our commitment may be revoked: pay for the mutual close (bumpforceclosefee), or wait for it")));
             // What was agreed may pay too little for any mempool: whichever transaction gets into a block ends it.
@@ -81,7 +83,18 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
     private Decision payForIt(Link link, Context context) {
         int waited = link.chain().spend().map(seen -> context.blocksWaited(seen.height())).orElse(0);
         return waited == 0 || waited % FeePolicy.PATIENCE != 0 ? Decision.none(link)
-                : Decision.of(link, child(link, context));
+                : Decision.of(link, inMempool(funded, link, context).orElse(this).child(link, context));
+    }
+
+    /**
+     * The close that was last seen there, which need not be the one that pays most. Once the peer has given it two
+     * descendants no package takes its place, whatever that pays: only a child of its own helps.
+     */
+    static Optional<Closing> inMempool(Funded funded, Link link, Context context) {
+        return link.chain().spend().map(Hearsay.Seen::transaction)
+                .filter(seen -> funded.maySignClose() && new NegotiatingClose(funded)
+                        .isAgreed(new Command.OutputSpentUnconfirmed(funded.params().funding(), seen), context))
+                .map(seen -> new Closing(funded, seen));
     }
 
     /** Also blocks that came at once: our money has waited for them, and in weeks some always do. */
@@ -90,7 +103,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
     }
 
     /** None where the close pays enough by itself, or a child would cost too much, or more than the operator allows. */
-    private Effect.Unbinding[] child(Link link, Context context) {
+    Effect.Unbinding[] child(Link link, Context context) {
         Optional<Command.Hasten> haste = link.chain().haste();
         ChainTransaction close = ChainTransaction.parse(transaction);
         int dayPerKw = (int) FeePolicy.lowestPerKw(context.feerateWithin());

@@ -241,11 +241,17 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             case Command.RevokedHtlcsFound found -> enforcement.found(found);
             case Command.CoinsReserved reserved -> enforcement.reserved(reserved);
             case Command.ClaimRefused refused -> enforcement.refused(refused.txid());
-            case Command.Hasten haste when facts.spend().isEmpty() ->
-                    new Enforcement(this, new DecisionDraft(link.hastened(haste)), context).advance();
+            case Command.Hasten haste when facts.spend().isEmpty() -> hasten(link.hastened(haste), context);
             case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused);
             default -> ignore(command, link);
         };
+    }
+
+    /** A mutual close may keep our commitment out of the mempool, and ends the channel as well. */
+    private Decision hasten(Link link, Context context) {
+        Decision decision = new Enforcement(this, new DecisionDraft(link), context).advance();
+        return Closing.inMempool(funded, link, context)
+                .map(close -> Channel.then(decision, close.child(link, context))).orElse(decision);
     }
 
     /** With somebody else's transaction in the mempool, one of ours may be refused for this output: see at once. */
