@@ -65,7 +65,7 @@ record ClaimBatch(List<Claim> claims, int blocksLeft, Deadlines deadlines, long 
         boolean paysForAll = asking.size() < 2 || allSat <= context.feerates().claimSat(ClaimWeight.of(state));
         return Comparator.<List<Claim>>comparingInt(batch -> isExpired(batch.getFirst(), nextHeight) ? 1
                 : FeePolicy.blocksLeft(batch, nextHeight) < UPSTREAM_LEFT ? 0 : 2)
-                .thenComparing(batch -> !LastBlocks.outweighRaces(batch, asking, nextHeight))
+                .thenComparing(batch -> !LastBlocks.outweighRaces(batch, asking, state, nextHeight))
                 .thenComparing(batch -> !(paysForAll && FeePolicy.shouldBeBack(batch.getFirst(), nextHeight)))
                 .thenComparing(List::getFirst, BY_WORTH);
     }

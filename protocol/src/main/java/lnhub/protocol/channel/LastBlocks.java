@@ -42,12 +42,13 @@ record LastBlocks(Set<OutPoint> outputs, long leastPerKw) {
     /**
      * Whether claims that nobody else can take yet ask for coins before the races. A race may keep the only coin for a
      * block and be lost, and what expires meanwhile is the next race: so all that expire block after block are at
-     * stake, and go first where they are worth more.
+     * stake, and go first where they are worth more. Not what waits in a transaction already, and rises with its coins.
      */
-    static boolean outweighRaces(List<Claim> batch, List<ClaimBatch> asking, int nextHeight) {
+    static boolean outweighRaces(List<Claim> batch, List<ClaimBatch> asking, OnChain state, int nextHeight) {
         long racedSat = asking.stream().flatMap(each -> each.claims().stream())
                 .filter(claim -> claim.isRacedFor(nextHeight)).mapToLong(Claim::amountSat).sum();
-        if (racedSat == 0 || batch.stream().anyMatch(claim -> claim.isContested(nextHeight))) {
+        if (racedSat == 0 || batch.stream().anyMatch(claim -> claim.isContested(nextHeight)
+                || state.claims().stream().anyMatch(made -> made.spends(claim.outPoint())))) {
             return false;
         }
         long atStakeSat = 0;
