@@ -1,5 +1,6 @@
 package lnhub.protocol.channel;
 
+import java.util.stream.LongStream;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
@@ -43,13 +44,24 @@ final class Floors {
                 : Decision.none(link);
     }
 
+    /** What a refusal may record, by the rule of {@link #mayRise}: an offer that is far behind holds no floor. */
+    static long forRefusal(Link link, ChannelRef incoming) {
+        long floor = link.acks().latest() ? link.acks().floors().getOrDefault(incoming, 0L) : 0;
+        return proposed(link, incoming).reduce(floor, Math::min);
+    }
+
     /**
      * What is below a floor and not known counts as refused. So none rises while the peer may have an HTLC that a
      * database has lost, nor ahead of the record that signs a proposed one: that record may be lost alone.
      */
     private static boolean mayRise(Live state, Link link, ChannelRef incoming) {
-        return state.mayForwardLater() && link.acks().latest() && link.proposed().stream().noneMatch(update ->
+        return state.mayForwardLater() && link.acks().latest() && proposed(link, incoming).findAny().isEmpty();
+    }
+
+    /** The ids of that channel's HTLCs that are offered on here and not signed. */
+    private static LongStream proposed(Link link, ChannelRef incoming) {
+        return link.proposed().stream().flatMapToLong(update ->
                 update instanceof Update.Add add && add.origin().orElseThrow() instanceof Origin.Forwarded from
-                        && from.incoming().equals(incoming));
+                        && from.incoming().equals(incoming) ? LongStream.of(from.htlcId()) : LongStream.empty());
     }
 }

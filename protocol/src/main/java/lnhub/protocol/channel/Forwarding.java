@@ -136,9 +136,7 @@ final class Forwarding {
     }
 
     private static void refuse(Origin.Forwarded from, FailureMessage failure, DecisionDraft draft) {
-        // Below it there may be what the peer has and a database has lost: that must not count as refused.
-        Acks acks = draft.link().acks();
-        long floor = acks.latest() ? acks.floors().getOrDefault(from.incoming(), 0L) : 0;
+        long floor = Floors.forRefusal(draft.link(), from.incoming());
         draft.event(new Event.OfferRefused(from.incoming(), from.htlcId(), floor));
         draft.effect(new Effect.TellRefused(from, failure.encode()));
     }
