@@ -206,6 +206,8 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
                 part.idle = part.wanted.isEmpty();
                 fail("channel with " + part.request.nodeId() + ": " + refused.reason());
             }
+            // Without the transaction it cannot open, and with it a refusal is not believed either.
+            case Outcome.Uncertain lost -> told(index, part, new Outcome.Refused(lost.reason()));
             case Outcome.FundingPublished published when last -> published();
             case Outcome.FundingPublished other -> { }
             case Outcome.Ready ready -> { }

@@ -293,6 +293,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             case Effect.Outcome.Ready opening -> { }
             case Effect.Outcome.FundingWanted opening -> { }
             case Effect.Outcome.Agreed opening -> { }
+            case Effect.Outcome.Uncertain opening -> { }
         }
     }
 

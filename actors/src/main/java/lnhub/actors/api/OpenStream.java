@@ -239,6 +239,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
             case Effect.Outcome.FundingPublished published -> label(published.funding());
             case Effect.Outcome.Ready ready -> ready();
             case Effect.Outcome.Refused refused -> feed.failed(Refusals.precondition(refused.reason()));
+            case Effect.Outcome.Uncertain lost -> feed.failed(uncertain(lost.reason()));
             case Effect.Outcome.ClosePublished closing -> { }
             case Effect.Outcome.FundingWanted wanted -> outside.ifPresent(program -> wanted(program, wanted));
             case Effect.Outcome.Agreed agreed -> pending(agreed.funding());

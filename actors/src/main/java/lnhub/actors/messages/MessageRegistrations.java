@@ -165,6 +165,7 @@ public final class MessageRegistrations {
         table.register(653, Effect.Outcome.Refused.class, 1);
         table.register(849, Effect.Outcome.FundingWanted.class, 1);
         table.register(850, Effect.Outcome.Agreed.class, 1);
+        table.register(858, Effect.Outcome.Uncertain.class, 1);
     }
 
     private static void peerMessages(KryoRegistry.Builder table) {

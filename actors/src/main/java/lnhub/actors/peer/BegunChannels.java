@@ -77,10 +77,13 @@ final class BegunChannels {
                 });
     }
 
-    /** In any thread. Without its connection the opening is over for the peer too, and cannot begin late. */
+    /**
+     * In any thread. Without its connection the opening is over for the peer too. Yet that is no certain no: with
+     * nothing recorded, nothing fences a frozen process that has the channel and the connection, and may go on.
+     */
     private void lost(PeerCommand.LookAfter channel) {
         channel.connection().tell(new ConnectionCommand.Close(LOST));
-        channel.replyTo().ifPresent(operator -> operator.tell(new Effect.Outcome.Refused(LOST)));
+        channel.replyTo().ifPresent(operator -> operator.tell(new Effect.Outcome.Uncertain(LOST)));
         self.tell(new PeerCommand.Ended(channel.ref()));
     }
 }

@@ -53,6 +53,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private final Backlog<PeerCommand, PeerEvent, PeerState> backlog;
     private final Map<Bytes32, ChannelRef> opening = new HashMap<>();
     private final Dialler dialler;
+    private final RollCall rollCall;
     private final OwnOpenings ownOpenings;
     private final Consumer<ActorRef<PeerCommand>> passivate;
     private final MissedChannels missed;
@@ -89,6 +90,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.passivate = passivate;
         this.backlog = backlog;
         this.dialler = new Dialler(nodeId, services, context, timers);
+        this.rollCall = new RollCall(entities, services.clock());
         this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef);
         this.missed = new MissedChannels(services, timers);
         this.unrecorded = new BegunChannels(services.openings(), entities, context.getSelf(), timers);
@@ -203,6 +205,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     /** Anybody can connect with any number of keys: of who has left, and has no channel, nothing is kept in memory. */
     private void reconnect(PeerState state) {
         dialler.reconnect(state, current.isPresent());
+        rollCall.whenDue(state.channels().keySet());
         if (current.isEmpty() && state.channels().isEmpty() && !dialler.isDialling() && unrecorded.isEmpty()) {
             passivate.accept(context.getSelf());
         } else if (current.isEmpty() && !unrecorded.isEmpty()) {
@@ -365,9 +368,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private void failed(PeerState state, PeerCommand.Failed failed) {
         failed(failed, state.channels());
         if (isCurrent(failed.connection())) {
-            Map<ChannelRef, Bytes32> begun = new HashMap<>();
-            opening.forEach((id, ref) -> begun.put(ref, id));
-            failed(failed, begun);
+            opening.forEach((id, ref) -> failed(failed, Map.of(ref, id)));
             opening.remove(failed.channelId());
         }
     }

@@ -60,6 +60,13 @@ class OpeningWishesTest extends HubFixture {
     }
 
     @Test
+    void anOpeningThatWasLostIsNoCertainNo() throws Exception {
+        open(1_000_000, 0, Wishes.NONE);
+        hub.peer.expectMessageClass(PeerCommand.Open.class).replyTo().tell(new Outcome.Uncertain("it was lost"));
+        opening.expectRefused(Code.DEADLINE_EXCEEDED, "the channel may still open");
+    }
+
+    @Test
     void whatIsTooLittleForAChannelIsSaid() throws Exception {
         hub.wallet.fundableSat = 20_100;
         open(0, 0, new Wishes(true, OptionalLong.empty(), OptionalLong.empty(), ""));

@@ -9,6 +9,7 @@ import lnhub.actors.api.TestStates;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.units.Bytes;
@@ -35,6 +36,15 @@ class EndedChannelTest extends ChannelEntityFixture {
         ended.tell(new ChannelCommand.Query(answered.ref()));
         answered.receiveMessage(SOON);
         connection.expectNoMessage(Duration.ZERO);
+    }
+
+    /** The peer's entity may not have heard it. */
+    @Test
+    void wokenItSaysAgainThatItHasEnded() {
+        List<Event> opening = TestStates.normalEvents(1);
+        recovered(List.of(opening.get(0), opening.get(1), new Event.FundingAbandoned("it never came")));
+
+        peers.expectMessage(SOON, new PeerCommand.Ended(REF));
     }
 
     /** Else this process would keep it, and sign updates for it, for as long as it runs. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LostOpeningTest extends PeerFixture {
 
     @Test
-    void whoeverWantedTheChannelAndThePeerHearThatItHasComeToNothing() {
+    void theConnectionEndsAndWhoeverWantedTheChannelIsNotToldNo() {
         connected();
         TestProbe<Effect.Outcome> operator = kit.createTestProbe();
         peer.tell(new PeerCommand.Open(1_000_000, 0, true, true, Optional.empty(), operator.ref()));
@@ -27,7 +27,8 @@ class LostOpeningTest extends PeerFixture {
 
         next(channel, ChannelCommand.Query.class).replyTo().tell(new ChannelCommand.Snapshot(ChannelState.NEW, false));
 
-        assertThat(operator.receiveMessage(SOON)).isInstanceOf(Effect.Outcome.Refused.class);
+        assertThat(operator.receiveMessage(SOON)).as("the entity before may only be frozen")
+                .isInstanceOf(Effect.Outcome.Uncertain.class);
         next(connection, ConnectionCommand.Close.class);
     }
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.PeerCommand;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,23 @@ class PeerDiallingTest extends PeerFixture {
         passivated.expectNoMessage(Duration.ZERO);
         peer.tell(new PeerCommand.Disconnected(connection.ref(), "it has left"));
         passivated.expectMessage(peer);
+    }
+
+    /** What a channel says of its end may be lost between processes. Woken, it says that again. */
+    @Test
+    void theChannelsOfWhoStaysAwayAreWokenNowAndThen() {
+        peer.tell(new PeerCommand.Register(CHANNEL, CHANNEL_ID));
+        channel.expectMessageClass(ChannelCommand.Registered.class, SOON);
+
+        later = Duration.ofHours(1);
+        peer.tell(new PeerCommand.Reconnect());
+        channel.expectMessageClass(ChannelCommand.Tick.class, SOON);
+        peer.tell(new PeerCommand.Reconnect());
+        peer.tell(new PeerCommand.Register(CHANNEL, CHANNEL_ID));
+        channel.expectMessageClass(ChannelCommand.Registered.class, SOON);
+
+        peer.tell(new PeerCommand.Ended(CHANNEL));
+        passivated.expectMessage(SOON, peer);
     }
 
     /** Whoever ends a connection has a reason, and would be puzzled to see it back at once. */

@@ -62,7 +62,9 @@ abstract class PeerFixture {
     volatile List<PeerCommand.Address> announced = List.of();
     volatile Optional<PeerConnection> answer = Optional.empty();
     private final AtomicInteger connections = new AtomicInteger();
-    private final InstantSource clock = InstantSource.system();
+    /** How much later it is for the entity. */
+    volatile Duration later = Duration.ZERO;
+    private final InstantSource clock = () -> InstantSource.system().instant().plus(later);
     final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, Long.MAX_VALUE));
     final Queue<PeerPresence> presence = new ConcurrentLinkedQueue<>();
     Duration awakeWithin = Duration.ZERO;

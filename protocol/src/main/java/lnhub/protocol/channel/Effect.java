@@ -230,5 +230,9 @@ public sealed interface Effect {
 
         record Refused(String reason) implements Outcome {
         }
+
+        /** Nothing more will be heard of an opening, and nobody can promise that it has ended. */
+        record Uncertain(String reason) implements Outcome {
+        }
     }
 }
