@@ -42,13 +42,16 @@ record LastBlocks(Set<OutPoint> outputs, long leastPerKw) {
     /**
      * Whether claims that nobody else can take yet ask for coins before the races. A race may keep the only coin for a
      * block and be lost, and what expires meanwhile is the next race: so all that expire block after block are at
-     * stake, and go first where they are worth more. Not what waits in a transaction already, and rises with its coins.
+     * stake, and go first where they are worth more. Not what waits in the transaction of a race: it rises with that.
      */
     static boolean outweighRaces(List<Claim> batch, List<ClaimBatch> asking, OnChain state, int nextHeight) {
-        long racedSat = asking.stream().flatMap(each -> each.claims().stream())
-                .filter(claim -> claim.isRacedFor(nextHeight)).mapToLong(Claim::amountSat).sum();
+        List<Claim> raced = asking.stream().flatMap(each -> each.claims().stream())
+                .filter(claim -> claim.isRacedFor(nextHeight)).toList();
+        long racedSat = raced.stream().mapToLong(Claim::amountSat).sum();
+        List<PublishedClaim> shared = state.claims().stream()
+                .filter(made -> made.spendsAny(raced.stream().map(Claim::outPoint).toList())).toList();
         if (racedSat == 0 || batch.stream().anyMatch(claim -> claim.isContested(nextHeight)
-                || state.claims().stream().anyMatch(made -> made.spends(claim.outPoint())))) {
+                || shared.stream().anyMatch(made -> made.spends(claim.outPoint())))) {
             return false;
         }
         long atStakeSat = 0;

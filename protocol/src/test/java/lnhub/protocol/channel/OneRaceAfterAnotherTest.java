@@ -7,6 +7,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,8 +46,40 @@ class OneRaceAfterAnotherTest {
         assertThat(lostSat(1, FIRST_EXPIRY)).isLessThanOrEqualTo(HTLC_SAT);
     }
 
+    /**
+     * Before the outage a full mempool has refused the transaction of the others, so it has no coin to rise with. The
+     * preimage of the first came after that was made.
+     */
+    @Test
+    void aRefusedTransactionDoesNotPutThemBehindTheRace() {
+        ChainedPair chained = paid(1, 1);
+        ChainEnd hub = chained.bob;
+        hub.tell(new Command.ForceClose("the peer is silent"));
+        chained.alice.mute = true;
+        hub.mute = true;
+        chained.mine(1);
+        settle(hub, 0);
+        claims(hub).forEach(claim -> hub.tell(new Command.ClaimRefused(claim.txid())));
+        assertThat(hub.keepsCoinsFor()).isEmpty();
+        hub.mute = false;
+        hub.asleepUntil = Integer.MAX_VALUE;
+        chained.mine(FIRST_EXPIRY - ledger.height());
+        hub.startAfterOutage();
+        OutPoint first = justExpired(chained.alice).getFirst().outPoint();
+        assertThat(ledger.publish(List.of(chained.rival(chained.alice, List.of(first), 100_000, HER_FEE_SAT))))
+                .as("why miners refuse hers").isEmpty();
+        hub.tell(new Command.PayDebts());
+        chained.mine(3);
+        assertThat(claims(hub).stream().mapToLong(PublishedClaim::feeSat).sum()).as("fees in a calm mempool")
+                .isBetween(1L, 30_000L);
+    }
+
+    private static List<PublishedClaim> claims(ChainEnd hub) {
+        return ((OnChain) hub.end.state()).claims();
+    }
+
     private long lostSat(int coins, int backAt) {
-        ChainedPair chained = paid(coins);
+        ChainedPair chained = paid(coins, 0);
         ChainEnd hub = chained.bob;
         hub.hearsRefusals = false;
         hub.asleepUntil = Integer.MAX_VALUE;
@@ -66,7 +99,7 @@ class OneRaceAfterAnotherTest {
                 .filter(taken -> !taken.preimage() && taken.height() > FIRST_EXPIRY).count();
     }
 
-    private ChainedPair paid(int coins) {
+    private ChainedPair paid(int coins, int firstSettled) {
         ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger,
                 new TestWallet(coins, WALLET_SAT / coins, true), ChannelPolicy.DEFAULT, 3_000_000);
         ChainEnd hub = chained.bob;
@@ -81,10 +114,14 @@ class OneRaceAfterAnotherTest {
         }
         chained.pair.exchange();
         chained.pair.disconnect();
-        for (int id = 0; id < HTLCS; id++) {
-            hub.tell(new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty()));
+        for (int id = firstSettled; id < HTLCS; id++) {
+            settle(hub, id);
         }
         return chained;
+    }
+
+    private static void settle(ChainEnd hub, int id) {
+        hub.tell(new Command.Settle(id, new Settlement.Fulfilled(Onions.preimage(id + 1)), Optional.empty()));
     }
 
     private List<Claim> justExpired(ChainEnd sender) {
