@@ -90,7 +90,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.passivate = passivate;
         this.backlog = backlog;
         this.dialler = new Dialler(nodeId, services, context, timers);
-        this.rollCall = new RollCall(entities, services.clock());
+        this.rollCall = new RollCall(entities, context.getSelf(), services.clock());
         this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef);
         this.missed = new MissedChannels(services, timers);
         this.unrecorded = new BegunChannels(services.openings(), entities, context.getSelf(), timers);

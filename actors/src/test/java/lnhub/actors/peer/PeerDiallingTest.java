@@ -99,7 +99,7 @@ class PeerDiallingTest extends PeerFixture {
 
         later = Duration.ofHours(1);
         peer.tell(new PeerCommand.Reconnect());
-        channel.expectMessageClass(ChannelCommand.Tick.class, SOON);
+        channel.expectMessageClass(ChannelCommand.Query.class, SOON);
         peer.tell(new PeerCommand.Reconnect());
         peer.tell(new PeerCommand.Register(CHANNEL, CHANNEL_ID));
         channel.expectMessageClass(ChannelCommand.Registered.class, SOON);
