@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import lnhub.actors.StageFailure;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.messages.Entities;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
@@ -47,12 +48,23 @@ public final class MissingChannels {
     }
 
     private void lookLater() {
-        system.scheduler().scheduleOnce(pause, () -> tables.ask(this::missing).thenAccept(all -> all.forEach(wake))
+        system.scheduler().scheduleOnce(pause, () -> tables.ask(this::look)
                 .exceptionally(failure -> {
                     LOG.debug("whether channels are missing is not known now: {}",
                             StageFailure.cause(failure).getMessage());
                     return null;
                 }).thenRun(this::lookLater), system.executionContext());
+    }
+
+    /** One whose records a failover has lost never shows itself: whoever needs all channels would wait for ever. */
+    private Void look() throws SQLException {
+        List<ChannelRef> missing = missing();
+        missing.forEach(wake);
+        int lost = missing.isEmpty() ? 0 : tables.directory().removeUnrecorded(Entities.CHANNEL.name() + "|");
+        if (lost > 0) {
+            LOG.warn("the database has lost all records of {} new channels: restore channel.backup", lost);
+        }
+        return null;
     }
 
     private List<ChannelRef> missing() throws SQLException {

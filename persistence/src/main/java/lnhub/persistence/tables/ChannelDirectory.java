@@ -45,6 +45,22 @@ public final class ChannelDirectory {
     }
 
     /**
+     * Removes the open channels of which the journal has nothing. A row is written behind its channel's record, so that
+     * was lost in a failover, and the row written to the new database.
+     *
+     * @param prefix of a channel's persistence id, before its entity id
+     * @return how many there were
+     */
+    public int removeUnrecorded(String prefix) throws SQLException {
+        // Akka's names are lower case in every database: H2 finds them only in quotes.
+        return Sql.transaction(dataSource, connection -> Sql.update(connection, """
+                DELETE FROM channel_directory WHERE closed = FALSE
+                AND NOT EXISTS (SELECT 1 FROM "event_journal" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
+                AND NOT EXISTS (SELECT 1 FROM "snapshot" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
+                """, prefix, prefix));
+    }
+
+    /**
      * Channels that are closed, or those that are not, by entity id.
      *
      * @param after the last entity id of the page before, "" for the first page
