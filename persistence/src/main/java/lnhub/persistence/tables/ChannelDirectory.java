@@ -17,6 +17,12 @@ public final class ChannelDirectory {
             + "channel_id VARBINARY(32), peer VARBINARY(33), short_channel_id BIGINT, capacity_sat BIGINT, "
             + "state VARCHAR(64), closed BOOLEAN", "entity_id");
     private static final String COLUMNS = TABLE.list();
+    /** Akka's names are lower case in every database: H2 finds them only in quotes. */
+    private static final String UNRECORDED = """
+            FROM channel_directory WHERE closed = FALSE
+            AND NOT EXISTS (SELECT 1 FROM "event_journal" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
+            AND NOT EXISTS (SELECT 1 FROM "snapshot" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
+            """;
 
     /**
      * A channel as it was after one of its events.
@@ -52,12 +58,15 @@ public final class ChannelDirectory {
      * @return how many there were
      */
     public int removeUnrecorded(String prefix) throws SQLException {
-        // Akka's names are lower case in every database: H2 finds them only in quotes.
-        return Sql.transaction(dataSource, connection -> Sql.update(connection, """
-                DELETE FROM channel_directory WHERE closed = FALSE
-                AND NOT EXISTS (SELECT 1 FROM "event_journal" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
-                AND NOT EXISTS (SELECT 1 FROM "snapshot" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
-                """, prefix, prefix));
+        return Sql.transaction(dataSource, connection -> {
+            int removed = 0;
+            // Asked again under the lock: one may be restored while the first statement runs, which does not see that.
+            for (String id : Sql.query(connection, "SELECT entity_id " + UNRECORDED + "ORDER BY entity_id FOR UPDATE",
+                    row -> row.getString(1), prefix, prefix)) {
+                removed += Sql.update(connection, "DELETE " + UNRECORDED + "AND entity_id = ?", prefix, prefix, id);
+            }
+            return removed;
+        });
     }
 
     /**
