@@ -5,12 +5,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import lnhub.actors.StageFailure;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +26,8 @@ public final class Publisher {
 
     private final Chain chain;
     private final Wallet wallet;
+    /** What the wallet is being told of. Missed blocks come faster than it answers, and claims must get through. */
+    private final Set<Bytes32> adopting = ConcurrentHashMap.newKeySet();
 
     public Publisher(Chain chain, Wallet wallet) {
         this.chain = chain;
@@ -63,14 +67,22 @@ public final class Publisher {
         // Only here it is known that the peer has signed for a funding. Should this fail, it comes with each block.
         answer.thenAccept(published -> {
             if (published instanceof Published.Rejected rejected && rejected.cause() == Published.Cause.FEE_TOO_LOW) {
-                wallet.adopt(ChainTransaction.parse(transaction).txid()).exceptionally(failure -> {
-                    LOG.warn("the wallet was not told that transaction {} waits, it will be tried again: {}",
-                            txid(transaction), StageFailure.cause(failure).getMessage());
-                    return null;
-                });
+                adopt(ChainTransaction.parse(transaction).txid());
             }
         });
         return told(transaction, answer);
+    }
+
+    private void adopt(Bytes32 txid) {
+        if (adopting.add(txid)) {
+            wallet.adopt(txid).whenComplete((done, failure) -> {
+                adopting.remove(txid);
+                if (failure != null) {
+                    LOG.warn("the wallet was not told that transaction {} waits, it will be tried again: {}",
+                            txid.reversed(), StageFailure.cause(failure).getMessage());
+                }
+            });
+        }
     }
 
     /**

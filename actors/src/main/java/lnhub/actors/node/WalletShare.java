@@ -9,10 +9,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainView;
+import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
@@ -38,6 +40,7 @@ final class WalletShare {
     private final NodeChannels channels;
     private final long reserveSat;
     private final boolean assumed;
+    private final AtomicBoolean askingForBlock = new AtomicBoolean();
     private volatile long walletSat = UNKNOWN;
     private volatile int sharing = 1;
     private volatile int here = 1;
@@ -70,7 +73,7 @@ final class WalletShare {
     Runnable follow(ChainView view, Wallet wallet, BooleanSupplier counted) {
         view.claimsMayCost(ownWeight -> of(ownWeight, view.feerateWithin(FeePolicy.SECURITY_DELAY)),
                 this::allEndsPerKw);
-        view.onBlock(tip -> ask(wallet, view, tip.height(), counted));
+        view.onBlock(tip -> askForBlock(wallet, view, counted));
         return () -> {
             count();
             if (counted.getAsBoolean()) {
@@ -79,8 +82,21 @@ final class WalletShare {
         };
     }
 
-    private void ask(Wallet wallet, ChainView view, int height, BooleanSupplier counted) {
-        wallet.balance().thenCompose(all -> wallet.utxos().thenCompose(coins -> staying(wallet,
+    /** Missed blocks come faster than the wallet answers, and claims wait behind every question: they share one. */
+    private void askForBlock(Wallet wallet, ChainView view, BooleanSupplier counted) {
+        if (askingForBlock.compareAndSet(false, true)) {
+            Tip tip = view.tip();
+            ask(wallet, view, tip.height(), counted).whenComplete((has, failure) -> {
+                askingForBlock.set(false);
+                if (!view.tip().equals(tip)) {
+                    askForBlock(wallet, view, counted);
+                }
+            });
+        }
+    }
+
+    private CompletionStage<?> ask(Wallet wallet, ChainView view, int height, BooleanSupplier counted) {
+        return wallet.balance().thenCompose(all -> wallet.utxos().thenCompose(coins -> staying(wallet,
                 useful(all, coins, view.feerateWithin(SOON)), coins))).whenComplete((has, failure) -> {
             if (failure != null) {
                 silent(height, StageFailure.cause(failure));

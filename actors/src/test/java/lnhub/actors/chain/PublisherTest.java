@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.api.FakeWallet;
 import lnhub.protocol.channel.Publication;
@@ -39,6 +41,33 @@ class PublisherTest {
         assertThatThrownBy(this::fund).rootCause().isInstanceOf(UnacceptableTransaction.class)
                 .hasMessageContaining("mempool min fee not met").hasMessageContaining("after the next");
         assertThat(wallet.held).isEmpty();
+    }
+
+    /** After an outage blocks come faster than the wallet answers, and claims need room among its requests. */
+    @Test
+    void theWalletIsNotToldAgainOfAWaitingFundingBeforeItHasAnswered() {
+        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        Publisher toSlow = new Publisher(chain, (Wallet) Proxy.newProxyInstance(Wallet.class.getClassLoader(),
+                new Class<?>[] {Wallet.class}, (proxy, method, arguments) -> {
+                    asked.add(new CompletableFuture<>());
+                    return asked.getLast();
+                }));
+        Bytes first = spending("first");
+        chain.refuse(new Published.Rejected(Published.Cause.FEE_TOO_LOW, "mempool min fee not met"));
+        for (int block = 0; block < 144; block++) {
+            toSlow.publish(first);
+            toSlow.publish(spending("second"));
+        }
+        assertThat(asked.size()).isEqualTo(2);
+
+        asked.getFirst().completeExceptionally(new ChainException(ChainException.Kind.BUSY, "deliberate"));
+        toSlow.publish(first);
+        assertThat(asked.size()).as("after a failure it is told again").isEqualTo(3);
+    }
+
+    private static Bytes spending(String deposit) {
+        return ReturnTransaction.of(List.of(new FeeInput(ScriptedChain.transaction(deposit).outPoint(0), 1_000_000,
+                FeeInput.P2WPKH_WITNESS_SIZE)), 0, SCRIPT, 253).orElseThrow();
     }
 
     /** What was to replace a claim may be refused while that still waits: then the coin is not to be given back. */

@@ -22,7 +22,7 @@ import lnhub.protocol.units.ShortChannelId;
  * A chain that a test writes block by block. What it has and what its listener was told of can differ, as with a real
  * node whose news take their time.
  */
-final class ScriptedChain implements Chain {
+public final class ScriptedChain implements Chain {
     static final FeeRates RATES = new FeeRates(new TreeMap<>(Map.of(6, 1_000)), 253);
 
     private final List<Block> blocks = new ArrayList<>();
@@ -269,5 +269,10 @@ final class ScriptedChain implements Chain {
 
     @Override
     public void close() {
+    }
+
+    /** Tells the view of one more block, as its watcher would. */
+    public static void nextBlock(ChainView view) {
+        view.advance(new Tip(view.height() + 1, Bytes32.ZEROES));
     }
 }

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.FeeRates;
+import lnhub.actors.chain.ScriptedChain;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
@@ -119,6 +120,26 @@ class WalletShareTest {
         away.set(true);
         look.run();
         assertThat(view.claimSat(0)).as("blocks are counted anew").isZero();
+    }
+
+    /** After an outage blocks come faster than the wallet answers, and claims wait behind every question. */
+    @Test
+    void forBlocksThatComeWhileTheWalletIsAskedItIsAskedOnceMore() {
+        open(1);
+        List<CompletableFuture<Wallet.Balance>> asked = new ArrayList<>();
+        Wallet wallet = (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
+                (proxy, method, none) -> method.getName().equals("balance") && asked.add(new CompletableFuture<>())
+                        ? asked.getLast() : CompletableFuture.completedFuture(answers.get(method.getName())));
+        share.follow(view, wallet, () -> true);
+        IntStream.range(0, 144).forEach(block -> ScriptedChain.nextBlock(view));
+        assertThat(asked.size()).isEqualTo(1);
+
+        asked.getFirst().completeExceptionally(new IllegalStateException("away"));
+        asked.get(1).complete(new Wallet.Balance(WALLET_SAT, 0, 0, 0));
+        assertThat(view.claimSat(0)).isEqualTo(WALLET_SAT);
+        assertThat(asked.size()).isEqualTo(2);
+        ScriptedChain.nextBlock(view);
+        assertThat(asked.size()).isEqualTo(3);
     }
 
     /** Every peer sees the payment in its mempool, and the next block may be an hour away. */

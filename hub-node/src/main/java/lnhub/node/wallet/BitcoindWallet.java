@@ -101,12 +101,12 @@ public final class BitcoindWallet implements Wallet {
         }
     }
 
-    /** With each block, what was reserved is looked at again. */
+    /** With each block, what was reserved is looked at again. Blocks that come at once share a look: claims wait. */
     private final class Follower implements BlockListener {
         @Override
         public CompletionStage<?> connected(Block block) {
             stuck.newBlock();
-            turn.step(BitcoindWallet.this::tidy).whenComplete((done, failure) -> {
+            turn.stepUnlessWaiting(this, BitcoindWallet.this::tidy).whenComplete((done, failure) -> {
                 if (failure != null && !turn.isOver()) {
                     LOG.warn("bitcoind's wallet will be looked at again with the next block: {}", failure.getMessage());
                 }

@@ -1,7 +1,9 @@
 package lnhub.node.wallet;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -11,6 +13,7 @@ import lnhub.node.bitcoind.RpcError;
 /** Runs what asks bitcoind's wallet, in order, on a thread of its own. */
 final class OneAtATime implements AutoCloseable {
     private final ExecutorService thread;
+    private final Set<Object> waiting = ConcurrentHashMap.newKeySet();
 
     interface Task<T> {
         T run() throws InterruptedException;
@@ -48,6 +51,14 @@ final class OneAtATime implements AutoCloseable {
         return run(() -> {
             step.run();
             return null;
+        });
+    }
+
+    /** Does nothing while a step of this caller has not begun: that one still comes before all that is asked later. */
+    CompletionStage<Void> stepUnlessWaiting(Object caller, Step step) {
+        return !waiting.add(caller) ? CompletableFuture.completedFuture(null) : step(() -> {
+            waiting.remove(caller);
+            step.run();
         });
     }
 
