@@ -87,7 +87,9 @@ class PinnedChangeTest extends RealBitcoindFixture {
         assertThat(raise(payment, 1, 5_000)).isInstanceOf(Published.Accepted.class);
         Set<OutPoint> own = Set.of(payment.outPoint(1), payment.outPoint(2));
         ChainTransaction child = get(chain.unconfirmedSpends(own)).getFirst();
-        hurried();
+        // To its end: no answer of the mempool tells that no child was made.
+        get(new StuckChange(chain, wallet::signFeeInputs).hurry(20_000, 0,
+                StuckChange.Change.of(payment, own::contains).stream().toList(), null));
         assertThat(get(chain.unconfirmedSpends(own))).extracting(ChainTransaction::txid).containsExactly(child.txid());
     }
 
