@@ -176,12 +176,10 @@ final class SeedCoins {
         return ledger.unspent();
     }
 
-    /** The mempool no longer has them. @return whether there was anything to forget */
-    synchronized boolean forgetUnlessConfirmed(Collection<OutPoint> gone) {
-        List<Bytes32> txids = gone.stream().filter(coin -> ledger.own(coin).filter(own -> own.height() == 0).isPresent()
-                && reservedCoins.funded(coin.txid()).isEmpty()).map(OutPoint::txid).distinct().toList();
-        txids.forEach(ledger::thrownOut);
-        return !txids.isEmpty();
+    /** Those of them that only the mempool has told of: no block has them, and the wallet does not publish them. */
+    synchronized List<OutPoint> onlyTold(Collection<OutPoint> some) {
+        return some.stream().filter(coin -> ledger.own(coin).filter(own -> own.height() == 0).isPresent()
+                && reservedCoins.funded(coin.txid()).isEmpty()).toList();
     }
 
     /** Coins that only the mempool spends, each with the id of what does so; without what is published again. */
@@ -195,7 +193,7 @@ final class SeedCoins {
         return ledger.unspentInBlocks();
     }
 
-    /** The mempool no longer has this transaction, which spent a coin of ours. */
+    /** The mempool no longer has this transaction. */
     synchronized void forgetUnlessConfirmed(Bytes32 txid) {
         ledger.thrownOut(txid);
     }

@@ -119,6 +119,21 @@ final class SeedMempool {
                 .toArray(CompletableFuture<?>[]::new)).exceptionally(unknown -> null);
     }
 
+    /**
+     * A coin is missing too where something spends it that was not told yet. What has made that one must stay: it
+     * would take its other coins and its children with it, and none of them is told a second time.
+     *
+     * @return whether there was anything to forget
+     */
+    CompletionStage<Boolean> forgetThrownOut(List<OutPoint> missing) {
+        return missing.stream().map(OutPoint::txid).distinct().map(txid -> chain.unmined(txid).thenApply(waits -> {
+            if (waits.isEmpty()) {
+                coins.forgetUnlessConfirmed(txid);
+            }
+            return waits.isEmpty();
+        })).reduce(CompletableFuture.completedFuture(false), (one, more) -> one.thenCombine(more, Boolean::logicalOr));
+    }
+
     /** Whether coins that were given back are whole again: another claim may need them before the next block. */
     CompletionStage<Void> lookAt(List<FeeInput> released) {
         Map<OutPoint, Bytes32> spent = coins.spentUnconfirmed();

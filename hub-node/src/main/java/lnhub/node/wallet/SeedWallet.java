@@ -136,8 +136,9 @@ public final class SeedWallet implements Wallet {
         Set<OutPoint> asked = Set.copyOf(unconfirmed);
         List<OwnOutput> unspent = all.stream().filter(coin -> coin.height() > 0 || asked.contains(coin.outPoint()))
                 .toList();
-        return gone(unconfirmed, () -> { }).thenCompose(gone -> coins.forgetUnlessConfirmed(gone)
-                ? present() : CompletableFuture.completedFuture(unspent));
+        return gone(unconfirmed, () -> { }).thenApply(coins::onlyTold).thenCompose(gone -> mempool.forgetThrownOut(gone)
+                .thenCompose(any -> any ? present() : CompletableFuture.completedFuture(
+                        unspent.stream().filter(coin -> !gone.contains(coin.outPoint())).toList())));
     }
 
     @Override

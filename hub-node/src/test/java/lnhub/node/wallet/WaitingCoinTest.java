@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import fr.acinq.bitcoin.Transaction;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import lnhub.actors.chain.BlockListener;
+import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
@@ -150,6 +153,37 @@ class WaitingCoinTest extends SeedWalletFixture {
         regtest.submit(waiting);
         regtest.submit(payment.signedTx());
         balance(8_000_000, 5_000_000 - payment.feeSat(), 0);
+    }
+
+    /** A coin that the mempool spends is as little there as one that it has thrown out, and news of it may be late. */
+    @Test
+    void aCoinThatIsSpentUntoldDoesNotTakeTheOneBesideItAway() throws Exception {
+        Transaction waiting = depositTwoCoins();
+        FundedTransaction payment = get(wallet.fund(FUNDING, 3_000_000, 253));
+        get(wallet.release(payment.txid()));
+        wallet.close();
+        chain = neverTellingOf(payment.txid(), chain);
+        wallet = open();
+        balance(8_000_000, 0, 0);
+        regtest.invalidate(regtest.tip().hash());
+        balance(0, 8_000_000, 0);
+        assertThat(regtest.unconfirmed(waiting.txid)).isPresent();
+
+        regtest.submit(payment.signedTx());
+        assertThat(get(wallet.balance()).unconfirmedSat()).isEqualTo(4_000_000);
+    }
+
+    private static Chain neverTellingOf(Bytes32 txid, Chain chain) {
+        return (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
+                (proxy, method, arguments) -> {
+                    if (arguments != null && arguments[arguments.length - 1] instanceof BlockListener listener) {
+                        arguments[arguments.length - 1] = Proxy.newProxyInstance(Chain.class.getClassLoader(),
+                                new Class<?>[] {BlockListener.class}, (same, news, told) ->
+                                        told[0] instanceof ChainTransaction tx && tx.txid().equals(txid)
+                                                ? null : news.invoke(listener, told));
+                    }
+                    return method.invoke(chain, arguments);
+                });
     }
 
     /** The payee publishes it in a lull, and the mempool throws it out once more. */
