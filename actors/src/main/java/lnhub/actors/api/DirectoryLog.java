@@ -145,8 +145,19 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         switch (change.after()) {
             case Unfunded unfunded -> { }
             case Live live -> living(change, live);
-            case Closed closed -> ending(change, closed);
+            case Closed closed -> ending(closed.mayBeFunded() ? change : asLatest(change), closed);
         }
+    }
+
+    /**
+     * Nothing follows the end of a channel that cannot be restored. A row with a higher revision is of a record that a
+     * failover has lost, and would keep it open for ever.
+     */
+    private ChannelStateChanges.Change asLatest(ChannelStateChanges.Change end) throws SQLException {
+        String id = end.ref().toHex();
+        long written = Math.max(tables.directory().get(id).map(ChannelDirectory.Listing::revision).orElse(0L),
+                tables.closings().get(id).map(ChannelClosings.Closing::revision).orElse(0L));
+        return new ChannelStateChanges.Change(end.ref(), end.before(), end.after(), Math.max(end.revision(), written));
     }
 
     private void living(ChannelStateChanges.Change change, Live live) throws SQLException {

@@ -157,6 +157,34 @@ class DirectoryLogTest {
         }
     }
 
+    /**
+     * A failover has lost a close by force and the records before it, and the log has written that close to the new
+     * database. The channel goes on from lower numbers, and ends before it is at that one again.
+     */
+    @Test
+    void aChannelEndsThoughItsRowIsOfARecordThatWasLost() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
+            hub.startLog();
+            hub.nanos.set(1_200);
+            hub.show(1, TestStates.normal(1).apply(new Event.ForceCloseStarted("asked", CommitmentTransactions
+                    .signedLocal(((Live) TestStates.normal(1)).funded().commitments(),
+                            TestStates.signer(TestStates.ref(1))))));
+            hub.awaitLogged(1, 1_201);
+            hub.channels.left(TestStates.ref(1));
+            hub.nanos.set(1_000);
+
+            close(hub, 1, hub.show(1, TestStates.normal(1)), commitment(1, 0));
+            closingListeners.receiveMessage();
+            hub.channels.left(TestStates.ref(1));
+
+            hub.awake = false;
+            assertThat(hub.api.channelBackups().backups()).succeedsWithin(Duration.ofSeconds(60));
+            assertThat(DirectoryLog.open(hub.tables.directory())).isEmpty();
+            assertThat(TestHub.get(hub.api.closedChannels())).hasSize(1);
+        }
+    }
+
     /** At a start thousands do, and a write takes ten times as long as a look. */
     @Test
     void whoWakesUpAsItWasIsNotWrittenDownAgain() throws Exception {
