@@ -269,7 +269,8 @@ public final class Survivors extends DowningProvider {
                                 && new Processes(tables).all().stream().anyMatch(row -> row.id().equals(id)));
                     }
                     return new Answer(others, new Processes(tables).goOnWith(id,
-                            side.stream().map(Address::toString).collect(Collectors.toSet())));
+                            side.stream().map(Address::toString).collect(Collectors.toSet()),
+                            others.stream().map(Address::toString).collect(Collectors.toSet())));
                 } catch (SQLException failed) {
                     throw new CompletionException(failed);
                 }

@@ -124,6 +124,29 @@ class WhoEndsTest extends ProcessesFixture {
         }
     }
 
+    /**
+     * It froze when it had just been let in, and had not told the database yet. Nobody tells it that it was given up:
+     * were it listed when it wakes up, it would miss all others and strike them off.
+     */
+    @Test
+    void whoIsGivenUpBeforeItIsListedAsAMemberDoesNotBecomeOne() throws Exception {
+        TestDatabase database = TestDatabase.fresh(Dialect.H2, folder);
+        try (HikariDataSource tables = database.dataSource()) {
+            Schema.migrate(tables);
+            Processes processes = new Processes(tables);
+            ActorSystem<Void> well = member(WITH_LINKS.withFallback(database.config()), tables);
+            ActorSystem<Void> frozen = process(WITH_LINKS.withFallback(away(database.config())));
+            processes.start(id(frozen), "", address(frozen).toString(), Duration.ofMinutes(1));
+            join(frozen, address(well)).join();
+            await(() -> akka.cluster.Cluster.get(well).state().members().size() == 2);
+
+            link(well, frozen, Blackhole.getInstance());
+
+            await(() -> akka.cluster.Cluster.get(well).state().members().size() < 2);
+            assertThat(processes.heard(id(frozen), Processes.Stage.MEMBER)).as("whether it may go on").isFalse();
+        }
+    }
+
     /** A process that swaps, say: it is back each time before it is given up, and no new one gets in meanwhile. */
     @Test
     void whoIsLostAgainAndAgainIsGivenUp() throws Exception {

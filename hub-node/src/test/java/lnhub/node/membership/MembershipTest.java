@@ -228,7 +228,7 @@ class MembershipTest {
         one.join(system);
         processes.start("other", "", "akka://hub@127.0.0.1:2", DEAD);
         processes.heard("other", Processes.Stage.MEMBER);
-        assertThat(processes.goOnWith("other", Set.of("akka://hub@127.0.0.1:2"))).isTrue();
+        assertThat(processes.goOnWith("other", Set.of("akka://hub@127.0.0.1:2"), Set.of())).isTrue();
         assertThat(excluded.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
     }
 
@@ -272,7 +272,7 @@ class MembershipTest {
         if (who.startsWith("a start")) {
             assertThatThrownBy(() -> process("by mistake").alone()).isInstanceOf(IllegalStateException.class);
         } else if (who.startsWith("one")) {
-            processes.goOnWith("one", Set.of(systemAddress(well)));
+            processes.goOnWith("one", Set.of(systemAddress(well)), Set.of());
         }
         for (int i = 0; i < 100; i++) {
             one.heartbeat();

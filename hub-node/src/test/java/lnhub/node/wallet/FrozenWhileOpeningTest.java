@@ -64,7 +64,7 @@ class FrozenWhileOpeningTest {
     private void goOnAlone(DatabaseWalletStore well) {
         try {
             if (processes.all().size() > 1) {
-                processes.goOnWith("well", Set.of("well"));
+                processes.goOnWith("well", Set.of("well"), Set.of());
                 well.take(CONTENT, read -> { });
             }
         } catch (SQLException failed) {

@@ -21,6 +21,8 @@ public final class Processes {
     public static final Duration DEAD = Duration.ofSeconds(10);
     /** Far enough from {@link #DEAD} that one who is not waited for is not struck off a moment later. */
     private static final Duration HEARD_LATELY = DEAD.dividedBy(2);
+    /** Two heartbeats; nobody who is frozen is given up sooner. */
+    private static final Duration FROZEN = Duration.ofSeconds(4);
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);
 
     /** Not yet, or already a member of the node's cluster; a deaf one has not heard of the chain for long. */
@@ -136,17 +138,20 @@ public final class Processes {
      *
      * @param id   of the member that asks: its address may be its successor's by now
      * @param side the addresses of all members on its side, its own too
+     * @param lost the addresses that it gives up. One that still starts there and is silent may have frozen when it was
+     *             just let in, and would wake up as a member that misses all others; one that is heard of comes after
      * @return false when this member was struck off itself: it must not go on
      */
-    public boolean goOnWith(String id, Set<String> side) throws SQLException {
+    public boolean goOnWith(String id, Set<String> side, Set<String> lost) throws SQLException {
         return inTurn(connection -> {
-            List<Row> members = all(connection).stream().filter(Row::isMember).toList();
-            if (members.stream().noneMatch(row -> row.id().equals(id))) {
+            List<Row> rows = all(connection);
+            if (rows.stream().noneMatch(row -> row.isMember() && row.id().equals(id))) {
                 return false;
             }
-            for (Row member : members) {
-                if (!side.contains(member.address())) {
-                    delete(connection, member.id());
+            for (Row row : rows) {
+                if (row.isMember() ? !side.contains(row.address())
+                        : lost.contains(row.address()) && row.silent().compareTo(FROZEN) >= 0) {
+                    delete(connection, row.id());
                 }
             }
             return true;

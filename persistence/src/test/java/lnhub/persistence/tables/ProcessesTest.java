@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -127,7 +128,7 @@ class ProcessesTest {
 
     private static boolean goOn(Processes processes, String... side) throws SQLException {
         return processes.goOnWith(side[0],
-                Stream.of(side).map(name -> "akka://hub@" + name).collect(Collectors.toSet()));
+                Stream.of(side).map(name -> "akka://hub@" + name).collect(Collectors.toSet()), Set.of());
     }
 
     @ParameterizedTest
@@ -142,6 +143,21 @@ class ProcessesTest {
             assertThat(processes.all()).extracting(Row::id).as("one that starts is on no side")
                     .containsExactly("c", "d", "e");
             assertThat(goOn(processes, "e", "c", "d")).as("nor may it decide").isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void whoStartsIsStruckOffOnlyIfItIsSilentAndGivenUp(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
+            Processes processes = cluster(tables, "a");
+            processes.start("frozen", "", "akka://hub@b", DEAD);
+            processes.start("slow", "", "akka://hub@c", DEAD);
+            execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '4' SECOND");
+            processes.start("successor", "", "akka://hub@d", DEAD);
+            assertThat(processes.goOnWith("a", Set.of("akka://hub@a"), Set.of("akka://hub@b", "akka://hub@d")))
+                    .isTrue();
+            assertThat(processes.all()).extracting(Row::id).containsExactly("a", "slow", "successor");
         }
     }
 
