@@ -127,16 +127,21 @@ class ReflectionTest extends ChannelEntityFixture {
         End funder = begun(FUNDER, new ChannelCommand.Tell(OPEN));
         End fundee = fundeeOf(funder);
         funder.hears(fundee.says());
-        TestProbe<ChannelCommand.Snapshot> accepted = kit.createTestProbe();
-        funder.channel.tell(new ChannelCommand.Query(accepted.ref()));
-        accepted.receiveMessage(SOON);
+        awaitDone(funder);
         shownUnpaid = directory.hosted(FUNDER);
         funder.tell(new Command.FundingPrepared(Bytes.EMPTY, new OutPoint(TestStates.bytes32(81), 0)));
         Message created = funder.says();
-        kit.createTestProbe().awaitAssert(SOON, () -> assertThat(directory.seen(FUNDER)).isPresent());
+        // It speaks before it shows its new state.
+        awaitDone(funder);
         meanwhile.run();
         fundee.hears(created);
         return fundee.says();
+    }
+
+    private void awaitDone(End end) {
+        TestProbe<ChannelCommand.Snapshot> answered = kit.createTestProbe();
+        end.channel.tell(new ChannelCommand.Query(answered.ref()));
+        answered.receiveMessage(SOON);
     }
 
     private End fundeeOf(End funder) {

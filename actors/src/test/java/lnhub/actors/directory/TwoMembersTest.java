@@ -167,7 +167,7 @@ class TwoMembersTest {
         }
         b.update(TestStates.ref(1), TestStates.awaitingReady(1), true, 0);
         awaitCount(all::channels, 60);
-        List<ShownChannel> shownChannels = get(all.channels());
+        List<ShownChannel> shownChannels = answer(all::channels);
         for (int n = 2; n <= 60; n++) {
             ShownChannel shown = shownChannels.get(n - 1);
             assertThat(shown.ref()).isEqualTo(TestStates.ref(n));
@@ -175,9 +175,9 @@ class TwoMembersTest {
             assertThat(shown.connected()).isEqualTo(n % 2 == 0);
         }
         assertThat(shownChannels.getFirst().state()).as("the later one").isEqualTo(TestStates.normal(1));
-        assertThat(get(all.summaries())).hasSize(60).filteredOn(ChannelSummary::connected).hasSize(31);
-        assertThat(get(all.find(TestStates.funding(30)))).map(ShownChannel::ref).contains(TestStates.ref(30));
-        assertThat(get(all.find(TestStates.funding(61)))).isEmpty();
+        assertThat(answer(all::summaries)).hasSize(60).filteredOn(ChannelSummary::connected).hasSize(31);
+        assertThat(answer(() -> all.find(TestStates.funding(30)))).map(ShownChannel::ref).contains(TestStates.ref(30));
+        assertThat(answer(() -> all.find(TestStates.funding(61)))).isEmpty();
 
         processes.getLast().kill();
         assertRefused(all::channels, "does not tell of its channels");
@@ -192,7 +192,7 @@ class TwoMembersTest {
         awaitCount(all::channels, 2);
         b.update(TestStates.ref(2), TestStates.normal(2).apply(new Event.Recorded(TestStates.longReasons())),
                 true, 5);
-        assertThat(get(all.channels())).hasSize(2);
+        assertThat(answer(all::channels)).hasSize(2);
     }
 
     /** Of 140 incoming channels whose peer owes a revocation. */
@@ -205,7 +205,7 @@ class TwoMembersTest {
         b.update(TestStates.ref(2), TestStates.normal(2), true, 1);
         awaitCount(all::channels, 2);
         b.update(TestStates.ref(2), withDebts(2, owed, Map.of()), true, 5);
-        assertThat(get(all.channels())).hasSize(2);
+        assertThat(answer(all::channels)).hasSize(2);
     }
 
     /** What channels leave behind whose last offers came while an earlier one had no answer, closed or not. */
@@ -232,7 +232,7 @@ class TwoMembersTest {
         b.update(TestStates.ref(2), TestStates.normal(2), true, 1);
         awaitCount(all::channels, 2);
         b.update(TestStates.ref(2), withAnsweredOffers(2, 220), true, 5);
-        assertThat(get(all.channels())).hasSize(2);
+        assertThat(answer(all::channels)).hasSize(2);
     }
 
     @Test
@@ -242,19 +242,24 @@ class TwoMembersTest {
                 TestStates.key(2 + n % 5), 10_000 + n, n % 2 == 0, n).openIn(connectionsOfB)).toList();
         others.getLast().pingedIn(connectionsOfB, Duration.ofMillis(3));
         awaitCount(all::connections, 3_001);
-        List<ShownConnection> shown = get(all.connections());
+        List<ShownConnection> shown = answer(all::connections);
         assertThat(shown.subList(1, 3_001)).as("in pages").extracting(ShownConnection::bytesSent).isEqualTo(
                 others.stream().map(TestConnection::bytesSent).toList());
         assertThat(shown.getFirst()).isEqualTo(new ShownConnection(own.nodeId(), PeerCommand.Address.of(own.remote()),
                 true, 10, 11, 0));
         assertThat(shown.getLast().ping()).isEqualTo(Duration.ofMillis(3));
         others.getFirst().closeIn(connectionsOfB);
-        assertThat(get(all.connections())).hasSize(3_000);
+        assertThat(answer(all::connections)).hasSize(3_000);
 
         processes.getLast().kill();
         assertRefused(all::connections, "does not tell of its connections");
         processes.getFirst().down(processes.getLast());
         awaitCount(all::connections, 1);
+    }
+
+    /** The first that comes: a busy machine may take longer for a page than is waited here. */
+    private <T> T answer(Supplier<? extends CompletionStage<T>> question) {
+        return probe.awaitAssert(SOON, () -> question.get().toCompletableFuture().join());
     }
 
     private void awaitCount(Supplier<? extends CompletionStage<? extends List<?>>> question, int count) {

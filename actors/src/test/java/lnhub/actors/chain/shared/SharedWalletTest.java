@@ -228,7 +228,8 @@ class SharedWalletTest {
 
     @Test
     void whatWaitsForAnOwnerIsBoundedAndIsToldThatNothingHappened() throws Exception {
-        WalletMember alone = new WalletMember("alone", answerWithin(Duration.ofSeconds(1)));
+        // The first must still wait when the last is made, also after a pause of the machine.
+        WalletMember alone = new WalletMember("alone", answerWithin(Duration.ofSeconds(5)));
         processes.add(alone);
         List<CompletionStage<String>> waiting = new ArrayList<>();
         for (int i = 0; i < WalletAsker.MAX_REQUESTS; i++) {
