@@ -108,8 +108,18 @@ final class SeedMempool {
     /** About all coins. Nobody waits for it. */
     void look() {
         Map<OutPoint, Bytes32> spent = coins.spentUnconfirmed();
-        chain.unconfirmedSpends(coins.watched()).thenAccept(all -> all.forEach(coins::see));
+        chain.unconfirmedSpends(coins.watched()).thenAccept(all -> seeUnlessOvertaken(all, spent));
         forgetGone(spent);
+    }
+
+    /** What was told while the answer was on its way may have replaced these, and is not told a second time. */
+    private void seeUnlessOvertaken(List<ChainTransaction> answer, Map<OutPoint, Bytes32> spentBefore) {
+        synchronized (coins) {
+            Map<OutPoint, Bytes32> since = coins.spentUnconfirmed();
+            since.entrySet().removeAll(spentBefore.entrySet());
+            answer.stream().filter(tx -> tx.inputs().stream().noneMatch(in -> since.containsKey(in.outPoint())))
+                    .forEach(coins::see);
+        }
     }
 
     /** About what lacks a coin since a reorganisation. Never fails: it is asked again with the next block. */

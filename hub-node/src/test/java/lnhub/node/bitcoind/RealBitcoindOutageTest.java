@@ -116,6 +116,10 @@ class RealBitcoindOutageTest {
                 assertThatThrownBy(() -> publish(chain, parent, child)).hasCauseInstanceOf(ChainException.class);
             }
             bitcoind.startWhereItWas();
+            // It answers before it has loaded its mempool, and until then there are no fee rates either.
+            try (Chain other = new BitcoindChain(bitcoind.config())) {
+                until(() -> other.feeRates().toCompletableFuture().handle((rates, busy) -> busy == null).join());
+            }
             assertThat(get(chain.spendableOutput(TestMoney.outPoint(alone, 0)))).isEmpty();
             assertThat(publish(chain, alone)).isInstanceOf(Published.Accepted.class);
             assertThat(publish(chain, parent, child)).isInstanceOf(Published.Accepted.class);
@@ -143,9 +147,10 @@ class RealBitcoindOutageTest {
     @Test
     void forwardsNearTheirDeadlinesArePausedWhileItIsAway() throws Exception {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.ofEpochSecond(1_700_000_000));
-        try (RealBitcoind bitcoind = RealBitcoind.start(); Chain chain = new BitcoindChain(impatient(bitcoind))) {
+        try (RealBitcoind bitcoind = RealBitcoind.start(); Chain chain = new BitcoindChain(impatient(bitcoind));
+                Chain patient = new BitcoindChain(bitcoind.config())) {
             mine(bitcoind, 5, TestMoney.ADDRESS);
-            ChainView view = new ChainView(get(chain.tip()), get(chain.feeRates()), now::get, Duration.ofHours(1));
+            ChainView view = new ChainView(get(patient.tip()), get(patient.feeRates()), now::get, Duration.ofHours(1));
             int tip = view.height();
             ActorSystem<ChainWatcher.Message> watcher = ActorSystem.create(
                     ChainWatcher.create(chain, view, (channel, command) -> { }, Assertions::fail), "watcher");

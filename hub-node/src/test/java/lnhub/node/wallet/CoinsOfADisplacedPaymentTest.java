@@ -22,7 +22,6 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,13 +122,15 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
 
     /** All that waits, where some of it pays what blocks ask for: there is only one transaction, and its child. */
     private List<String> payingEnough() throws Exception {
-        var waiting = rpc.call("getrawmempool");
+        // In one call: the wallet may replace what waits at any moment.
+        var waiting = rpc.call("getrawmempool", true);
         String[] inOrder = new String[waiting.size()];
         boolean enough = false;
-        for (var txid : waiting) {
-            var paid = get(chain.unmined(Bytes32.fromHex(txid.asText()).reversed())).orElseThrow().withAncestors();
-            enough |= paid.feeSat() * 1000 / paid.weight() >= BLOCKS_PER_KW * 9 / 10;
-            inOrder[rpc.call("getmempoolancestors", txid.asText()).size()] = txid.asText();
+        for (var entry : waiting.properties()) {
+            var paid = entry.getValue();
+            long feeSat = paid.path("fees").path("ancestor").decimalValue().movePointRight(8).longValueExact();
+            enough |= feeSat * 1000 / (4 * paid.path("ancestorsize").asLong()) >= BLOCKS_PER_KW * 9 / 10;
+            inOrder[paid.path("ancestorcount").asInt() - 1] = entry.getKey();
         }
         return enough ? List.of(inOrder) : List.of();
     }

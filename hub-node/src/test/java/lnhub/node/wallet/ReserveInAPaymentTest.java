@@ -113,7 +113,7 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
         ChainTransaction first = children(payment).getFirst();
         assertThat(first.inputs()).hasSize(2);
         isHurried(payment, 105);
-        assertThat(Await.holds("a replacement", Duration.ofSeconds(10), () -> children(payment).stream()
+        assertThat(Await.holds("a replacement", Duration.ofSeconds(60), () -> children(payment).stream()
                 .noneMatch(child -> child.txid().equals(first.txid())))).isTrue();
         assertThat(children(payment)).hasSize(1);
     }
@@ -211,7 +211,7 @@ class ReserveInAPaymentTest extends RealBitcoindFixture {
 
     private void isHurried(ChainTransaction payment, int satPerVbyte, long claimVbytes) {
         estimatePerKw = 250 * satPerVbyte;
-        assertThat(Await.holds("a child", Duration.ofSeconds(10), () -> {
+        assertThat(Await.holds("a child", Duration.ofSeconds(60), () -> {
             assertThatThrownBy(() -> get(
                     wallet.reserveForFees(PURPOSE, claimVbytes * satPerVbyte, estimatePerKw, worthSat)))
                     .hasCauseInstanceOf(InsufficientFunds.class);

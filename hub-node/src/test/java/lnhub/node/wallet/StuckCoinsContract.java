@@ -156,12 +156,15 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         return child;
     }
 
-    /** As a channel does that gets no coins. */
-    private void askUntilReplaced(Transaction stuck) throws Exception {
+    /** As a channel does that gets no coins. Others give theirs back with each look: a block makes that forgotten. */
+    private void askUntilReplaced(Transaction stuck, long lackedSat, Bytes32... givenUp) throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (get(chain.unmined(TestMoney.txid(stuck))).isPresent()) {
             assertThat(System.nanoTime()).as("the coin is brought back in time").isLessThan(end);
-            assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
+            for (Bytes32 purpose : givenUp) {
+                get(wallet.releaseFees(purpose));
+            }
+            assertThatThrownBy(() -> reserve(OTHER_PURPOSE, lackedSat)).hasCauseInstanceOf(InsufficientFunds.class);
         }
     }
 
@@ -175,7 +178,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         get(wallet.releaseFees(PURPOSE));
         wallet.close();
         wallet = open(CrowdedMempool.of(chain), kept);
-        askUntilReplaced(child);
+        askUntilReplaced(child, 20_000);
         mine(1, TestMoney.ADDRESS);
         balance(100_000 - 1_098, 0, 0);
     }
@@ -196,11 +199,11 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         Transaction child = child(commitment, coin);
         balance(0, coinSat + 330 - 400, 0);
         get(wallet.releaseFees(PURPOSE));
-        askUntilReplaced(child);
+        askUntilReplaced(child, 20_000);
         balance(0, coinSat - 1_098, 0);
         Transaction back = TestMoney.of(get(chain.unconfirmedSpends(Set.of(coin.outPoint()))).getFirst());
         restartAt(10_000);
-        askUntilReplaced(back);
+        askUntilReplaced(back, 20_000);
         balance(0, coinSat - 4_390, 0);
     }
 
@@ -264,7 +267,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         Transaction child = child(commitment, coins.getLast());
         balance(0, 950_330 - 2 * 400, 0);
         get(wallet.releaseFees(PURPOSE));
-        askUntilReplaced(child);
+        askUntilReplaced(child, 20_000);
         balance(0, 950_000 - 400 - 1_098, 0);
         mine(1, TestMoney.ADDRESS);
         balance(950_000 - 400 - 1_098, 0, 0);
@@ -301,7 +304,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         child(second, coins.getLast());
         balance(0, 250_660 - 2 * 400, 0);
         get(wallet.releaseFees(PURPOSE));
-        askUntilReplaced(larger);
+        askUntilReplaced(larger, 20_000);
         balance(0, 250_330 - 400 - 1_098, 0);
         mine(1, TestMoney.ADDRESS);
         balance(250_330 - 400 - 1_098, 0, 0);
@@ -318,12 +321,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         Transaction stays = child(wanted, reserve(purpose(wanted), 120_000).getFirst());
         Transaction behind = child(small, reserve(purpose(small), 1_000).getFirst());
         balance(0, 290_000 - 2 * 400, 0);
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (get(chain.unmined(TestMoney.txid(behind))).isPresent()) {
-            assertThat(System.nanoTime()).as("the coin is brought back in time").isLessThan(end);
-            get(wallet.releaseFees(purpose(small)));
-            assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 500_000)).hasCauseInstanceOf(InsufficientFunds.class);
-        }
+        askUntilReplaced(behind, 500_000, purpose(small));
         assertThat(get(chain.unmined(TestMoney.txid(stays)))).isPresent();
         mine(1, TestMoney.ADDRESS);
         balance(170_000 - 400 + 100_000 - 1_098, 0, 0);
@@ -345,8 +343,7 @@ abstract class StuckCoinsContract extends ClaimFeesContract {
         assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(child), Optional.empty()))))
                 .isInstanceOf(Published.Accepted.class);
         balance(0, balanceSat + 100_000 - 400, 0);
-        get(wallet.releaseFees(purpose(commitment)));
-        askUntilReplaced(child);
+        askUntilReplaced(child, 20_000, purpose(commitment));
         balance(0, 100_000 - 1_098, 0);
     }
 

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.InsufficientFunds;
@@ -176,6 +177,9 @@ class WaitingCoinTest extends SeedWalletFixture {
     private static Chain neverTellingOf(Bytes32 txid, Chain chain) {
         return (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
                 (proxy, method, arguments) -> {
+                    if (method.getName().equals("unconfirmedSpends")) {
+                        return CompletableFuture.completedFuture(List.of());
+                    }
                     if (arguments != null && arguments[arguments.length - 1] instanceof BlockListener listener) {
                         arguments[arguments.length - 1] = Proxy.newProxyInstance(Chain.class.getClassLoader(),
                                 new Class<?>[] {BlockListener.class}, (same, news, told) ->
@@ -305,8 +309,12 @@ class WaitingCoinTest extends SeedWalletFixture {
 
     private void depositDearly(long amountSat) throws Exception {
         Transaction reward = regtest.nodeAt(regtest.tip().height() - 100).orElseThrow().block().tx.getFirst();
-        regtest.submit(TestMoney.spend(reward, TestMoney.pay(amountSat, get(wallet.closingScript())),
-                TestMoney.pay(reward.txOut.getFirst().amount.toLong() - amountSat - 20_000)));
+        Transaction deposit = TestMoney.spend(reward, TestMoney.pay(amountSat, get(wallet.closingScript())),
+                TestMoney.pay(reward.txOut.getFirst().amount.toLong() - amountSat - 20_000));
+        regtest.submit(deposit);
+        // So the mempool is read without what it has thrown out: else that would be no news when it comes back.
+        until(() -> get(wallet.utxos()).stream()
+                .anyMatch(coin -> coin.output().outPoint().txid().equals(TestMoney.txid(deposit))));
         regtest.generate(1, TestMoney.SCRIPT);
         balance(shown -> shown.confirmedSat() >= amountSat);
     }
