@@ -11,7 +11,6 @@ import akka.cluster.sharding.typed.javadsl.Entity;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -123,7 +122,8 @@ public final class NodeActors {
     private final NodeSettings settings;
     private final NodeSeed seed;
     private final PublicKey nodeId;
-    private final Instant awakeBy;
+    /** Whether {@link #AWAKE_WITHIN} is over. Not by the clock: after a boot that may be set back by hours. */
+    private volatile boolean hadTime;
     private final ClusterSharding sharding;
     private final Entities entities;
     private final Moves moves = new Moves();
@@ -169,7 +169,7 @@ public final class NodeActors {
         this.seed = seed;
         this.outside = outside;
         this.nodeId = seed.nodeKey().publicKey();
-        this.awakeBy = settings.clock().instant().plus(AWAKE_WITHIN);
+        system.scheduler().scheduleOnce(AWAKE_WITHIN, () -> hadTime = true, system.executionContext());
         this.sharding = ClusterSharding.get(system);
         this.entities = new Entities(sharding);
         this.secrets = SecretSource.of(outside.random());
@@ -217,7 +217,7 @@ public final class NodeActors {
 
     /** Not by isAwake: strangers that open channels all the time could keep that from being true. */
     private boolean areCounted() {
-        return !settings.clock().instant().isBefore(awakeBy) && localEntities.waking().isOver();
+        return hadTime && localEntities.waking().isOver();
     }
 
     private void paymentChanged(PaymentView payment) {
@@ -316,7 +316,7 @@ public final class NodeActors {
     }
 
     private boolean isAwake() {
-        return !settings.clock().instant().isBefore(awakeBy) && localEntities.areAllHere(LAST_AWAKE)
+        return hadTime && localEntities.areAllHere(LAST_AWAKE)
                 && members.areTheSameFor(AWAKE_WITHIN) && !directory.missesOne();
     }
 

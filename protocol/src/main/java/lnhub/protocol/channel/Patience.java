@@ -56,11 +56,16 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
 
         /** For a peer that is to sign a fee rate before a close. */
         boolean isLateForFee(long nowMs) {
-            return nowMs - sinceMs >= FEE_PATIENCE_MS;
+            return waitedMs(nowMs) >= FEE_PATIENCE_MS;
         }
 
         boolean isOver(long nowMs) {
-            return nowMs - sinceMs >= patienceMs;
+            return waitedMs(nowMs) >= patienceMs;
+        }
+
+        /** A time to come is of a clock that was ahead: it is not waited for. */
+        private long waitedMs(long nowMs) {
+            return Math.abs(nowMs - sinceMs);
         }
     }
 

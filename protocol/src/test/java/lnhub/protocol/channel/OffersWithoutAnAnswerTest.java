@@ -43,6 +43,19 @@ class OffersWithoutAnAnswerTest {
         assertThat(hub.wantsDisconnect).as("other channels use the connection").isFalse();
     }
 
+    @Test
+    void aClockThatIsSetBackDoesNotPutOffTheNewConnection() {
+        pair.pay(hub, 1, AMOUNT);
+        hub.sign();
+        hub.tell(new Command.PayDebts());
+        hub.node.nowMs -= 8 * 3_600_000;
+        for (int minute = 0; minute < 10 && !hub.wantsDisconnect; minute++) {
+            hub.node.nowMs += 60_000;
+            hub.tell(new Command.PayDebts());
+        }
+        assertThat(hub.wantsDisconnect).isTrue();
+    }
+
     /**
      * A peer may speak of one of its two channels alone, or have looked for a node id that ends like somebody else's:
      * the other channel must not remember all that comes while the offer to the first one waits.
