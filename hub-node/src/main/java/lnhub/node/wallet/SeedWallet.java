@@ -3,6 +3,7 @@ package lnhub.node.wallet;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -129,6 +130,17 @@ public final class SeedWallet implements Wallet {
      * for before it is shown, and what comes meanwhile is not shown yet. Nor are the smallest of very many.
      */
     private CompletionStage<List<OwnOutput>> present() {
+        Set<Bytes32> waiting = new HashSet<>(coins.spentUnconfirmed().values());
+        coins.unspent().stream().filter(coin -> coin.height() == 0)
+                .forEach(coin -> waiting.add(coin.outPoint().txid()));
+        return present(waiting);
+    }
+
+    /**
+     * @param waiting at the beginning. It begins anew only for these, once for each: a stranger can replace what he
+     *     offers faster than it is asked for
+     */
+    private CompletionStage<List<OwnOutput>> present(Set<Bytes32> waiting) {
         List<OwnOutput> all = coins.unspent();
         List<OutPoint> unconfirmed = all.stream().filter(coin -> coin.height() == 0)
                 .sorted(Comparator.comparingLong(OwnOutput::amountSat).reversed()).limit(MAX_UNCONFIRMED)
@@ -137,7 +149,8 @@ public final class SeedWallet implements Wallet {
         List<OwnOutput> unspent = all.stream().filter(coin -> coin.height() > 0 || asked.contains(coin.outPoint()))
                 .toList();
         return gone(unconfirmed, () -> { }).thenApply(coins::onlyTold).thenCompose(gone -> mempool.forgetThrownOut(gone)
-                .thenCompose(any -> any ? present() : CompletableFuture.completedFuture(
+                .thenApply(any -> any && waiting.removeAll(Set.copyOf(gone.stream().map(OutPoint::txid).toList())))
+                .thenCompose(anew -> anew ? present(waiting) : CompletableFuture.completedFuture(
                         unspent.stream().filter(coin -> !gone.contains(coin.outPoint())).toList())));
     }
 
