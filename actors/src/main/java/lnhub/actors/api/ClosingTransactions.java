@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.ChainException;
 import lnhub.protocol.channel.ChainFacts;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closing;
@@ -110,9 +111,15 @@ final class ClosingTransactions {
                 .mapToLong(ChainTransaction.Output::amountSat).sum();
     }
 
-    /** Looks for the spender backwards from {@code height}; empty when the last two weeks do not have it. */
+    /**
+     * Looks for the spender backwards from {@code height}; empty when the last two weeks do not have it, as far as
+     * their blocks are kept: one that was pruned does not come back.
+     */
     static CompletionStage<Optional<Spender>> find(Chain chain, OutPoint funding, int height) {
-        return find(chain, funding, height, Math.max(0, height - MAX_LOOK_BACK));
+        return find(chain, funding, height, Math.max(0, height - MAX_LOOK_BACK)).exceptionallyCompose(failure ->
+                ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK)
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private static CompletionStage<Optional<Spender>> find(Chain chain, OutPoint funding, int height, int lowest) {

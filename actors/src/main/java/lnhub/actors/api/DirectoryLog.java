@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.forward.ChannelStateChanges;
+import lnhub.actors.messages.Entities;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.AwaitingReady;
@@ -73,6 +75,8 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private final TimerScheduler<Message> timers;
     /** Ends whose last write has failed, and may have been done all the same. */
     private final Map<ChannelRef, ChannelClosings.Closing> untold = new HashMap<>();
+    /** Channels for whose end blocks are being read. That may take many minutes, in each of which they are woken. */
+    private final Set<ChannelRef> sought = new HashSet<>();
 
     /**
      * @param closingListeners told of every channel that has ended, once that is stored
@@ -123,6 +127,9 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
             case Found found -> found.change();
             case NotFound missing -> missing.change();
         };
+        if (!(message instanceof StateChanged)) {
+            sought.remove(change.ref());
+        }
         try {
             switch (message) {
                 case StateChanged stateChanged -> stateChanged(change);
@@ -145,7 +152,12 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         switch (change.after()) {
             case Unfunded unfunded -> { }
             case Live live -> living(change, live);
-            case Closed closed -> ending(closed.mayBeFunded() ? change : asLatest(change), closed);
+            case Closed closed when closed.mayBeFunded() -> {
+                // A later row may be of its restoration, or of a record that was lost: only the journal tells.
+                tables.directory().rewind(Entities.CHANNEL.name() + "|", change.ref().toHex(), change.revision());
+                ending(change, closed);
+            }
+            case Closed closed -> ending(asLatest(change), closed);
         }
     }
 
@@ -201,10 +213,10 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         }
         if (known.isPresent()) {
             ended(change, closed, known);
-            return;
+        } else if (sought.add(change.ref())) {
+            getContext().pipeToSelf(ClosingTransactions.find(chain, closed.params().funding(), view.height()),
+                    (spender, failure) -> failure == null ? new Found(change, spender) : new NotFound(change, failure));
         }
-        getContext().pipeToSelf(ClosingTransactions.find(chain, closed.params().funding(), view.height()),
-                (spender, failure) -> failure == null ? new Found(change, spender) : new NotFound(change, failure));
     }
 
     private void ended(ChannelStateChanges.Change change, Closed closed, Optional<ClosingTransactions.Spender> spender)

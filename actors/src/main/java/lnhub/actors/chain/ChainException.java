@@ -39,7 +39,7 @@ public final class ChainException extends RuntimeException {
     }
 
     /** Whether a look-up failed for one of these reasons. @param failure null when it did not fail */
-    static boolean is(Throwable failure, Kind... kinds) {
+    public static boolean is(Throwable failure, Kind... kinds) {
         return failure != null && StageFailure.cause(failure) instanceof ChainException chain
                 && List.of(kinds).contains(chain.kind);
     }

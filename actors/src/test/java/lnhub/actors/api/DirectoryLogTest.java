@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.NodeApi.ClosedChannel;
 import lnhub.persistence.tables.ChannelClosings;
@@ -210,6 +211,49 @@ class DirectoryLogTest {
             closingListeners.expectNoMessage();
             hub.chain.reachable = true;
             assertKind(closingListeners, CloseKind.REMOTE_FORCE, 0);
+        }
+    }
+
+    /** Its process has died between its last record and the row. @return what it wakes up as */
+    private static ChannelState endsUnwritten(TestHub hub) {
+        ChannelState spent = hub.show(1, TestStates.normal(1).apply(
+                TestStates.spent(TestStates.spender(1), FakeChain.HEIGHT - 20, new FundingSpend.Peers(0))));
+        hub.channels.left(TestStates.ref(1));
+        return spent.apply(new Event.ChannelClosed(FakeChain.HEIGHT));
+    }
+
+    /** To read weeks of blocks takes minutes, and until its row is written each process wakes it once a minute. */
+    @Test
+    void whatEndedAChannelIsLookedForOnceAtATime() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
+            CompletableFuture<Void> fetched = new CompletableFuture<>();
+            hub.chain.with(FakeChain.HEIGHT - 20, TestStates.spender(1)).fetched = fetched;
+            hub.startLog();
+            ChannelState closed = endsUnwritten(hub);
+            for (int woken = 0; woken < 3; woken++) {
+                hub.show(1, closed);
+            }
+            hub.show(2, TestStates.normal(2));
+            hub.awaitLogged(2, 5);
+
+            assertThat(hub.chain.read).containsExactly(FakeChain.HEIGHT);
+            fetched.complete(null);
+            assertKind(closingListeners, CloseKind.REMOTE_FORCE, 0);
+        }
+    }
+
+    /** Our balance may have waited two weeks behind a close by force. */
+    @Test
+    void aChannelEndsThoughTheBlockOfItsCloseIsPruned() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
+            hub.chain.prunedBelow = FakeChain.HEIGHT - 10;
+            hub.startLog();
+            hub.show(1, endsUnwritten(hub));
+
+            assertThat(closingListeners.receiveMessage().txid()).isEqualTo(TestStates.spender(1).txid());
+            assertThat(DirectoryLog.open(hub.tables.directory())).isEmpty();
         }
     }
 

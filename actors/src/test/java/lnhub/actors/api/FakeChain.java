@@ -47,6 +47,11 @@ final class FakeChain implements Chain {
     volatile Published verdict = new Published.Accepted();
     /** Ends when the answer to that may be given. */
     volatile CompletionStage<Void> judged = CompletableFuture.completedFuture(null);
+    /** The heights of the blocks that were asked for. */
+    final List<Integer> read = new CopyOnWriteArrayList<>();
+    /** Ends when blocks may be told. */
+    volatile CompletionStage<Void> fetched = CompletableFuture.completedFuture(null);
+    volatile int prunedBelow = Integer.MIN_VALUE;
 
     FakeChain with(int height, ChainTransaction... transactions) {
         blocks.put(height, new Block(height, TestStates.bytes32(height % 100), TestStates.bytes32(1), 1_700_000_000L
@@ -70,7 +75,10 @@ final class FakeChain implements Chain {
 
     @Override
     public CompletionStage<Optional<Block>> block(int height) {
-        return answer(Optional.ofNullable(blocks.get(height)));
+        read.add(height);
+        return height < prunedBelow
+                ? CompletableFuture.failedFuture(new ChainException(ChainException.Kind.UNKNOWN_BLOCK, "pruned"))
+                : fetched.thenCompose(now -> answer(Optional.ofNullable(blocks.get(height))));
     }
 
     @Override

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import lnhub.actors.channel.ChannelEntity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,14 +54,7 @@ class RowWithoutRecordsTest {
 
     @Test
     void oneThatHasARecordKeepsItsRowAndIsWoken() throws SQLException {
-        try (Connection connection = hub.database.getConnection(); PreparedStatement insert =
-                connection.prepareStatement("""
-                        INSERT INTO "event_journal" ("persistence_id", "sequence_number", "writer", "write_timestamp",
-                            "adapter_manifest", "event_payload", "event_ser_id", "event_ser_manifest")
-                        VALUES (?, 1, '', 0, '', X'00', 0, '')""")) {
-            insert.setString(1, ChannelEntity.persistenceId(TestStates.ref(1)));
-            insert.executeUpdate();
-        }
+        hub.journal(1, 1);
         lookForMissing();
 
         assertThat(hub.woken.receiveSeveralMessages(3, SOON)).containsOnly(TestStates.ref(1));

@@ -10,6 +10,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,6 +36,7 @@ import lnhub.actors.PortraitApi;
 import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.chain.ChainView;
+import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.forward.ChannelRecords;
 import lnhub.actors.forward.NodeChannels;
@@ -167,6 +170,19 @@ final class TestHub implements AutoCloseable {
                     .hasValue(revision);
             return revision;
         });
+    }
+
+    /** The journal has a record of the channel with this number. */
+    void journal(int n, long revision) throws SQLException {
+        try (Connection connection = database.getConnection(); PreparedStatement insert =
+                connection.prepareStatement("""
+                        INSERT INTO "event_journal" ("persistence_id", "sequence_number", "writer", "write_timestamp",
+                            "adapter_manifest", "event_payload", "event_ser_id", "event_ser_manifest")
+                        VALUES (?, ?, '', 0, '', X'00', 0, '')""")) {
+            insert.setString(1, ChannelEntity.persistenceId(TestStates.ref(n)));
+            insert.setLong(2, revision);
+            insert.executeUpdate();
+        }
     }
 
     /** What the channel's entity does after each event. */

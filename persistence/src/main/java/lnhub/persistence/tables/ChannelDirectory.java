@@ -23,6 +23,8 @@ public final class ChannelDirectory {
             AND NOT EXISTS (SELECT 1 FROM "event_journal" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
             AND NOT EXISTS (SELECT 1 FROM "snapshot" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
             """;
+    private static final String LAST_RECORD = """
+            (SELECT MAX("sequence_number") FROM "event_journal" WHERE "persistence_id" = ?)""";
 
     /**
      * A channel as it was after one of its events.
@@ -67,6 +69,24 @@ public final class ChannelDirectory {
             }
             return removed;
         });
+    }
+
+    /**
+     * Where this is the channel's last record, lets it replace what is written of later ones, here and in
+     * {@link ChannelClosings}: a failover has lost those.
+     *
+     * @param prefix of a channel's persistence id, before its entity id
+     */
+    public void rewind(String prefix, String entityId, long revision) throws SQLException {
+        for (String table : List.of("channel_closing", "channel_directory")) {
+            Sql.transaction(dataSource, connection -> {
+                // The journal is asked under the lock: a record that it lacks then has its row written afterwards.
+                boolean later = !Sql.query(connection, "SELECT 1 FROM " + table + " WHERE entity_id = ? "
+                        + "AND revision > ? FOR UPDATE", row -> true, entityId, revision).isEmpty();
+                return later ? Sql.update(connection, "UPDATE " + table + " SET revision = ? WHERE entity_id = ? AND "
+                        + LAST_RECORD + " = ?", revision, entityId, prefix + entityId, revision) : 0;
+            });
+        }
     }
 
     /**

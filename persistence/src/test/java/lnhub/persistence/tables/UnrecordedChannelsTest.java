@@ -39,6 +39,22 @@ class UnrecordedChannelsTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aRowIsRewoundOnlyToTheLastRecord(Dialect dialect, @TempDir Path folder) throws Exception {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
+            Schema.migrate(tables);
+            ChannelDirectory directory = new ChannelDirectory(tables);
+            directory.put(new ChannelDirectory.Listing("a", 3, Bytes32.ZEROES, PEER, Optional.empty(), 1, "", false));
+            record(tables, "a");
+
+            directory.rewind("c|", "a", 2);
+            assertThat(directory.get("a").orElseThrow().revision()).isEqualTo(3);
+            directory.rewind("c|", "a", 1);
+            assertThat(directory.get("a")).hasValue(row("a"));
+        }
+    }
+
     /** A statement sees the journal as it was when it began, however long it takes: here behind a frozen process. */
     @Test
     @Timeout(120)
