@@ -15,8 +15,17 @@ final class GivenUp {
     private GivenUp() {
     }
 
+    /** Returns once the node has begun with this call: one that is ended before is dropped without a word. */
+    static void begin(Runnable call) {
+        awaitLine(Level.DEBUG, call);
+    }
+
     /** Ends the calls of this context, and returns once the node has given up what one of them asked for. */
     static void by(Context.CancellableContext client) {
+        awaitLine(Level.INFO, () -> client.cancel(null));
+    }
+
+    private static void awaitLine(Level level, Runnable cause) {
         CompletableFuture<Void> noticed = new CompletableFuture<>();
         AppenderBase<ILoggingEvent> lines = new AppenderBase<>() {
             @Override
@@ -25,11 +34,11 @@ final class GivenUp {
             }
         };
         Logger logger = (Logger) LoggerFactory.getLogger(LOG);
-        logger.setLevel(Level.INFO);
+        logger.setLevel(level);
         lines.start();
         logger.addAppender(lines);
         try {
-            client.cancel(null);
+            cause.run();
             Await.get(noticed);
         } finally {
             logger.detachAppender(lines);

@@ -52,7 +52,7 @@ class RepeatedPaymentIT {
                     Context.CancellableContext waiting = Context.current().withCancellation()) {
                 assertThat(paidSat(client)).isZero();
                 holdUp(hub.assembly().wallet(), answers);
-                waiting.run(() -> pay.accept(client.lightningAsync(), new CompletableFuture<>()));
+                GivenUp.begin(waiting.wrap(() -> pay.accept(client.lightningAsync(), new CompletableFuture<>())));
                 assertThat(paidSat(client)).isZero();
                 GivenUp.by(waiting);
                 assertThat(paidSat(client)).isZero();

@@ -21,6 +21,7 @@ final class Errand<T> extends CompletableFuture<T> {
     }
 
     static <T> CompletionStage<T> of(Function<Errand<?>, CompletionStage<T>> work) {
+        LOG.debug("a client waits for what spends money");
         Errand<T> errand = new Errand<>();
         work.apply(errand).whenComplete((done, failure) -> {
             if (failure == null) {

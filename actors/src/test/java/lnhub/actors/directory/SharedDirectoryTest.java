@@ -112,9 +112,12 @@ class SharedDirectoryTest {
         everything(3, 2, 3, hosted(3, 30));
         assertThat(shown()).containsExactly(1L);
         next(DirectoryMessage.Ask.class);
-        everything(3, 0, 2, hosted(1, 10));
-        everything(3, 1, 2, hosted(2, 20));
-        assertThat(shown()).containsExactly(10L, 20L);
+        // It may ask once more between two parts, and then drops the first.
+        other.awaitAssert(() -> {
+            everything(3, 0, 2, hosted(1, 10));
+            everything(3, 1, 2, hosted(2, 20));
+            return assertThat(shown()).containsExactly(10L, 20L);
+        });
     }
 
     @Test

@@ -82,6 +82,7 @@ class PeerDiallingTest extends PeerFixture {
     /** It costs a stranger nothing to come with a new key each time. */
     @Test
     void whoHasLeftAndHasNoChannelIsKeptInMemoryNoLonger() {
+        awaitFirstLook();
         connected();
         connection.expectMessageClass(ConnectionCommand.Attach.class);
         peer.tell(new PeerCommand.Reconnect());
@@ -112,10 +113,10 @@ class PeerDiallingTest extends PeerFixture {
     @Test
     void aConnectionThatTheOperatorEndsIsNotMadeAgainAtOnce() {
         TestProbe<PeerCommand.Answer> operator = kit.createTestProbe();
-        announced = List.of(new PeerCommand.Address("127.0.0.1", 9001));
         peer.tell(new PeerCommand.Register(CHANNEL, CHANNEL_ID));
         connected();
         connection.expectMessageClass(ConnectionCommand.Attach.class);
+        announced = List.of(new PeerCommand.Address("127.0.0.1", 9001));
         peer.tell(new PeerCommand.Disconnect(operator.ref()));
         operator.expectMessage(new PeerCommand.Answer.Done());
         connection.expectMessageClass(ConnectionCommand.Close.class);
@@ -138,6 +139,7 @@ class PeerDiallingTest extends PeerFixture {
     /** An lnd whose database is busy: without a channel nothing but the operator's wish keeps the entity awake. */
     @Test
     void whoeverWantsAConnectionHearsOfItHoweverLateInitComes() {
+        awaitFirstLook();
         answer = Optional.of(new FakeSocket(PEER, new ConcurrentLinkedQueue<>(), () -> 0));
         TestProbe<PeerCommand.Answer> operator = kit.createTestProbe();
         peer.tell(new PeerCommand.Connect(new PeerCommand.Address("127.0.0.1", 9001), operator.ref()));
@@ -148,5 +150,10 @@ class PeerDiallingTest extends PeerFixture {
         passivated.expectNoMessage(Duration.ZERO);
         connected();
         operator.expectMessage(new PeerCommand.Answer.Done());
+    }
+
+    /** Soon after its start an entity that was told nothing asks to be ended, once. */
+    private void awaitFirstLook() {
+        passivated.expectMessage(peer);
     }
 }
