@@ -152,10 +152,14 @@ public final class Channel {
         if (!acks.stored().isEmpty()) {
             events.add(new Event.HistoryAcked(acks.stored().stream().sorted().toList()));
         }
+        List<Effect> effects = new ArrayList<>();
         if (revoked) {
             events.add(new Event.RevokedStored(acks.revokedStored()));
+            // This write may wait out a failover, and reach a database that lacks them.
+            effects.addAll(debts.revoked().chunksBefore(acks.revokedStored()));
         }
-        return new Decision.Recorded(decision.link().acksRecorded(paid), events, List.copyOf(decision.effects()));
+        effects.addAll(decision.effects());
+        return new Decision.Recorded(decision.link().acksRecorded(paid), events, effects);
     }
 
     /**

@@ -1,0 +1,71 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** The HTLCs of revoked commitments are written apart from their channel's records: a failover can take either. */
+class RevokedOverAFailoverTest {
+    private static final long AMOUNT = 5_000_000;
+
+    private final Pair pair = Pair.open();
+    private final End hub = pair.bob;
+
+    private void payUpTo(int last) {
+        pair.checksTransactions = false;
+        for (int payment = 1; payment <= last; payment++) {
+            pair.pay(pair.alice, payment, AMOUNT);
+        }
+        pair.exchange();
+    }
+
+    /**
+     * The row is the one commit that the standby lacks. The write that says it is there is decided at once, and waits
+     * for a connection until the standby has taken over.
+     */
+    @Test
+    void aChunkLeavesTheChannelForTheDatabaseThatHasRecordedIt() {
+        payUpTo(RevokedQueue.CHUNK);
+        Effect.StoreRevoked lost = hub.last(Effect.StoreRevoked.class).orElseThrow();
+        hub.tell(new Command.RevokedStored(RevokedQueue.CHUNK));
+        hub.effects.clear();
+
+        pair.pay(pair.alice, 100, AMOUNT);
+        pair.exchange();
+        hub.tell(new Command.PayDebts());
+        assertThat(hub.debts().revoked().stored()).isEqualTo(RevokedQueue.CHUNK);
+        assertThat(hub.effects(Effect.StoreRevoked.class)).as("all that a penalty will find").containsExactly(lost);
+    }
+
+    /** Else whatever is acknowledged next would count as old, and be asked for again. */
+    @Test
+    void theAnswerToThatIsNoNews() {
+        aChunkLeavesTheChannelForTheDatabaseThatHasRecordedIt();
+        Link before = hub.entity.link;
+        assertThat(hub.tell(new Command.RevokedStored(RevokedQueue.CHUNK)).link()).isEqualTo(before);
+    }
+
+    /** The table may have the first, and takes no other. The peer has heard nothing of the records that are lost. */
+    @Test
+    void aChannelThatHasLostRecordsFillsTheSameChunkAgain() {
+        payUpTo(RevokedQueue.CHUNK - 1);
+        pair.pay(pair.alice, 100, AMOUNT);
+        while (!pair.outcomes.containsKey(100L) || !pair.alice.signRequested || !pair.alice.wire.isEmpty()
+                || !hub.wire.isEmpty()) {
+            assertThat(pair.step()).isTrue();
+        }
+        pair.alice.sign();
+        pair.pay(hub, 101, AMOUNT);
+        hub.sign();
+        pair.deliver(pair.alice);
+        Effect.StoreRevoked first = hub.last(Effect.StoreRevoked.class).orElseThrow();
+
+        hub.journal.forgetLast();
+        hub.journal.forgetLast();
+        hub.crash();
+        hub.effects.clear();
+        pair.reconnect();
+        assertThat(hub.state()).isInstanceOf(Normal.class);
+        assertThat(hub.effects(Effect.StoreRevoked.class)).containsExactly(first);
+    }
+}
