@@ -209,6 +209,9 @@ class ZmqTest {
             assertThat(List.of(Recording.next(told.transactions).txid(),
                     Recording.next(told.transactions).txid()))
                     .containsExactlyInAnyOrder(TestMoney.txid(lost), TestMoney.txid(second));
+            // Polling may have found them all. Their messages must be read before a block makes them forgotten.
+            publish(socket, "rawtx", TestMoney.raw(spend(5)));
+            assertThat(Recording.next(told.transactions).txid()).isEqualTo(TestMoney.txid(spend(5)));
             regtest.generate(1, TestMoney.SCRIPT);
             Block block = told.connected();
             publish(socket, "rawtx", block.transactions().getFirst().raw());

@@ -211,6 +211,8 @@ class BitcoindWalletTest extends WalletLeasesContract {
     @Test
     void aPaymentThatTheMempoolHasThrownOutIsPublishedWithTheNextBlock() throws Exception {
         deposit(500_000);
+        // Or a late look at the deposit's block would publish the payment again before the next one.
+        restart();
         FundedTransaction sent = get(wallet.send(Wallet.UNNAMED, FUNDING, 400_000, 253));
         // What is older than two weeks goes when the next transaction comes.
         rpc.call("setmocktime", Instant.now().plus(Duration.ofDays(15)).getEpochSecond());

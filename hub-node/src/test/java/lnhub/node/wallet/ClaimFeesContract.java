@@ -165,6 +165,9 @@ abstract class ClaimFeesContract extends WalletFixture {
     void givesBackWhatNobodyAsksForAnyMore() throws Exception {
         deposit(100_000, 150_000);
         reserve(PURPOSE, 50_000);
+        // A wallet counts from its next look at the chain, which may come many blocks late. A start has one.
+        restart();
+        balance(150_000, 0, 100_000);
         mine(ReservedCoins.ABANDONED / 2, TestMoney.ADDRESS);
         balance(150_000, 0, 100_000);
         mine(ReservedCoins.ABANDONED, TestMoney.ADDRESS);
