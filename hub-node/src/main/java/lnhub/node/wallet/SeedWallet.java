@@ -3,7 +3,6 @@ package lnhub.node.wallet;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +42,8 @@ import org.bitcoinj.crypto.DeterministicKey;
 public final class SeedWallet implements Wallet {
     /** Anybody can offer us any number of coins, and each costs a call that claims would wait behind. */
     static final int MAX_UNCONFIRMED = 500;
+    /** For a child, its parent, and the coins of that. No more: a stranger can take back a crumb during each. */
+    private static final int ROUNDS = 3;
 
     private final Chain chain;
     private final BitcoinNetwork network;
@@ -130,17 +131,11 @@ public final class SeedWallet implements Wallet {
      * for before it is shown, and what comes meanwhile is not shown yet. Nor are the smallest of very many.
      */
     private CompletionStage<List<OwnOutput>> present() {
-        Set<Bytes32> waiting = new HashSet<>(coins.spentUnconfirmed().values());
-        coins.unspent().stream().filter(coin -> coin.height() == 0)
-                .forEach(coin -> waiting.add(coin.outPoint().txid()));
-        return present(waiting);
+        return present(ROUNDS);
     }
 
-    /**
-     * @param waiting at the beginning. It begins anew only for these, once for each: a stranger can replace what he
-     *     offers faster than it is asked for
-     */
-    private CompletionStage<List<OwnOutput>> present(Set<Bytes32> waiting) {
+    /** @param rounds how often it may look: what was thrown out gives back coins, and they may be gone too */
+    private CompletionStage<List<OwnOutput>> present(int rounds) {
         List<OwnOutput> all = coins.unspent();
         List<OutPoint> unconfirmed = all.stream().filter(coin -> coin.height() == 0)
                 .sorted(Comparator.comparingLong(OwnOutput::amountSat).reversed()).limit(MAX_UNCONFIRMED)
@@ -149,8 +144,7 @@ public final class SeedWallet implements Wallet {
         List<OwnOutput> unspent = all.stream().filter(coin -> coin.height() > 0 || asked.contains(coin.outPoint()))
                 .toList();
         return gone(unconfirmed, () -> { }).thenApply(coins::onlyTold).thenCompose(gone -> mempool.forgetThrownOut(gone)
-                .thenApply(any -> any && waiting.removeAll(Set.copyOf(gone.stream().map(OutPoint::txid).toList())))
-                .thenCompose(anew -> anew ? present(waiting) : CompletableFuture.completedFuture(
+                .thenCompose(any -> any && rounds > 1 ? present(rounds - 1) : CompletableFuture.completedFuture(
                         unspent.stream().filter(coin -> !gone.contains(coin.outPoint())).toList())));
     }
 
