@@ -41,6 +41,7 @@ final class WalletShare {
     private final long reserveSat;
     private final boolean assumed;
     private final AtomicBoolean askingForBlock = new AtomicBoolean();
+    private final AtomicBoolean askingBetween = new AtomicBoolean();
     private volatile long walletSat = UNKNOWN;
     private volatile int sharing = 1;
     private volatile int here = 1;
@@ -76,8 +77,8 @@ final class WalletShare {
         view.onBlock(tip -> askForBlock(wallet, view, counted));
         return () -> {
             count();
-            if (counted.getAsBoolean()) {
-                ask(wallet, view, view.height(), counted);
+            if (counted.getAsBoolean() && askingBetween.compareAndSet(false, true)) {
+                ask(wallet, view, view.height(), counted).whenComplete((has, failure) -> askingBetween.set(false));
             }
         };
     }

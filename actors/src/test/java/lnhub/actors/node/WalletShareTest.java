@@ -127,10 +127,7 @@ class WalletShareTest {
     void forBlocksThatComeWhileTheWalletIsAskedItIsAskedOnceMore() {
         open(1);
         List<CompletableFuture<Wallet.Balance>> asked = new ArrayList<>();
-        Wallet wallet = (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
-                (proxy, method, none) -> method.getName().equals("balance") && asked.add(new CompletableFuture<>())
-                        ? asked.getLast() : CompletableFuture.completedFuture(answers.get(method.getName())));
-        share.follow(view, wallet, () -> true);
+        share.follow(view, slowWallet(asked), () -> true);
         IntStream.range(0, 144).forEach(block -> ScriptedChain.nextBlock(view));
         assertThat(asked.size()).isEqualTo(1);
 
@@ -140,6 +137,26 @@ class WalletShareTest {
         assertThat(asked.size()).isEqualTo(2);
         ScriptedChain.nextBlock(view);
         assertThat(asked.size()).isEqualTo(3);
+    }
+
+    /** A stranger's crumbs make each answer hundreds of calls: questions must not pile up before a slow bitcoind. */
+    @Test
+    void betweenBlocksItIsNotAskedAgainBeforeItHasAnswered() {
+        open(1);
+        List<CompletableFuture<Wallet.Balance>> asked = new ArrayList<>();
+        Runnable look = share.follow(view, slowWallet(asked), () -> true);
+        IntStream.range(0, 10).forEach(time -> look.run());
+        assertThat(asked.size()).isEqualTo(1);
+
+        asked.getFirst().completeExceptionally(new IllegalStateException("away"));
+        look.run();
+        assertThat(asked.size()).isEqualTo(2);
+    }
+
+    private Wallet slowWallet(List<CompletableFuture<Wallet.Balance>> asked) {
+        return (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Wallet.class},
+                (proxy, method, none) -> method.getName().equals("balance") && asked.add(new CompletableFuture<>())
+                        ? asked.getLast() : CompletableFuture.completedFuture(answers.get(method.getName())));
     }
 
     /** Every peer sees the payment in its mempool, and the next block may be an hour away. */
