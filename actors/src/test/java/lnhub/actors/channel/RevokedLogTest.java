@@ -234,12 +234,12 @@ class RevokedLogTest {
         start();
         log.tell(new RevokedLog.Store(LARGE, 0, CHUNK));
         told.expectMessage(new Stored(LARGE, 64));
-        log.tell(new RevokedLog.Store(LARGE, 0, SINGLE));
-        log.tell(new RevokedLog.Store(OTHER, 0, CHUNK));
-        told.expectMessage(new Stored(OTHER, 64));
         try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
             statement.execute("UPDATE revoked_htlcs SET records = X'00' WHERE channel = X'" + LARGE.toHex() + "'");
         }
+        log.tell(new RevokedLog.Store(LARGE, 0, SINGLE));
+        log.tell(new RevokedLog.Store(OTHER, 0, CHUNK));
+        told.expectMessage(new Stored(OTHER, 64));
         log.tell(new RevokedLog.Load(LARGE, 3));
         log.tell(new RevokedLog.Load(OTHER, 3));
         told.expectMessage(new Loaded(OTHER, 3, CHUNK.stream().filter(htlc -> htlc.isIn(3)).toList()));

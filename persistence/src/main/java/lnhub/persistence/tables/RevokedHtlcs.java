@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.units.Bytes;
@@ -37,11 +38,13 @@ public final class RevokedHtlcs {
     }
 
     /**
-     * Adds a chunk; the same one may be stored again.
+     * Adds a chunk; the same one may be stored again. So may another under its index, and then both are kept: a write
+     * can reach a standby that lacks the channel's record of it, and the peer may repeat its words in another order.
+     * A record too many finds no output, and nothing tells which of the two writes is the late one.
      *
      * @param firstIndex the number of the first of the records in its channel
      * @param records    1 to {@link #MAX_RECORDS}
-     * @throws IllegalStateException when other records are stored under that index
+     * @throws IllegalStateException when that makes more than {@link #MAX_RECORDS} under one index
      */
     public void store(Bytes32 channel, long firstIndex, List<RevokedHtlc> records) throws SQLException {
         if (firstIndex < 0 || records.isEmpty() || records.size() > MAX_RECORDS) {
@@ -51,23 +54,41 @@ public final class RevokedHtlcs {
         Sql.transaction(dataSource, connection -> insert(connection, channel, firstIndex, records));
     }
 
-    /** @return whether it was added, and not there already */
+    /** @return whether anything was added, and not there already */
     static boolean insert(Connection connection, Bytes32 channel, long firstIndex, List<RevokedHtlc> records)
             throws SQLException {
-        Bytes encoded = RevokedHtlc.encode(records);
-        long lowest = records.stream().mapToLong(RevokedHtlc::firstNumber).min().orElseThrow();
-        long highest = records.stream().mapToLong(RevokedHtlc::lastNumber).max().orElseThrow();
-        if (Sql.insertIfAbsent(connection, TABLE, channel.unsafeArray(), firstIndex, lowest, highest,
-                encoded.unsafeArray())) {
+        if (Sql.insertIfAbsent(connection, TABLE, channel.unsafeArray(), firstIndex, lowest(records), highest(records),
+                RevokedHtlc.encode(records).unsafeArray())) {
             return true;
         }
-        List<Bytes> stored = Sql.query(connection, "SELECT records FROM revoked_htlcs WHERE channel = ? "
-                + "AND first_index = ?", row -> Bytes.wrap(row.getBytes(1)), channel.unsafeArray(), firstIndex);
-        if (!stored.equals(List.of(encoded))) {
-            throw new IllegalStateException("channel " + channel + " has other revoked HTLCs stored at index "
+        // Nearly always it is a repetition, which needs no lock and no write.
+        if (chunk(connection, channel, firstIndex, "").containsAll(records)) {
+            return false;
+        }
+        List<RevokedHtlc> both = Stream.concat(chunk(connection, channel, firstIndex, " FOR UPDATE").stream(),
+                records.stream()).distinct().toList();
+        if (both.size() > MAX_RECORDS) {
+            throw new IllegalStateException("channel " + channel + " has too many other revoked HTLCs stored at index "
                     + firstIndex);
         }
-        return false;
+        return Sql.update(connection, "UPDATE revoked_htlcs SET lowest_number = ?, highest_number = ?, records = ? "
+                + "WHERE channel = ? AND first_index = ?", lowest(both), highest(both),
+                RevokedHtlc.encode(both).unsafeArray(), channel.unsafeArray(), firstIndex) == 1;
+    }
+
+    private static List<RevokedHtlc> chunk(Connection connection, Bytes32 channel, long firstIndex, String lock)
+            throws SQLException {
+        return Sql.query(connection, "SELECT records FROM revoked_htlcs WHERE channel = ? AND first_index = ?" + lock,
+                row -> RevokedHtlc.decode(Bytes.wrap(row.getBytes(1))), channel.unsafeArray(), firstIndex)
+                .stream().flatMap(List::stream).toList();
+    }
+
+    private static long lowest(List<RevokedHtlc> records) {
+        return records.stream().mapToLong(RevokedHtlc::firstNumber).min().orElseThrow();
+    }
+
+    private static long highest(List<RevokedHtlc> records) {
+        return records.stream().mapToLong(RevokedHtlc::lastNumber).max().orElseThrow();
     }
 
     /**

@@ -79,23 +79,34 @@ class RevokedHtlcsTest {
 
     @ParameterizedTest
     @EnumSource(Dialect.class)
-    void otherRecordsUnderTheSameIndexAreAnError(Dialect dialect) throws SQLException {
+    void otherRecordsUnderTheSameIndexAreKeptAsWell(Dialect dialect) throws SQLException {
         try (HikariDataSource tables = tables(dialect)) {
             RevokedHtlcs revoked = new RevokedHtlcs(tables);
             List<RevokedHtlc> records = List.of(htlc(1, 5, 9), htlc(2, 6, 9));
-            revoked.store(CHANNEL, 64, records);
-            for (List<RevokedHtlc> others : List.of(records.reversed(), records.subList(0, 1),
-                    List.of(htlc(1, 5, 9), htlc(2, 5, 9)))) {
-                assertThatIllegalStateException().isThrownBy(() -> revoked.store(CHANNEL, 64, others))
-                        .withMessageContaining("channel " + CHANNEL).withMessageContaining("index 64");
+            List<RevokedHtlc> others = List.of(htlc(1, 5, 9), htlc(3, 4, 10));
+            for (List<RevokedHtlc> chunk : List.of(records, records.reversed(), others, records, others)) {
+                revoked.store(CHANNEL, 64, chunk);
             }
-            assertThat(revoked.load(CHANNEL, 9)).isEqualTo(records);
+            assertThat(revoked.load(CHANNEL, 9)).containsExactly(htlc(1, 5, 9), htlc(2, 6, 9), htlc(3, 4, 10));
+            assertThat(revoked.load(CHANNEL, 4)).containsExactly(htlc(3, 4, 10));
+            assertThat(revoked.load(CHANNEL, 10)).containsExactly(htlc(3, 4, 10));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void aChunkHasItsLimits(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = tables(dialect)) {
+            RevokedHtlcs revoked = new RevokedHtlcs(tables);
+            List<RevokedHtlc> records = List.of(htlc(1, 5, 9));
             assertThatIllegalArgumentException().isThrownBy(() -> revoked.store(CHANNEL, 0, List.of()))
                     .withMessageContaining("0 revoked HTLCs");
             assertThatIllegalArgumentException().isThrownBy(() -> revoked.store(CHANNEL, -1, records));
             assertThatIllegalArgumentException().isThrownBy(() ->
                     revoked.store(CHANNEL, 0, new RevokedTraffic(1).next(RevokedHtlcs.MAX_RECORDS + 1)));
             revoked.store(CHANNEL, 128, new RevokedTraffic(1).next(RevokedHtlcs.MAX_RECORDS));
+            assertThatIllegalStateException().isThrownBy(() -> revoked.store(CHANNEL, 128, records))
+                    .withMessageContaining("channel " + CHANNEL).withMessageContaining("index 128");
         }
     }
 

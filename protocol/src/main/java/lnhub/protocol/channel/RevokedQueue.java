@@ -38,6 +38,11 @@ public record RevokedQueue(long stored, List<RevokedHtlc> pending) {
         return new RevokedQueue(stored + leaving, List.copyOf(pending.subList(leaving, pending.size())));
     }
 
+    /** Whether a chunk that waits ends here. One of records that a failover has lost says nothing of what waits now. */
+    boolean awaits(long upTo) {
+        return upTo > stored && upTo <= stored + pending.size();
+    }
+
     /**
      * Whether a chunk before the one that ends here is not known to be stored: its write may have failed. Then both are
      * stored again.
