@@ -30,6 +30,7 @@ import lnhub.actors.forward.NodeChannels;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.Closed;
+import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
@@ -107,8 +108,10 @@ class RetriesInAnOutageTest {
     void aChannelThatIsToBeWrittenDown(String state) throws InterruptedException {
         ActorRef<DirectoryLog.Message> log = kit.spawn(DirectoryLog.create(Tables.of(failing(state), Runnable::run),
                 null, null, null, null, ref -> { }, SOON));
+        ChannelParams fundee = new ChannelParams(null, null, null, null, false, false, null, null, 0, null, null, 0,
+                false, null);
         log.tell(new DirectoryLog.StateChanged(new ChannelStateChanges.Change(new ChannelRef(Bytes32.ZEROES),
-                Optional.empty(), new Closed(null, null, Closed.GIVEN_UP, false), 1)));
+                Optional.empty(), new Closed(fundee, null, Closed.GIVEN_UP, false), 1)));
         assertTold(DirectoryLog.class, state);
     }
 
