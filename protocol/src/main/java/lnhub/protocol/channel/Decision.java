@@ -39,6 +39,15 @@ public sealed interface Decision {
         return new Recorded(next.link(), joined(events(), next.events()), joined(effects(), next.effects()));
     }
 
+    default Decision without(Class<? extends Effect.Unbinding> kind) {
+        return switch (this) {
+            case Recorded all -> new Recorded(link(), events(),
+                    all.effects().stream().filter(effect -> !kind.isInstance(effect)).toList());
+            case Unrecorded all -> new Unrecorded(link(),
+                    all.effects().stream().filter(effect -> !kind.isInstance(effect)).toList());
+        };
+    }
+
     private static <T> List<T> joined(List<? extends T> first, List<? extends T> second) {
         List<T> all = new ArrayList<>(first);
         all.addAll(second);

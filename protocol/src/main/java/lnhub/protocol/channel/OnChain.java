@@ -235,7 +235,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     public Decision decideHere(Command command, Link link, Context context) {
         Enforcement enforcement = new Enforcement(this, new DecisionDraft(link), context);
         return switch (command) {
-            case Command.OutputSpent spent -> enforcement.outputSpent(spent);
+            // The block may have hundreds more, told one by one. What it has left is published again after the last.
+            case Command.OutputSpent spent -> enforcement.outputSpent(spent).without(Effect.PublishClaimAgain.class);
             case Command.OutputSpentUnconfirmed spent -> seen(spent, link, context);
             case Command.BlocksUndone undone -> enforcement.undone(undone.fromHeight());
             case Command.RevokedHtlcsFound found -> enforcement.found(found);

@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -93,6 +94,22 @@ class ClaimsOfManyHtlcsTest {
         assertThat(((OnChain) chained.alice.end.state()).claims()).as("with that of her balance").hasSize(3)
                 .anyMatch(claim -> claim.outputs().equals(List.of(pinned)))
                 .anyMatch(claim -> claim.outputs().size() == HTLCS - 1 && !claim.spends(pinned));
+    }
+
+    /** For 240 that were 28,920 calls, and no more than 10,000 of all channels may wait for bitcoind. */
+    @Test
+    void whatABlockHasOneByOneIsNotPublishedAgainAfterEach() {
+        chained.pair.disconnect();
+        chained.mine(45);
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.mine(1);
+        tellPreimages();
+        List<Effect> effects = new ArrayList<>();
+        chained.bob.listener = effects::add;
+
+        assertThat(chained.mine(1)).as("each is due, and goes alone").hasSizeGreaterThanOrEqualTo(HTLCS);
+
+        assertThat(effects.stream().filter(Effect.PublishClaimAgain.class::isInstance).count()).isZero();
     }
 
     @Test
