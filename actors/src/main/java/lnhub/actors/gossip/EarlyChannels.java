@@ -26,6 +26,8 @@ final class EarlyChannels {
 
     private final Room room;
     private final ArrayDeque<GossipMessage> held = new ArrayDeque<>();
+    /** Taken out, and not judged again yet: what the peer says of them meanwhile may be judged first. */
+    private final List<ChannelAnnouncement> underWay = new ArrayList<>();
     private int bytes;
     private boolean over;
 
@@ -33,8 +35,11 @@ final class EarlyChannels {
         this.room = room;
     }
 
-    /** @return whether what was ignored for this reason is kept */
-    boolean hold(GossipMessage message, IgnoreReason reason) {
+    /**
+     * @param partner needs no room: strangers can fill that for good, with blocks that never come
+     * @return whether what was ignored for this reason is kept
+     */
+    boolean hold(GossipMessage message, IgnoreReason reason, boolean partner) {
         boolean early = switch (message) {
             case ChannelAnnouncement m -> reason == IgnoreReason.NOT_BURIED;
             case ChannelUpdate m -> reason == IgnoreReason.UNKNOWN_CHANNEL
@@ -43,7 +48,7 @@ final class EarlyChannels {
                     channel.nodeId1().equals(m.nodeId()) || channel.nodeId2().equals(m.nodeId()));
             default -> false;
         };
-        boolean kept = early && !over && GossipSize.of(message) <= room.free;
+        boolean kept = early && !over && (partner || GossipSize.of(message) <= room.free);
         if (kept) {
             held.add(message);
             count(GossipSize.of(message));
@@ -54,18 +59,28 @@ final class EarlyChannels {
         return kept;
     }
 
+    void judged(GossipMessage message) {
+        underWay.remove(message);
+    }
+
     private void count(int more) {
         bytes += more;
         room.free -= more;
     }
 
     private Stream<ChannelAnnouncement> channels() {
+        return Stream.concat(heldChannels(), underWay.stream());
+    }
+
+    private Stream<ChannelAnnouncement> heldChannels() {
         return held.stream().filter(ChannelAnnouncement.class::isInstance).map(ChannelAnnouncement.class::cast);
     }
 
     /** Everything is to be judged again, in the order in which it came. What is still too early will come back. */
     List<GossipMessage> take() {
         List<GossipMessage> due = new ArrayList<>(held);
+        underWay.clear();
+        heldChannels().forEach(underWay::add);
         held.clear();
         count(-bytes);
         return due;
@@ -74,6 +89,7 @@ final class EarlyChannels {
     /** The peer is gone. Of what it has said some may still be under judgement. */
     void end() {
         take();
+        underWay.clear();
         over = true;
     }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.Bytes;
@@ -124,6 +125,14 @@ final class GossipPeers {
             inbox.forget(peer);
             syncs.forget(peer);
             peer.connection.tell(new ConnectionCommand.Close(reason));
+        }
+    }
+
+    /** What came too early is to be judged again. @param isKnown whether the channel of an update is by now */
+    void offerEarly(Predicate<ChannelUpdate> isKnown) {
+        for (GossipPeer peer : all()) {
+            peer.early.take(isKnown).forEach(m -> inbox.offer(peer, m));
+            peer.earlyChannels.take().forEach(m -> inbox.offer(peer, m));
         }
     }
 

@@ -16,7 +16,7 @@ class EarlyChannelsTest {
     /** @return how many were kept at once */
     private static int fill(EarlyChannels peer) {
         int kept = 0;
-        while (kept < 1_000 && peer.hold(EARLY, IgnoreReason.NOT_BURIED)) {
+        while (kept < 1_000 && peer.hold(EARLY, IgnoreReason.NOT_BURIED, false)) {
             kept++;
         }
         return kept;
@@ -32,8 +32,9 @@ class EarlyChannelsTest {
         assertThat(strangers).as("64 kB each, 16 MB together").hasSizeBetween(256, 300);
         EarlyChannels late = new EarlyChannels(room);
         strangers.getFirst().end();
-        assertThat(strangers.getFirst().hold(EARLY, IgnoreReason.NOT_BURIED)).as("of one that is gone").isFalse();
-        assertThat(late.hold(EARLY, IgnoreReason.NOT_BURIED)).as("in its place").isTrue();
+        assertThat(strangers.getFirst().hold(EARLY, IgnoreReason.NOT_BURIED, false))
+                .as("of one that is gone").isFalse();
+        assertThat(late.hold(EARLY, IgnoreReason.NOT_BURIED, false)).as("in its place").isTrue();
         assertThat(late.take()).containsExactly(EARLY);
     }
 }
