@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What a command leads to. The two kinds make "durable before binding" a matter of type: without an event there is
@@ -39,12 +40,13 @@ public sealed interface Decision {
         return new Recorded(next.link(), joined(events(), next.events()), joined(effects(), next.effects()));
     }
 
-    default Decision without(Class<? extends Effect.Unbinding> kind) {
+    /** Without publishing claims again that the channel's next look does, and that can wait for it. */
+    default Decision withoutRepeating(Predicate<Publication> canWait) {
+        Predicate<Effect> stays = effect ->
+                !(effect instanceof Effect.PublishClaimAgain again && canWait.test(again.publication()));
         return switch (this) {
-            case Recorded all -> new Recorded(link(), events(),
-                    all.effects().stream().filter(effect -> !kind.isInstance(effect)).toList());
-            case Unrecorded all -> new Unrecorded(link(),
-                    all.effects().stream().filter(effect -> !kind.isInstance(effect)).toList());
+            case Recorded all -> new Recorded(link(), events(), all.effects().stream().filter(stays).toList());
+            case Unrecorded all -> new Unrecorded(link(), all.effects().stream().filter(stays).toList());
         };
     }
 

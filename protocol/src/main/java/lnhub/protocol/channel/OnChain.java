@@ -160,8 +160,9 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             // As in Closing: a reorganisation has taken the mutual close away, and fees may have risen since.
             case Command.ForceClose close when facts.spend().isEmpty() && !lost && !isOurs(context) ->
                     UnilateralClose.forceClose(this, link, context, close.reason());
-            // The settlement may bring a preimage that lets us claim.
-            case Command.Settle settle -> new Enforcement(this, new DecisionDraft(link), context).settled(settle);
+            // The settlement may bring a preimage that lets us claim. Hundreds may come at once.
+            case Command.Settle settle -> new Enforcement(this, new DecisionDraft(link), context).settled(settle)
+                    .withoutRepeating(any -> true);
             default -> Live.super.decide(command, link, context);
         };
     }
@@ -236,7 +237,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         Enforcement enforcement = new Enforcement(this, new DecisionDraft(link), context);
         return switch (command) {
             // The block may have hundreds more, told one by one. What it has left is published again after the last.
-            case Command.OutputSpent spent -> enforcement.outputSpent(spent).without(Effect.PublishClaimAgain.class);
+            case Command.OutputSpent spent -> enforcement.outputSpent(spent).withoutRepeating(any -> true);
             case Command.OutputSpentUnconfirmed spent -> seen(spent, link, context);
             case Command.BlocksUndone undone -> enforcement.undone(undone.fromHeight());
             case Command.RevokedHtlcsFound found -> enforcement.found(found);
@@ -281,7 +282,14 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         enforcement.releaseFormer(claims.stream().filter(former -> now.claims.stream()
                 .noneMatch(claim -> claim.outputs().getFirst().equals(former.outputs().getFirst()))).toList());
         enforcement.seen(spent.transaction());
-        return news || old.isPresent() ? enforcement.advance() : enforcement.decision();
+        return news || old.isPresent() ? enforcement.advance().withoutRepeating(claim -> isBeside(claim, transaction))
+                : enforcement.decision();
+    }
+
+    /** A peer can replace his transaction many times a second: with all our claims for each he would block bitcoind. */
+    private static boolean isBeside(Publication claim, ChainTransaction rival) {
+        return claim.parent().isEmpty() && ChainTransaction.parse(claim.transaction()).inputs().stream()
+                .allMatch(input -> rival.inputSpending(input.outPoint()).isEmpty());
     }
 
     @Override

@@ -112,6 +112,40 @@ class ClaimsOfManyHtlcsTest {
         assertThat(effects.stream().filter(Effect.PublishClaimAgain.class::isInstance).count()).isZero();
     }
 
+    /** After an outage the next peers tell all their preimages at once. */
+    @Test
+    void preimagesThatComeOneByOneDoNotHaveTheOtherClaimsPublishedAgain() {
+        chained.pair.disconnect();
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.mine(1);
+        List<Effect> effects = new ArrayList<>();
+        chained.bob.listener = effects::add;
+
+        tellPreimages();
+
+        assertThat(effects.stream().filter(Effect.PublishClaim.class::isInstance).count()).isEqualTo(HTLCS);
+        assertThat(effects.stream().filter(Effect.PublishClaimAgain.class::isInstance).count()).isZero();
+    }
+
+    /** A replacement costs the peer some 200 sat, and only if a block takes the last one. */
+    @Test
+    void aPeerThatKeepsReplacingHisClaimHasOnlyOursForThatHtlcPublishedAgain() {
+        chained.pair.disconnect();
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.mine(1);
+        chained.bob.mute = true;
+        chained.alice.mute = true;
+        chained.mine(60);
+        tellPreimages();
+        OutPoint raced = ((OnChain) chained.bob.end.state()).claims().getLast().outputs().getFirst();
+
+        for (int turn = 1; turn <= 3; turn++) {
+            Bytes rival = chained.rival(chained.alice, List.of(raced), 50_000, 5_000 + turn * 300);
+            assertThat(chained.bob.end.tell(new Command.OutputSpentUnconfirmed(raced, rival)).effects().stream()
+                    .filter(Effect.PublishClaimAgain.class::isInstance).count()).isOne();
+        }
+    }
+
     @Test
     void oneCoinPaysForHtlcsThatAreClaimedTogether() {
         tellPreimages();
