@@ -45,11 +45,11 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
         actions = List.copyOf(actions);
     }
 
-    /** Payments leave at their own times, whatever happens; every channel has several in a few seconds. */
+    /** Payments leave at their own times, whatever happens; in turn, or chance alone would leave gaps of a second. */
     FloodSettings flood() {
         boolean many = idlePeers > 0;
         return FloodSettings.read(Optional.empty(), List.of("seed=" + seed, "payments=100000000",
-                "warm-up=" + (many ? 3_000 : 500), "in-flight=10", "rate=" + rate,
+                "warm-up=" + (many ? 3_000 : 500), "in-flight=10", "rate=" + rate, "in-turn=true",
                 "senders=" + (many ? 12 : 6), "receivers=" + (many ? 13 : 6), "idle=" + idlePeers,
                 "channels-each=" + (many ? CHANNELS_EACH : 1), "hub.journal=postgres", "hub.processes=" + nodes,
                 "hub.wired=" + actions.contains(Action.PARTITION),

@@ -142,14 +142,14 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
         }
     }
 
-    /** At random moments, which average to the rate (Poisson): nobody waits for anybody. */
+    /** At even moments, or random ones that average to the rate (Poisson): nobody waits for anybody. */
     private void sendAtRate() throws InterruptedException {
         FloodSettings.Arrival arrival = settings.arrival();
         SplittableRandom chance = new SplittableRandom(settings.seed() + 1);
         long dueNanos = System.nanoTime();
         while (true) {
-            double pause = -Math.log(1 - chance.nextDouble()) * arrival.burst() / arrival.rate();
-            dueNanos += (long) (pause * SECOND);
+            double share = arrival.inTurn() ? 1 : -Math.log(1 - chance.nextDouble());
+            dueNanos += (long) (share * arrival.burst() / arrival.rate() * SECOND);
             while (dueNanos - System.nanoTime() > 0 && !quota.isUsedUp()) {
                 TimeUnit.NANOSECONDS.sleep(Math.min(dueNanos - System.nanoTime(), SECOND / 10));
             }

@@ -34,7 +34,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
     }
 
     /** When payments leave. */
-    record Arrival(int inFlight, double rate, int burst) {
+    record Arrival(int inFlight, double rate, int burst, boolean inTurn) {
 
         /** Whether they leave at their own times, whatever has become of earlier ones. */
         boolean isOpen() {
@@ -147,7 +147,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
         Length length = new Length(whole(c, "payments", 1, MOST_PAYMENTS), whole(c, "seconds", 0, MOST_SECONDS),
                 whole(c, "warm-up", 0, MOST_PAYMENTS));
         Arrival arrival = new Arrival(whole(c, "in-flight", 1, MOST_IN_FLIGHT), number(c, "rate", MOST_IN_FLIGHT),
-                whole(c, "burst", 1, MOST_IN_FLIGHT));
+                whole(c, "burst", 1, MOST_IN_FLIGHT), c.getBoolean("in-turn"));
         Crowd crowd = new Crowd(whole(c, "senders", 1, MOST_PEERS), whole(c, "receivers", 1, MOST_PEERS),
                 whole(c, "idle", 0, MOST_PEERS),
                 whole(c, "channels-each", 1, 8), range(c, "capacity-sat", 100_000, MOST_SAT),
@@ -170,6 +170,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
                 "fail-at-payee, fail-at-hub and held are shares of all payments: together 1 at most");
         refuse(failures.jammers > crowd.senders, "jammers are some of the senders: at most " + crowd.senders
                 + ", not " + failures.jammers);
+        refuse(arrival.inTurn && crowd.popularity > 0, "in-turn makes all receivers alike: popularity must be 0");
         refuse(heldBlocks() > MOST_HELD_BLOCKS, "held-seconds must be at most " + MOST_HELD_BLOCKS
                 + " times block-seconds: no HTLC may last longer");
         refuse(hub.processes > 1 && hub.journal == Journal.H2, "hub.processes above 1 needs hub.journal=postgres");

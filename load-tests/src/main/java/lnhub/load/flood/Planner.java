@@ -3,7 +3,7 @@ package lnhub.load.flood;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import lnhub.load.flood.Payment.Kind;
 import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.peer.SyntheticPeer;
@@ -30,7 +30,7 @@ final class Planner {
     private final List<SyntheticPeer> receivers;
     private final double[] popularity;
     private final SplittableRandom random;
-    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicLong turn = new AtomicLong();
     private volatile int height;
 
     /** What all attempts of a payment have in common. */
@@ -73,9 +73,12 @@ final class Planner {
     /** Empty when whoever was drawn to be paid cannot receive that much now: another draw may do. */
     Optional<Payment> next(long dueNanos, boolean measured) {
         SplittableRandom chance = split();
-        SyntheticPeer sender = senders.get(chance.nextInt(senders.size()));
-        SyntheticPeer receiver = receivers.get(popular(chance));
-        boolean back = settings.crowd().bothWays() && turn.getAndIncrement() % 2 == 1;
+        long number = turn.getAndIncrement();
+        Pair pair = settings.arrival().inTurn() ? Pair.inTurn(number, senders.size(), receivers.size())
+                : new Pair(chance.nextInt(senders.size()), popular(chance), number % 2 == 1);
+        SyntheticPeer sender = senders.get(pair.sender());
+        SyntheticPeer receiver = receivers.get(pair.receiver());
+        boolean back = settings.crowd().bothWays() && pair.back();
         SyntheticPeer payer = back ? receiver : sender;
         SyntheticPeer payee = back ? sender : receiver;
         long amountMsat = amountMsat(chance);
