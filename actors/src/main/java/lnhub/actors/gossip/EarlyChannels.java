@@ -12,7 +12,8 @@ import lnhub.routing.gossip.IgnoreReason;
 
 /**
  * Channels that a peer tells of before we have seen the blocks that bury them, with what it says of them and of their
- * nodes: its bitcoind may be ahead of ours, and it says everything only once.
+ * nodes: its bitcoind may be ahead of ours, and it says everything only once. So are those kept for which
+ * another announcement waits for the chain: that may be a forger's.
  */
 final class EarlyChannels {
     /** Some 20 channels with their updates. Who is further ahead is asked for the rest, as for all that we missed. */
@@ -41,7 +42,7 @@ final class EarlyChannels {
      */
     boolean hold(GossipMessage message, IgnoreReason reason, boolean partner) {
         boolean early = switch (message) {
-            case ChannelAnnouncement m -> reason == IgnoreReason.NOT_BURIED;
+            case ChannelAnnouncement m -> reason == IgnoreReason.NOT_BURIED || reason == IgnoreReason.CONTESTED;
             case ChannelUpdate m -> reason == IgnoreReason.UNKNOWN_CHANNEL
                     && channels().anyMatch(channel -> channel.shortChannelId().equals(m.shortChannelId()));
             case NodeAnnouncement m -> reason == IgnoreReason.UNKNOWN_NODE && channels().anyMatch(channel ->

@@ -19,6 +19,7 @@ import lnhub.protocol.wire.ReplyChannelRange;
 import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.routing.gossip.GossipFilter;
+import lnhub.routing.gossip.ListedChannel;
 import lnhub.routing.gossip.NetworkView;
 import lnhub.routing.gossip.SyncState;
 import lnhub.routing.graph.Graph;
@@ -27,8 +28,6 @@ import lnhub.routing.graph.Graph;
 final class PeerSyncs {
     /** Channels waiting for the chain beyond which no more are asked for. */
     private static final int MAX_LOOKUPS = 1_000;
-    /** An update may have been under way for so long when it reaches us. */
-    private static final long LOOK_BACK_SECONDS = 3_600;
 
     /** So many timeouts is all the time that one synchronisation gets: a slow peer must not keep others from theirs. */
     private static final int MAX_TIMEOUTS = 20;
@@ -55,7 +54,8 @@ final class PeerSyncs {
     /** Without a filter a peer relays nothing; one without gossip_queries is not worth listening to. */
     void connected(GossipPeer peer) {
         peer.partner = isPartner(peer);
-        GossipFilter all = new GossipFilter(Math.max(services.nowSeconds() - LOOK_BACK_SECONDS, 0), 0xFFFF_FFFFL);
+        long since = Math.max(services.nowSeconds() - ListedChannel.RELAYED_SECONDS, 0);
+        GossipFilter all = new GossipFilter(since, 0xFFFF_FFFFL);
         GossipFilter filter = peer.queries ? all : GossipFilter.NOTHING;
         send(peer, new GossipTimestampFilter(services.chainHash(), filter.firstTimestamp(), filter.timestampRange(),
                 TlvStream.EMPTY));
@@ -91,7 +91,10 @@ final class PeerSyncs {
 
     /** @return what was wrong with the reply, if anything was */
     Optional<String> receive(GossipPeer peer, ReplyChannelRange reply) {
-        return isLate(peer) ? Optional.empty() : go(peer, peer.sync.receive(reply, view.get()::lacks));
+        NetworkView known = view.get();
+        long nowSeconds = services.nowSeconds();
+        return isLate(peer) ? Optional.empty()
+                : go(peer, peer.sync.receive(reply, listed -> listed.isNewsTo(known, nowSeconds)));
     }
 
     /** Whether what it answers is what we have given up. */

@@ -97,4 +97,24 @@ class ForgedGossipTest extends GossipFixture {
         eventually(() -> assertKnown(hosting, ID));
         eventually(() -> assertKnown(attacked, ID));
     }
+
+    /** Peers say it once, and for the updates of a channel that is known nobody is ever asked. */
+    @Test
+    void theTrueUpdatesAreNotLostWhenTheForgerThenTellsTheTrueAnnouncementAlone() {
+        TestNode attacked = node(US);
+        TestNode other = node(US);
+        onChain(ID, A, B);
+        RawPeer forger = forges(attacked);
+        RawPeer honest = peer(attacked, A);
+        tellsOfAb(honest);
+        honest.settled();
+        answer.complete(null);
+        forger.settled();
+        forger.sends(A.announces(ID, B));
+        forger.settled();
+        forger.leaves();
+        flushed(honest);
+        assertKnown(attacked, ID);
+        eventually(() -> assertKnown(other, ID));
+    }
 }

@@ -48,7 +48,7 @@ public final class GossipAnswers {
         boolean known = query.chainHash().equals(chainHash) && first < SCID_BLOCKS;
         return new RangeAnswer(query, known
                 ? ids((int) first, first + query.numberOfBlocks(), GossipAnswers::isAnnounceable).iterator()
-                : Collections.emptyIterator());
+                : Collections.emptyIterator(), graph);
     }
 
     /**

@@ -8,6 +8,8 @@ public enum IgnoreReason {
     UNKNOWN_CHANNEL,
     UNKNOWN_NODE,
     NOT_BURIED,
+    /** Another announcement of the channel waits for the chain, and may turn out to be the false one. */
+    CONTESTED,
     /** node_id_1 is not the lesser one. lnd does not look, and passes such an announcement on. */
     NODES_NOT_IN_ORDER,
     /** The funding output was spent and the update does not disable the channel. */

@@ -306,7 +306,8 @@ public final class NetworkView {
             return Optional.of(IgnoreReason.OTHER_CHAIN);
         }
         if (graph.channel(m.shortChannelId()).isPresent() || waiting.get(m.shortChannelId()).isPresent()) {
-            return Optional.of(IgnoreReason.NOT_NEWER);
+            return Optional.of(waiting.get(m.shortChannelId()).filter(asked -> !asked.announcement().equals(m))
+                    .isPresent() ? IgnoreReason.CONTESTED : IgnoreReason.NOT_NEWER);
         }
         if (refused.has(m.shortChannelId())) {
             return Optional.of(IgnoreReason.NO_ROOM);

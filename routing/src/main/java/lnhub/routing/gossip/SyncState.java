@@ -17,15 +17,16 @@ import lnhub.routing.graph.PersistentMap;
 
 /**
  * Our side of the synchronisation with one peer (BOLT 7, "Query Messages"): ask which channels there are, then, batch
- * by batch, for those we lack. What the answers contain arrives as ordinary gossip. Of each query at most one is out.
- * A peer may leave us waiting for ever: the caller starts anew, with another one, when it has waited long enough.
+ * by batch, for those that we lack, or lack updates of. What the answers contain arrives as ordinary gossip. Of each
+ * query at most one is out. A peer may leave us waiting for ever: the caller starts anew, with another one, when it has
+ * waited long enough.
  */
 public sealed interface SyncState {
     /** Short channel ids per query_short_channel_ids; a small batch keeps other messages of the peer flowing. */
     int BATCH = 500;
     /** More missing channels than that are not remembered: some ten times the public network of 2026. */
     int MAX_MISSING = 500_000;
-    /** More replies than that to one query are nonsense: MAX_MISSING ids fit into 63. */
+    /** More replies than that to one query are nonsense: MAX_MISSING ids fit into 125. */
     int MAX_REPLIES = 2_000;
 
     /** What to do next. */
@@ -83,23 +84,23 @@ public sealed interface SyncState {
         return new Step.Go(
                 new AwaitingRange(chainHash, firstBlock, firstBlock + numberOfBlocks, 0, PersistentMap.empty(), 0),
                 List.of(new GossipTimestampFilter(chainHash, since, 0xFFFF_FFFFL, TlvStream.EMPTY),
-                        new QueryChannelRange(chainHash, firstBlock, numberOfBlocks, TlvStream.EMPTY)));
+                        new QueryChannelRange(chainHash, firstBlock, numberOfBlocks, ListedChannel.WITH_TIMESTAMPS)));
     }
 
     /** A reply to our range query. @param lacks which channels are worth asking for */
-    default Step receive(ReplyChannelRange reply, Predicate<ShortChannelId> lacks) {
+    default Step receive(ReplyChannelRange reply, Predicate<ListedChannel> lacks) {
         if (!(this instanceof AwaitingRange asked) || !reply.chainHash().equals(asked.chainHash())) {
             return new Step.Wrong("reply_channel_range that was not asked for");
         }
-        Optional<List<ShortChannelId>> ids = EncodedShortIds.decode(reply.encodedShortIds());
-        if (ids.isEmpty()) {
+        Optional<List<ListedChannel>> listed = ListedChannel.in(reply);
+        if (listed.isEmpty()) {
             return new Step.Wrong("reply_channel_range whose ids cannot be decoded");
         }
         if (!isInOrder(reply, asked)) {
             return new Step.Wrong("reply_channel_range out of order: " + reply.numberOfBlocks() + " blocks from "
                     + reply.firstBlocknum());
         }
-        List<ShortChannelId> more = missing(asked, ids.get(), lacks);
+        List<ShortChannelId> more = missing(asked, listed.get(), lacks);
         PersistentMap<Integer, List<ShortChannelId>> missing = asked.missing().with(asked.replies(), more);
         // Both, because the flag once meant something else, and because the last block may take several replies.
         if (reply.syncComplete() && reply.firstBlocknum() + reply.numberOfBlocks() >= asked.endBlock()) {
@@ -129,10 +130,10 @@ public sealed interface SyncState {
     }
 
     /** A reply may exceed the range (BOLT 7 allows canned ones), but may not make us ask for more than we want. */
-    private static List<ShortChannelId> missing(AwaitingRange asked, List<ShortChannelId> ids,
-            Predicate<ShortChannelId> lacks) {
-        return ids.stream().filter(id -> id.blockHeight() < asked.endBlock() && lacks.test(id))
-                .limit(MAX_MISSING - asked.count()).toList();
+    private static List<ShortChannelId> missing(AwaitingRange asked, List<ListedChannel> listed,
+            Predicate<ListedChannel> lacks) {
+        return listed.stream().filter(channel -> channel.id().blockHeight() < asked.endBlock() && lacks.test(channel))
+                .map(ListedChannel::id).limit(MAX_MISSING - asked.count()).toList();
     }
 
     private static Step nextBatch(Bytes32 chainHash, List<ShortChannelId> missing, int asked) {

@@ -17,6 +17,7 @@ import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.GossipMessage;
+import lnhub.protocol.wire.MessageCodec;
 import lnhub.protocol.wire.NodeAnnouncement;
 import lnhub.protocol.wire.QueryChannelRange;
 import lnhub.protocol.wire.QueryShortChannelIds;
@@ -106,6 +107,16 @@ class GossipAnswersTest {
         assertThat(EncodedShortIds.decode(last.encodedShortIds()).orElseThrow()).hasSize(65).endsWith(id(8_999, 10));
         assertThat(about).toIterable().hasSize(3).endsWith(new ReplyShortChannelIdsEnd(CHAIN, true, TlvStream.EMPTY));
         assertThat(backlog).toIterable().hasSize(3 * 8_065 - 1);
+    }
+
+    @Test
+    void repliesWithTimestampsFitIntoAMessage() {
+        List<ReplyChannelRange> replies = new ArrayList<>();
+        answers(graph(9_000, 10)).answer(new QueryChannelRange(CHAIN, 0, 1_000, ListedChannel.WITH_TIMESTAMPS))
+                .forEachRemaining(replies::add);
+        assertThat(replies).allSatisfy(reply -> assertThat(MessageCodec.encode(reply)).hasSizeLessThan(65_536));
+        assertThat(replies.stream().flatMap(reply -> ListedChannel.in(reply).orElseThrow().stream())).hasSize(9_000)
+                .allMatch(listed -> listed.updated1() > 0 && listed.updated2() > 0);
     }
 
     @Test

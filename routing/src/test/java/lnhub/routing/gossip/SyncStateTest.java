@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -23,6 +24,8 @@ import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two nodes, really signed gossip: what one knows, the other learns by queries alone. */
 class SyncStateTest {
@@ -44,13 +47,37 @@ class SyncStateTest {
         NetworkView full = network(CHANNELS);
         SyncState.Step.Go start = go(SyncState.start(Party.CHAIN, 0, Party.HEIGHT, NOW));
         ReplyChannelRange reply = answers(full).answer((QueryChannelRange) start.send().get(1)).next();
-        SyncState.Step.Go asks = go(start.next().receive(reply, network(CHANNELS - 2)::lacks));
+        SyncState.Step.Go asks = go(start.next().receive(reply, newsTo(network(CHANNELS - 2))));
         assertThat(asks.send()).singleElement().isInstanceOfSatisfying(QueryShortChannelIds.class, query ->
                 assertThat(EncodedShortIds.decode(query.encodedShortIds()).orElseThrow())
                         .containsExactly(id(CHANNELS - 2), id(CHANNELS - 1)));
         SyncState.Step.Go done = go(asks.next().receive(end(Party.CHAIN)));
         assertThat(done).isEqualTo(new SyncState.Step.Go(new SyncState.Idle(), List.of()));
-        assertThat(go(start.next().receive(reply, full::lacks)).next()).isEqualTo(new SyncState.Idle());
+        assertThat(go(start.next().receive(reply, newsTo(full))).next()).isEqualTo(new SyncState.Idle());
+    }
+
+    /** What is younger than an hour the peer sends unasked; what is older than two weeks nobody takes. */
+    @ParameterizedTest
+    @CsvSource({"3600, false", "3601, true", "1209600, true", "1209601, false"})
+    void aKnownChannelIsAskedForWhenThePeerHasAnUpdateThatWeHaveMissed(long age, boolean asked) {
+        NetworkView older = network(1);
+        NetworkView newer = learn(older, NODES.get(1).updates(id(0), NODES.get(0), NOW + 1));
+        SyncState.Step.Go start = go(SyncState.start(Party.CHAIN, 0, Party.HEIGHT, NOW));
+        QueryChannelRange query = (QueryChannelRange) start.send().get(1);
+        assertThat(go(start.next().receive(answers(newer).answer(query).next(),
+                listed -> listed.isNewsTo(older, NOW + 1 + age))).send()).hasSize(asked ? 1 : 0);
+        for (NetworkView peer : List.of(older, newer)) {
+            assertThat(go(start.next().receive(answers(peer).answer(query).next(),
+                    listed -> listed.isNewsTo(newer, NOW + 1 + age))).send()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0000000001fffffffe, 1, 4294967294", "0100000001fffffffe, 0, 0", "0000000001, 0, 0"})
+    void timestampsThatDoNotFitAreDoneWithout(String hex, long updated1, long updated2) {
+        assertThat(ListedChannel.in(new ReplyChannelRange(Party.CHAIN, 0, 1, true,
+                EncodedShortIds.encode(List.of(id(0))), TlvStream.of(1, Bytes.fromHex(hex)))))
+                .contains(List.of(new ListedChannel(id(0), updated1, updated2)));
     }
 
     @Test
@@ -121,7 +148,7 @@ class SyncStateTest {
         while (!toPeer.isEmpty()) {
             for (GossipMessage answer : answer(knowing, toPeer.remove())) {
                 Optional<SyncState.Step> next = switch (answer) {
-                    case ReplyChannelRange reply -> Optional.of(state.receive(reply, view::lacks));
+                    case ReplyChannelRange reply -> Optional.of(state.receive(reply, newsTo(view)));
                     case ReplyShortChannelIdsEnd end -> Optional.of(state.receive(end));
                     default -> Optional.empty();
                 };
@@ -197,6 +224,10 @@ class SyncStateTest {
 
     private static ShortChannelId id(int number) {
         return ShortChannelId.of(700_000 + number, 1, 0);
+    }
+
+    private static Predicate<ListedChannel> newsTo(NetworkView view) {
+        return listed -> listed.isNewsTo(view, NOW);
     }
 
     private static ReplyChannelRange reply(long first, long blocks, boolean complete, List<ShortChannelId> ids) {
