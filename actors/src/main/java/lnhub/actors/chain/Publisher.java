@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import lnhub.actors.StageFailure;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.claims.ChainTransaction;
@@ -23,11 +24,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class Publisher {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
+    /** A claim that has no answer by then is handed over again, as often as its channel looks. */
+    private static final long ANSWER_SECONDS = 5;
 
     private final Chain chain;
     private final Wallet wallet;
     /** What the wallet is being told of. Missed blocks come faster than it answers, and claims must get through. */
     private final Set<Bytes32> adopting = ConcurrentHashMap.newKeySet();
+    /** Claims that wait for an answer. A peer who keeps replacing one has all repeated, faster than that comes. */
+    private final Set<Publication> underWay = ConcurrentHashMap.newKeySet();
 
     public Publisher(Chain chain, Wallet wallet) {
         this.chain = chain;
@@ -91,6 +96,15 @@ public final class Publisher {
      * @return whether it was refused, and its coins are known to be kept in vain; never fails
      */
     public CompletionStage<Boolean> publish(Publication publication) {
+        if (!underWay.add(publication)) {
+            return CompletableFuture.completedStage(false);
+        }
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        answered.completeOnTimeout(null, ANSWER_SECONDS, TimeUnit.SECONDS).thenRun(() -> underWay.remove(publication));
+        return handOver(publication).whenComplete((refused, never) -> answered.complete(null));
+    }
+
+    private CompletionStage<Boolean> handOver(Publication publication) {
         CompletionStage<Bytes> signed = publication.coins()
                 ? wallet.signFeeInputs(publication.transaction(), publication.parent())
                 : CompletableFuture.completedFuture(publication.transaction());

@@ -47,11 +47,7 @@ class PublisherTest {
     @Test
     void theWalletIsNotToldAgainOfAWaitingFundingBeforeItHasAnswered() {
         List<CompletableFuture<Void>> asked = new ArrayList<>();
-        Publisher toSlow = new Publisher(chain, (Wallet) Proxy.newProxyInstance(Wallet.class.getClassLoader(),
-                new Class<?>[] {Wallet.class}, (proxy, method, arguments) -> {
-                    asked.add(new CompletableFuture<>());
-                    return asked.getLast();
-                }));
+        Publisher toSlow = toSlowWallet(asked);
         Bytes first = spending("first");
         chain.refuse(new Published.Rejected(Published.Cause.FEE_TOO_LOW, "mempool min fee not met"));
         for (int block = 0; block < 144; block++) {
@@ -63,6 +59,31 @@ class PublisherTest {
         asked.getFirst().completeExceptionally(new ChainException(ChainException.Kind.BUSY, "deliberate"));
         toSlow.publish(first);
         assertThat(asked.size()).as("after a failure it is told again").isEqualTo(3);
+    }
+
+    /** Each time that a peer replaces one claim his channel repeats all that have coins. */
+    @Test
+    void aClaimIsNotHandedOverAgainWhileItWaitsForAnAnswer() {
+        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        Publisher toSlow = toSlowWallet(asked);
+        List<Publication> claims = List.of(new Publication(spending("first"), Optional.empty(), true),
+                new Publication(spending("second"), Optional.empty(), true));
+        for (int rival = 0; rival < 100; rival++) {
+            claims.forEach(toSlow::publish);
+        }
+        assertThat(asked.size()).isEqualTo(2);
+
+        asked.getFirst().completeExceptionally(new ChainException(ChainException.Kind.BUSY, "deliberate"));
+        toSlow.publish(claims.getFirst());
+        assertThat(asked.size()).as("after a failure").isEqualTo(3);
+    }
+
+    private Publisher toSlowWallet(List<CompletableFuture<Void>> asked) {
+        return new Publisher(chain, (Wallet) Proxy.newProxyInstance(Wallet.class.getClassLoader(),
+                new Class<?>[] {Wallet.class}, (proxy, method, arguments) -> {
+                    asked.add(new CompletableFuture<>());
+                    return asked.getLast();
+                }));
     }
 
     private static Bytes spending(String deposit) {
