@@ -73,6 +73,7 @@ public final class HubNode implements RunningNode {
     private static final long CHAIN_SECONDS = 30;
     private static final Duration CHAIN_PAUSE = Duration.ofSeconds(2);
     private static final int TABLE_CONNECTIONS = 5;
+    private static final int NAME_DIGITS = 12;
     /** Until what a process does first is compiled. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
     public static final String CUT_OFF =
@@ -141,7 +142,7 @@ public final class HubNode implements RunningNode {
         Chain chain = own(new BitcoindChain(network.chainConfig(config.chain()), feeRates::keep));
         ChainView view = view(chain, feeRates, config.chain().longestOutage());
 
-        system = actorSystem(journal, process, epoch);
+        system = actorSystem(journal, process, epoch, config.network());
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
                 tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
         own(this::stopActors);
@@ -160,9 +161,11 @@ public final class HubNode implements RunningNode {
         settle(config.cluster().enabled(), random);
     }
 
-    private static ActorSystem actorSystem(Config journal, DataFolder.ProcessId process, DatabaseEpoch epoch) {
+    /** Named after the node, since Akka joins only namesakes: another node may have a dead process's address now. */
+    private ActorSystem actorSystem(Config journal, DataFolder.ProcessId process, DatabaseEpoch epoch, String network) {
+        String name = "hub-" + network + "-" + nodeId.toHex().substring(0, NAME_DIGITS);
         Config config = journal.withValue(Survivors.PROCESS_ID, ConfigValueFactory.fromAnyRef(process.id()));
-        return ActorSystem.create("hub", ActorSystemSetup.create(BootstrapSetup.create(config),
+        return ActorSystem.create(name, ActorSystemSetup.create(BootstrapSetup.create(config),
                 AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest(process.id())));
     }
 
