@@ -31,12 +31,18 @@ final class PeerSyncs {
 
     /** So many timeouts is all the time that one synchronisation gets: a slow peer must not keep others from theirs. */
     private static final int MAX_TIMEOUTS = 20;
+    /**
+     * Nothing shows that we lack a node's announcement, and not every peer tells timestamps. So each look for what we
+     * have missed asks for one part in so many of all channels, whatever we know of them.
+     */
+    static final int PARTS = 24;
 
     private final GossipServices services;
     private final Supplier<NetworkView> view;
     private final SequencedSet<GossipPeer> queued = new LinkedHashSet<>();
     private final Set<GossipPeer> active = new LinkedHashSet<>();
     private long resyncedMs;
+    private int resyncs;
     private int blockHeight = -1;
 
     PeerSyncs(GossipServices services, Supplier<NetworkView> view) {
@@ -93,8 +99,9 @@ final class PeerSyncs {
     Optional<String> receive(GossipPeer peer, ReplyChannelRange reply) {
         NetworkView known = view.get();
         long nowSeconds = services.nowSeconds();
-        return isLate(peer) ? Optional.empty()
-                : go(peer, peer.sync.receive(reply, listed -> listed.isNewsTo(known, nowSeconds)));
+        return isLate(peer) ? Optional.empty() : go(peer, peer.sync.receive(reply, listed ->
+                listed.isNewsTo(known, nowSeconds) || listed.id().blockHeight() % PARTS == peer.askedPart
+                        && known.graph().channel(listed.id()).isPresent()));
     }
 
     /** Whether what it answers is what we have given up. */
@@ -139,7 +146,10 @@ final class PeerSyncs {
             resyncedMs = now;
             peers.stream().filter(peer -> peer.queries && !peer.closing && !active.contains(peer))
                     .min(Comparator.comparing(this::isStranger).thenComparingLong(peer -> peer.syncedAtMs))
-                    .ifPresent(queued::add);
+                    .ifPresent(peer -> {
+                        peer.askedPart = resyncs++ % PARTS;
+                        queued.add(peer);
+                    });
         }
         queued.stream().filter(peer -> !isStranger(peer)).toList().reversed().forEach(queued::addFirst);
         long timeoutMs = services.limits().syncTimeout().toMillis();

@@ -224,7 +224,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             return;
         }
         introduced.run();
-        if (peer.incoming() && attach.routes().isEmpty()
+        if (!peer.isWanted() && attach.routes().isEmpty()
                 && !services.connections().admits(peer, ROOM_FOR_STRANGERS)) {
             refuse("no room for more nodes without a channel");
             return;

@@ -114,7 +114,7 @@ public final class Connections {
 
     /** @param last then it makes room as all strangers do: its channel may have cost it nothing */
     void channelEnded(PeerConnection peer, boolean last) {
-        if (last && peer.incoming()) {
+        if (last && !peer.isWanted()) {
             synchronized (strangers) {
                 strangers.add(peer);
             }
@@ -149,9 +149,9 @@ public final class Connections {
         return hasOpenChannel.test(peer);
     }
 
-    /** Whether it came by itself, and has no open channel. */
+    /** Whether the operator has not asked for it, and it has no open channel. */
     boolean isStranger(PeerConnection peer) {
-        return peer.incoming() && !hasOpenChannel.test(peer.nodeId());
+        return !peer.isWanted() && !hasOpenChannel.test(peer.nodeId());
     }
 
     /** Also whoever has not said init: only then does a connection of a peer end its other ones. */

@@ -127,7 +127,7 @@ final class Dialler {
         } else {
             int next = tried++ % known.size();
             othersLeft = next < known.size() - 1;
-            dial(known.get(next));
+            dial(known.get(next), false);
         }
     }
 
@@ -155,7 +155,7 @@ final class Dialler {
         boolean isAnswered = answered.filter(there -> there.open().getAsBoolean()
                 && there.address().equals(connect.address())).isPresent();
         if (!isAnswered && !underWay.contains(connect.address())) {
-            dial(connect.address());
+            dial(connect.address(), true);
         }
     }
 
@@ -169,11 +169,12 @@ final class Dialler {
         return !underWay.isEmpty() || answered.isPresent();
     }
 
-    private void dial(PeerCommand.Address address) {
+    private void dial(PeerCommand.Address address, boolean wanted) {
         underWay.add(address);
         awaited = Optional.of(address);
         timers.startSingleTimer(TIMER, new PeerCommand.Reconnect(), ANSWER_WITHIN);
-        context.pipeToSelf(services.transport().dial(nodeId, address.host(), address.port()),
+        context.pipeToSelf(wanted ? services.transport().dial(nodeId, address.host(), address.port())
+                        : services.transport().dialAgain(nodeId, address.host(), address.port()),
                 (connection, failure) -> failure == null
                         ? new PeerCommand.Dialled(address, "", connection::isOpen)
                         : new PeerCommand.Dialled(address, String.valueOf(failure.getMessage()), () -> false));

@@ -13,6 +13,11 @@ public interface PeerConnection {
     /** Whether the peer dialled us. */
     boolean incoming();
 
+    /** Whether the operator had it dialled. Any stranger can have us dial, for a channel that he never funds. */
+    default boolean isWanted() {
+        return !incoming();
+    }
+
     InetSocketAddress remote();
 
     /** Whether neither side has ended it yet. */

@@ -44,6 +44,11 @@ public interface Transport extends AutoCloseable {
      */
     CompletionStage<PeerConnection> dial(PublicKey nodeId, String host, int port);
 
+    /** The same without the operator's word, see {@link PeerConnection#isWanted}. */
+    default CompletionStage<PeerConnection> dialAgain(PublicKey nodeId, String host, int port) {
+        return dial(nodeId, host, port);
+    }
+
     /**
      * Accepts connections. May be called for several addresses.
      *

@@ -18,6 +18,7 @@ final class FakeSocket implements PeerConnection {
     volatile long keptBytes;
     volatile boolean strangerAgain;
     volatile long receivedBytes;
+    volatile boolean incoming = true;
 
     /** @param bytesRead what the peer has read */
     FakeSocket(PublicKey nodeId, Queue<Object> said, LongSupplier bytesRead) {
@@ -33,7 +34,12 @@ final class FakeSocket implements PeerConnection {
 
     @Override
     public boolean incoming() {
-        return true;
+        return incoming;
+    }
+
+    @Override
+    public boolean isWanted() {
+        return false;
     }
 
     @Override

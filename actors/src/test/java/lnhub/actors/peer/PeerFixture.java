@@ -60,6 +60,7 @@ abstract class PeerFixture {
     TestProbe<PeerCommand.Address> dialled;
     TestProbe<ActorRef<PeerCommand>> passivated;
     volatile List<PeerCommand.Address> announced = List.of();
+    volatile boolean dialledAgain;
     volatile Optional<PeerConnection> answer = Optional.empty();
     private final AtomicInteger connections = new AtomicInteger();
     /** How much later it is for the entity. */
@@ -110,6 +111,12 @@ abstract class PeerFixture {
 
     ActorRef<PeerCommand> spawn(PublicKey nodeId) {
         Transport nowhere = new Transport() {
+            @Override
+            public CompletionStage<PeerConnection> dialAgain(PublicKey nodeId, String host, int port) {
+                dialledAgain = true;
+                return dial(nodeId, host, port);
+            }
+
             @Override
             public CompletionStage<PeerConnection> dial(PublicKey nodeId, String host, int port) {
                 dialled.ref().tell(new PeerCommand.Address(host, port));

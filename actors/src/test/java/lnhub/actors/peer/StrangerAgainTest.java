@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Init;
@@ -48,11 +50,17 @@ class StrangerAgainTest extends PeerFixture {
     }
 
     private Visitor comes(int name, Map<Bytes32, ChannelRef> routes) throws InterruptedException {
+        return comes(TestStates.key(name), routes, true);
+    }
+
+    private Visitor comes(PublicKey nodeId, Map<Bytes32, ChannelRef> routes, boolean incoming)
+            throws InterruptedException {
         BlockingQueue<Object> socket = new LinkedBlockingQueue<>();
+        FakeSocket connected = new FakeSocket(nodeId, socket, () -> 0);
+        connected.incoming = incoming;
         ConnectionServices services = new ConnectionServices(InitMessages.OURS, Bytes32.ZEROES,
                 kit.system().ignoreRef(), Duration.ofHours(1), all, (who, introduce) -> () -> { });
-        Visitor visitor = new Visitor(kit.spawn(ConnectionActor.create(
-                new FakeSocket(TestStates.key(name), socket, () -> 0), services,
+        Visitor visitor = new Visitor(kit.spawn(ConnectionActor.create(connected, services,
                 new Entities(ClusterSharding.get(kit.system())))), socket);
         visitor.actor.tell(new ConnectionCommand.Received(new Init(InitMessages.OURS, List.of(), TlvStream.EMPTY), 0));
         visitor.actor.tell(new ConnectionCommand.Attach(routes, peer));
@@ -78,6 +86,35 @@ class StrangerAgainTest extends PeerFixture {
         newcomer.actor.tell(new ConnectionCommand.Route(CHANNEL_ID, CHANNEL));
         newcomer.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
         assertThat(newcomer.pings()).as("one place is enough for a stranger").isEqualTo(new Pong(1));
+    }
+
+    /** He announces an address, opens a channel that he never funds, hangs up, and gives it up when we have called. */
+    private void isDialledAndGivesUp() throws InterruptedException {
+        ClusterSharding.get(kit.system()).init(Entity.of(Entities.PEER, entity -> Behaviors.ignore()));
+        announced = List.of(new PeerCommand.Address("127.0.0.1", 9001));
+        connected();
+        peer.tell(new PeerCommand.Register(UNFUNDED, CHANNEL_ID));
+        peer.tell(new PeerCommand.Disconnected(connection.ref(), "he has hung up"));
+        dialled.expectMessage(SOON, announced.getFirst());
+        assertThat(dialledAgain).as("without the operator's word").isTrue();
+        Visitor squatter = comes(PEER, Map.of(CHANNEL_ID, UNFUNDED), false);
+        squatter.actor.tell(new ConnectionCommand.Leaves(UNFUNDED));
+        assertThat(squatter.pings()).isEqualTo(new Pong(1));
+    }
+
+    @Test
+    void whoHadUsDialHimForAChannelThatCameToNothingMakesRoom() throws Exception {
+        isDialledAndGivesUp();
+        for (int i = 1; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+            TestConnection.of(PEER, i, false, i).openIn(all);
+        }
+        assertThat(comes(51, Map.of()).pings()).as("what a newcomer hears").isEqualTo(new Pong(1));
+    }
+
+    @Test
+    void whoHadUsDialHimForAChannelThatCameToNothingIsWithinTheBoundForStrangersMemory() throws Exception {
+        isDialledAndGivesUp();
+        assertThat(all.mayBeStranger(all.to(PEER).orElseThrow())).as("counted as a stranger").isTrue();
     }
 
     /** It costs nothing, and is kept for two weeks. */

@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
+import lnhub.node.transport.NoiseConnection.Opener;
 import lnhub.protocol.crypto.NoiseHandshake;
 import lnhub.protocol.crypto.NoiseHandshake.Established;
 import lnhub.protocol.crypto.PrivateKey;
@@ -150,7 +151,7 @@ public final class LightningTransport implements Transport {
                     @Override
                     public void established(ChannelHandlerContext context, Established established) {
                         admission.release();
-                        open(context, established, true);
+                        open(context, established, Opener.PEER);
                     }
 
                     @Override
@@ -176,6 +177,15 @@ public final class LightningTransport implements Transport {
 
     @Override
     public CompletionStage<PeerConnection> dial(PublicKey nodeId, String host, int port) {
+        return dial(nodeId, host, port, Opener.OPERATOR);
+    }
+
+    @Override
+    public CompletionStage<PeerConnection> dialAgain(PublicKey nodeId, String host, int port) {
+        return dial(nodeId, host, port, Opener.NODE);
+    }
+
+    private CompletionStage<PeerConnection> dial(PublicKey nodeId, String host, int port, Opener opener) {
         CompletableFuture<PeerConnection> dialled = new CompletableFuture<>();
         // Looking a name up blocks, for seconds sometimes: never on a network thread.
         Thread.ofVirtual().name("dial").start(() -> {
@@ -184,7 +194,7 @@ public final class LightningTransport implements Transport {
                 if (address.isUnresolved()) {
                     throw new UnknownHostException(host);
                 }
-                connect(nodeId, address, dialled);
+                connect(nodeId, address, opener, dialled);
             } catch (UnknownHostException | RuntimeException cannotConnect) {
                 dialled.completeExceptionally(cannotConnect);
             }
@@ -192,7 +202,8 @@ public final class LightningTransport implements Transport {
         return dialled;
     }
 
-    private void connect(PublicKey nodeId, InetSocketAddress address, CompletableFuture<PeerConnection> dialled) {
+    private void connect(PublicKey nodeId, InetSocketAddress address, Opener opener,
+            CompletableFuture<PeerConnection> dialled) {
         if (closing) {
             throw new IllegalStateException("this node shuts down");
         }
@@ -208,7 +219,7 @@ public final class LightningTransport implements Transport {
                     protected void initChannel(Channel channel) {
                         keepQueueShort(channel);
                         channels.add(channel);
-                        channel.pipeline().addLast(initiator(nodeId, dialled));
+                        channel.pipeline().addLast(initiator(nodeId, opener, dialled));
                     }
                 })
                 .connect(address)
@@ -219,12 +230,12 @@ public final class LightningTransport implements Transport {
                 });
     }
 
-    private HandshakeHandler initiator(PublicKey nodeId, CompletableFuture<PeerConnection> dialled) {
+    private HandshakeHandler initiator(PublicKey nodeId, Opener opener, CompletableFuture<PeerConnection> dialled) {
         NoiseHandshake.Initiator noise = new NoiseHandshake.Initiator(nodeKey, nodeId, ephemeralKey());
         return new HandshakeHandler.Initiator(noise, settings.handshakeTimeout(), new HandshakeHandler.Outcome() {
             @Override
             public void established(ChannelHandlerContext context, Established established) {
-                dialled.complete(open(context, established, false));
+                dialled.complete(open(context, established, opener));
             }
 
             @Override
@@ -234,11 +245,11 @@ public final class LightningTransport implements Transport {
         });
     }
 
-    private PeerConnection open(ChannelHandlerContext context, Established established, boolean incoming) {
-        NoiseConnection connection = new NoiseConnection(context.channel(), established, incoming, settings);
+    private PeerConnection open(ChannelHandlerContext context, Established established, Opener opener) {
+        NoiseConnection connection = new NoiseConnection(context.channel(), established, opener, settings);
         // First in the pipeline, then shown around: whoever sees it must be able to close it.
         context.pipeline().addLast(connection);
-        if (incoming) {
+        if (connection.incoming()) {
             connection.whenClosing(() -> silentAgain(context.channel()));
         }
         connection.deliverTo(acceptor.opened(connection), () -> silent.remove(context.channel()), memory, othersMemory);

@@ -56,7 +56,7 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
 
     private final Channel channel;
     private final PublicKey nodeId;
-    private final boolean incoming;
+    private final Opener opener;
     private final TransportCipher cipher;
     private final TransportSettings settings;
     private final Outbox outbox;
@@ -78,11 +78,14 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     private volatile int undecodedBytes;
     private int nextLength = NO_LENGTH;
 
-    NoiseConnection(Channel channel, Established established, boolean incoming, TransportSettings settings) {
+    /** Who has made it. */
+    enum Opener { PEER, OPERATOR, NODE }
+
+    NoiseConnection(Channel channel, Established established, Opener opener, TransportSettings settings) {
         this.channel = channel;
         this.nodeId = established.remoteNodeId();
         this.cipher = established.cipher();
-        this.incoming = incoming;
+        this.opener = opener;
         this.settings = settings;
         this.outbox = new Outbox(channel, cipher, this::count);
         this.remote = (InetSocketAddress) channel.remoteAddress();
@@ -155,7 +158,12 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
 
     @Override
     public boolean incoming() {
-        return incoming;
+        return opener == Opener.PEER;
+    }
+
+    @Override
+    public boolean isWanted() {
+        return opener == Opener.OPERATOR;
     }
 
     @Override

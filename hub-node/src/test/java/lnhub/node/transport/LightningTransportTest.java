@@ -55,6 +55,15 @@ class LightningTransportTest {
     }
 
     @Test
+    void onlyWhatTheOperatorHasDialledIsWanted() throws Exception {
+        PeerConnection again = alice.transport.dialAgain(bob.nodeId(), "localhost", address.getPort())
+                .toCompletableFuture().get(60, TimeUnit.SECONDS);
+        assertThat(again.incoming()).isFalse();
+        assertThat(List.of(fromAlice, atBob, again)).extracting(PeerConnection::isWanted)
+                .containsExactly(true, false, false);
+    }
+
+    @Test
     void bothKnowWhomTheySpeakTo() throws Exception {
         assertThat(fromAlice.nodeId()).isEqualTo(bob.nodeId());
         assertThat(fromAlice.incoming()).isFalse();

@@ -16,6 +16,7 @@ import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import lnhub.node.transport.NoiseConnection.Opener;
 import lnhub.protocol.crypto.NoiseHandshake;
 import lnhub.protocol.crypto.TransportCipher;
 import lnhub.protocol.wire.MessageCodec;
@@ -36,7 +37,7 @@ class PausedBetweenTurnsTest {
                 SocketChannel socket = SocketChannel.open(port.getLocalSocketAddress());
                 Socket peer = port.accept()) {
             Channel channel = new NioSocketChannel(socket);
-            NoiseConnection connection = new NoiseConnection(channel, established, true, SETTINGS);
+            NoiseConnection connection = new NoiseConnection(channel, established, Opener.PEER, SETTINGS);
             connection.deliverTo(hub.opened(connection), () -> { }, new StrangersMemory(1 << 20, 1, () -> 0),
                     new StrangersMemory(1 << 20, 1, () -> 0));
             thread.register(channel.pipeline().addLast(connection).channel()).sync();
