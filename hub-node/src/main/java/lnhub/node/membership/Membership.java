@@ -111,6 +111,7 @@ public final class Membership implements AutoCloseable {
 
     /** @throws IllegalStateException when a process runs this node that means to be alone */
     public void inCluster(ActorSystem system) throws SQLException {
+        SameDatabase.answer(system, id, processes, this::lacksDatabase);
         List<Row> others = begin(Cluster.get(Adapter.toTyped(system)).selfMember().address().toString());
         refuse(others.stream().filter(row -> row.address().isEmpty()), "its hub.cluster.enabled is false");
     }
@@ -137,21 +138,25 @@ public final class Membership implements AutoCloseable {
         Cluster cluster = Cluster.get(Adapter.toTyped(system));
         CompletableFuture<Void> up = new CompletableFuture<>();
         akka.cluster.Cluster.get(system).registerOnMemberUp(() -> up.complete(null));
+        SameDatabase database = new SameDatabase(system, id);
         long began = System.nanoTime();
+        long doubted = began;
         List<Address> asked = List.of();
         while (!up.isDone()) {
             // Whoever was let in waits, say until a dead one is given up. Those that are there are well, whatever the
             // database has heard of them: it may have only just come back.
             List<Address> now = akka.cluster.Cluster.get(system).state().members().size() > 1 ? asked
-                    : whomToJoin(cluster.selfMember().address(), Duration.ofNanos(System.nanoTime() - began));
+                    : whomToJoin(cluster.selfMember().address(), Duration.ofNanos(System.nanoTime() - doubted));
             boolean founds = now.equals(List.of(cluster.selfMember().address()));
-            if (!now.equals(asked) && (!founds || processes.found(id, DEAD))) {
+            if (!now.equals(asked) && (founds ? processes.found(id, DEAD) : database.isSharedWith(now))) {
+                // The first who have answered get all their time to let it in.
+                doubted = asked.isEmpty() && !founds ? System.nanoTime() : doubted;
                 asked = now;
                 tell(cluster, now);
             }
             if (System.nanoTime() - began > JOIN_WITHIN.toNanos()) {
                 throw new IllegalStateException("no process of this node took this one into its cluster within "
-                        + JOIN_WITHIN.toSeconds() + " s; asked were " + asked);
+                        + JOIN_WITHIN.toSeconds() + " s; asked were " + now);
             }
             awaitShortly(up);
         }

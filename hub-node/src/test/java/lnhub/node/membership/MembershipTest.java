@@ -339,6 +339,7 @@ class MembershipTest {
         Await.until("a cluster of two", () -> members(well) == 2 && members(dies) == 2);
         processes.start("well", "", systemAddress(well), DEAD);
         processes.heard("well", Processes.Stage.MEMBER);
+        SameDatabase.answer(well, "well", processes, () -> true);
         dies.terminate();
         dies.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
         Await.until("a dead process", () -> !Cluster.get(well).state().getUnreachable().isEmpty());

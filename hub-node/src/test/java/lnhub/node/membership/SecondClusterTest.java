@@ -38,6 +38,7 @@ class SecondClusterTest {
             Schema.migrate(tables);
             Processes processes = new Processes(tables);
             member(processes, "running", running);
+            SameDatabase.answer(running, "running", processes, () -> false);
             silenceAll(tables);
             // Until then it lets nobody in, as if the link to it were cut.
             DataSource stalled = before("found", tables, () -> {
@@ -68,6 +69,7 @@ class SecondClusterTest {
             Processes processes = new Processes(tables);
             member(processes, "in another folder", starting);
             member(processes, "running", running);
+            SameDatabase.answer(running, "running", processes, () -> false);
             AtomicInteger looks = new AtomicInteger();
             DataSource watched = before("whomToJoin", tables, () -> {
                 if (looks.incrementAndGet() == 7) {

@@ -1,0 +1,62 @@
+package lnhub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import lnhub.ops.command.NodeClient;
+import lnhub.ops.hubrpc.MembersRequest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A backup of a running node's database lists its processes. One that is started on the copy, to try a restore out,
+ * finds them there. As a member it would host the node's channels as the backup knows them, behind another fence.
+ */
+@Timeout(600)
+class StartedOnACopyIT {
+    @Test
+    void theRunningClusterIsNotJoined(@TempDir Path folder) throws Exception {
+        try (EmbeddedPostgres postgres = DurablePostgres.start(folder.resolve("postgres"));
+                TestNetwork network = new TestNetwork(folder)) {
+            execute(postgres, "CREATE DATABASE live");
+            HubNode running = network.start(network.configure("running", on(postgres, "live")));
+            copy(postgres);
+            Path trial = network.configure("trial", on(postgres, "backup"));
+            Files.copy(network.folder("running").resolve("seed.txt"), network.folder("trial").resolve("seed.txt"));
+
+            assertThatThrownBy(() -> network.start(trial)).hasStackTraceContaining("its database does not list");
+
+            try (NodeClient client = running.client()) {
+                assertThat(client.hub().members(MembersRequest.getDefaultInstance()).getMembersCount())
+                        .as("members of the running cluster").isEqualTo(1);
+            }
+        }
+    }
+
+    private static String on(EmbeddedPostgres postgres, String database) {
+        return "cluster.enabled = true\n"
+                + DurablePostgres.journal(postgres).replace("/postgres\"", "/" + database + "\"");
+    }
+
+    /** What a dump would hold. A template must have no sessions. */
+    private static void copy(EmbeddedPostgres postgres) throws SQLException {
+        execute(postgres, "ALTER DATABASE live ALLOW_CONNECTIONS false");
+        execute(postgres, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'live'");
+        execute(postgres, "CREATE DATABASE backup TEMPLATE live");
+        execute(postgres, "ALTER DATABASE live ALLOW_CONNECTIONS true");
+    }
+
+    private static void execute(EmbeddedPostgres postgres, String sql) throws SQLException {
+        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+}
