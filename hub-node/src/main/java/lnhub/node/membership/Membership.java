@@ -140,19 +140,17 @@ public final class Membership implements AutoCloseable {
         akka.cluster.Cluster.get(system).registerOnMemberUp(() -> up.complete(null));
         SameDatabase database = new SameDatabase(system, id);
         long began = System.nanoTime();
-        long doubted = began;
         List<Address> asked = List.of();
         while (!up.isDone()) {
             // Whoever was let in waits, say until a dead one is given up. Those that are there are well, whatever the
             // database has heard of them: it may have only just come back.
             List<Address> now = akka.cluster.Cluster.get(system).state().members().size() > 1 ? asked
-                    : whomToJoin(cluster.selfMember().address(), Duration.ofNanos(System.nanoTime() - doubted));
+                    : whomToJoin(cluster.selfMember().address(), database.waited());
             boolean founds = now.equals(List.of(cluster.selfMember().address()));
-            if (!now.equals(asked) && (founds ? processes.found(id, DEAD) : database.isSharedWith(now))) {
-                // The first who have answered get all their time to let it in.
-                doubted = asked.isEmpty() && !founds ? System.nanoTime() : doubted;
-                asked = now;
-                tell(cluster, now);
+            List<Address> whom = founds ? now : database.sharedWith(now);
+            if (!whom.isEmpty() && !whom.equals(asked) && (!founds || processes.found(id, DEAD))) {
+                asked = whom;
+                tell(cluster, whom);
             }
             if (System.nanoTime() - began > JOIN_WITHIN.toNanos()) {
                 throw new IllegalStateException("no process of this node took this one into its cluster within "

@@ -2,6 +2,7 @@ package lnhub.node.membership;
 
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
+import akka.actor.ActorSelection;
 import akka.actor.ActorSystem;
 import akka.actor.Address;
 import akka.actor.Props;
@@ -10,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -30,11 +32,17 @@ final class SameDatabase {
     /** Less than a newcomer waits before it takes the others for dead. */
     private static final long READ_SECONDS = 3;
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+    /** A supervisor starts a refused one again and again: it must not get in when the database fails for a moment. */
+    private static final Duration WARY = Duration.ofMinutes(10);
 
     private final ActorSystem system;
     private final String id;
     /** By who has answered: whether it may be so. */
     private final Map<Address, Boolean> answers = new ConcurrentHashMap<>();
+    private final long began = System.nanoTime();
+    /** When the first of the others was reached, and when the first has answered. */
+    private final CompletableFuture<Long> reached = new CompletableFuture<>();
+    private final CompletableFuture<Long> answered = new CompletableFuture<>();
 
     /** @param id of this process */
     SameDatabase(ActorSystem system, String id) {
@@ -47,12 +55,17 @@ final class SameDatabase {
         system.actorOf(Props.create(Answering.class, () -> new Answering(processes, id, away)), NAME);
     }
 
+    /** Who is reached gets all its time to answer, and who has answered all its time to let this one in. */
+    Duration waited() {
+        return Duration.ofNanos(System.nanoTime() - answered.getNow(reached.getNow(began)));
+    }
+
     /**
-     * Whether one of them has agreed. Until then they are asked with each call.
+     * Those of them that have agreed: none speaks for another. The rest are asked with each call.
      *
      * @throws IllegalStateException when one has another database
      */
-    boolean isSharedWith(List<Address> others) {
+    List<Address> sharedWith(List<Address> others) {
         answers.forEach((other, shared) -> {
             if (!shared) {
                 throw new IllegalStateException("the process at " + other + " runs this node, and its database does "
@@ -60,20 +73,26 @@ final class SameDatabase {
                         + "give both the same hub.journal.url, and start this one again");
             }
         });
-        if (others.stream().anyMatch(other -> answers.getOrDefault(other, false))) {
-            return true;
-        }
-        // Who is dead does not answer, and would take nobody in either.
-        others.forEach(other -> Patterns.ask(system.actorSelection(other + "/user/" + NAME), id, ANSWER_WITHIN)
-                .thenAccept(shared -> answers.merge(other, (Boolean) shared, Boolean::logicalAnd)));
-        return false;
+        others.stream().filter(other -> !answers.containsKey(other)).forEach(this::ask);
+        return others.stream().filter(other -> answers.getOrDefault(other, false)).toList();
     }
 
-    /** One that cannot tell agrees: it may need the newcomer to go on without it. */
+    /** Who is dead does not answer, and would take nobody in either. */
+    private void ask(Address other) {
+        ActorSelection there = system.actorSelection(other + "/user/" + NAME);
+        there.resolveOne(ANSWER_WITHIN).thenRun(() -> reached.complete(System.nanoTime()));
+        Patterns.ask(there, id, ANSWER_WITHIN).thenAccept(shared -> {
+            answered.complete(System.nanoTime());
+            answers.merge(other, (Boolean) shared, Boolean::logicalAnd);
+        });
+    }
+
+    /** One that cannot tell agrees, unless it is wary: it may take the newcomer to go on without it. */
     private static final class Answering extends AbstractActor {
         private final Processes processes;
         private final String id;
         private final BooleanSupplier away;
+        private volatile long waryUntilNanos = System.nanoTime();
 
         Answering(Processes processes, String id, BooleanSupplier away) {
             this.processes = processes;
@@ -85,19 +104,27 @@ final class SameDatabase {
         public Receive createReceive() {
             return receiveBuilder().match(String.class, asking -> {
                 ActorRef replyTo = getSender();
-                CompletableFuture.supplyAsync(() -> away.getAsBoolean() || mayList(asking), Thread::startVirtualThread)
-                        .completeOnTimeout(true, READ_SECONDS, TimeUnit.SECONDS)
+                boolean inDoubt = System.nanoTime() - waryUntilNanos >= 0;
+                CompletableFuture.supplyAsync(() -> lists(asking).orElse(inDoubt), Thread::startVirtualThread)
+                        .completeOnTimeout(inDoubt, READ_SECONDS, TimeUnit.SECONDS)
                         .thenAccept(shared -> replyTo.tell(shared, ActorRef.noSender()));
             }).build();
         }
 
-        private boolean mayList(String asking) {
+        /** Empty when it cannot tell. */
+        private Optional<Boolean> lists(String asking) {
             try {
-                List<String> listed = processes.all().stream().map(Row::id).toList();
-                return listed.contains(asking) || !listed.contains(id);
+                List<String> listed = away.getAsBoolean() ? List.of() : processes.all().stream().map(Row::id).toList();
+                if (!listed.contains(id)) {
+                    return Optional.empty();
+                }
+                if (!listed.contains(asking)) {
+                    waryUntilNanos = System.nanoTime() + WARY.toNanos();
+                }
+                return Optional.of(listed.contains(asking));
             } catch (SQLException | RuntimeException notNow) {
                 LOG.debug("it is not known whether the database lists a newcomer: {}", notNow.toString());
-                return true;
+                return Optional.empty();
             }
         }
     }

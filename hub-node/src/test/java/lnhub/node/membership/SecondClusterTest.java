@@ -1,8 +1,10 @@
 package lnhub.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.ActorSystem;
+import akka.actor.Address;
 import akka.cluster.Cluster;
 import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
@@ -12,10 +14,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import lnhub.node.Await;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
@@ -33,9 +39,7 @@ class SecondClusterTest {
     void whoIsHeardOfAtTheLastMomentIsJoined() throws Exception {
         ActorSystem running = system();
         ActorSystem starting = system();
-        try (HikariDataSource tables = JournalConfig.dataSource(
-                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 4)) {
-            Schema.migrate(tables);
+        try (HikariDataSource tables = tables(folder)) {
             Processes processes = new Processes(tables);
             member(processes, "running", running);
             SameDatabase.answer(running, "running", processes, () -> false);
@@ -63,9 +67,7 @@ class SecondClusterTest {
     void whoFindsItsOwnAddressAmongTheMembersFoundsNoneBesideThem() throws Exception {
         ActorSystem running = system();
         ActorSystem starting = system();
-        try (HikariDataSource tables = JournalConfig.dataSource(
-                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 4)) {
-            Schema.migrate(tables);
+        try (HikariDataSource tables = tables(folder)) {
             Processes processes = new Processes(tables);
             member(processes, "in another folder", starting);
             member(processes, "running", running);
@@ -84,6 +86,101 @@ class SecondClusterTest {
             }
         } finally {
             end(starting);
+            end(running);
+        }
+    }
+
+    /** After a failover its heartbeat hangs on the old connection, and so does its look for the newcomer. */
+    @Test
+    void whoIsReachedLateAndWaitsForItsDatabaseIsNotStruckOff() throws Exception {
+        ActorSystem running = system();
+        ActorSystem starting = system();
+        CountDownLatch over = new CountDownLatch(1);
+        try (HikariDataSource tables = tables(folder)) {
+            Processes processes = new Processes(tables);
+            Cluster.get(running).join(Cluster.get(running).selfAddress());
+            member(processes, "running", running);
+            silenceAll(tables);
+            Processes hanging = new Processes(before("mayList", tables, () -> over.await(60, TimeUnit.SECONDS)));
+            AtomicInteger looks = new AtomicInteger();
+            DataSource watched = before("whomToJoin", tables, () -> {
+                // Two seconds for the first handshake of a process that has only just started.
+                if (looks.incrementAndGet() == 5) {
+                    SameDatabase.answer(running, "running", hanging, () -> false);
+                }
+                return null;
+            });
+            try (Membership membership = new Membership(new Processes(watched), "starting", "", () -> { })) {
+                membership.inCluster(starting);
+                membership.join(starting);
+                assertThat(processes.all()).extracting(Processes.Row::id).containsExactly("running", "starting");
+            }
+        } finally {
+            over.countDown();
+            end(starting);
+            end(running);
+        }
+    }
+
+    /** Two are started on a copy, and one listens where a member did. Its word is not that of the running one. */
+    @Test
+    void whoHasNotAnsweredIsNotJoinedOnTheWordOfAnother() throws Exception {
+        ActorSystem running = system();
+        ActorSystem sibling = system();
+        ActorSystem starting = system();
+        try (HikariDataSource live = tables(folder.resolve("live"));
+                HikariDataSource copy = tables(folder.resolve("copy"))) {
+            Cluster.get(running).join(Cluster.get(running).selfAddress());
+            member(new Processes(live), "running", running);
+            Processes copied = new Processes(copy);
+            member(copied, "running", running);
+            member(copied, "stopped", sibling);
+            copied.start("sibling", "", Cluster.get(sibling).selfAddress().toString(), Processes.DEAD);
+            SameDatabase.answer(sibling, "sibling", copied, () -> false);
+            AtomicInteger looks = new AtomicInteger();
+            DataSource watched = before("whomToJoin", copy, () -> {
+                if (looks.incrementAndGet() == 5) {
+                    SameDatabase.answer(running, "running", new Processes(live), () -> false);
+                }
+                return null;
+            });
+            try (Membership membership = new Membership(new Processes(watched), "starting", "", () -> { })) {
+                membership.inCluster(starting);
+                assertThatThrownBy(() -> membership.join(starting)).hasMessageContaining("does not list");
+                assertThat(Cluster.get(running).state().members().size()).as("members that run").isEqualTo(1);
+            }
+        } finally {
+            end(starting);
+            end(sibling);
+            end(running);
+        }
+    }
+
+    private static HikariDataSource tables(Path folder) throws SQLException {
+        HikariDataSource tables = JournalConfig.dataSource(
+                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 4);
+        Schema.migrate(tables);
+        return tables;
+    }
+
+    @Test
+    void aCopyThatIsStartedAgainAndAgainDoesNotGetInWhileTheDatabaseIsAway() throws Exception {
+        ActorSystem running = system();
+        try (HikariDataSource tables = JournalConfig.dataSource(
+                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 4)) {
+            Schema.migrate(tables);
+            Processes processes = new Processes(tables);
+            member(processes, "running", running);
+            AtomicBoolean away = new AtomicBoolean();
+            SameDatabase.answer(running, "running", processes, away::get);
+            List<Address> members = List.of(Cluster.get(running).selfAddress());
+            for (boolean isAway : List.of(false, true)) {
+                away.set(isAway);
+                SameDatabase copy = new SameDatabase(running, "on a copy");
+                assertThatThrownBy(() -> Await.until("an answer", () -> !copy.sharedWith(members).isEmpty()))
+                        .hasMessageContaining("its database does not list");
+            }
+        } finally {
             end(running);
         }
     }
