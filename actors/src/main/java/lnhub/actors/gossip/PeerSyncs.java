@@ -145,9 +145,12 @@ final class PeerSyncs {
         if (Math.abs(now - resyncedMs) >= services.limits().resync().toMillis()) {
             resyncedMs = now;
             peers.stream().filter(peer -> peer.queries && !peer.closing && !active.contains(peer))
+                    .filter(peer -> !queued.contains(peer)) // or whoever keeps coming anew would get every look
                     .min(Comparator.comparing(this::isStranger).thenComparingLong(peer -> peer.syncedAtMs))
                     .ifPresent(peer -> {
-                        peer.askedPart = resyncs++ % PARTS;
+                        // Each day begins one further, or with two peers a part would always fall to the same.
+                        peer.askedPart = (resyncs + resyncs / PARTS) % PARTS;
+                        resyncs++;
                         queued.add(peer);
                     });
         }

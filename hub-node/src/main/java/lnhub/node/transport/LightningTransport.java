@@ -20,6 +20,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.actors.peer.PeerConnection;
@@ -55,6 +57,8 @@ public final class LightningTransport implements Transport {
      * and pongs would wait behind a peer's gossip for most of a minute, and the peer would hang up.
      */
     private static final long UNSENT_BYTES = 128 * 1024;
+    /** Without the word of the operator: any stranger can announce names, and each lookup takes a thread. */
+    private static final int MAX_LOOKUPS = 256;
 
     private final PrivateKey nodeKey;
     private final Acceptor acceptor;
@@ -64,6 +68,7 @@ public final class LightningTransport implements Transport {
     private final StrangersMemory memory;
     /** Of those who are no strangers: as much again, and all that one of them may leave unread. */
     private final StrangersMemory othersMemory;
+    private final Semaphore lookups = new Semaphore(MAX_LOOKUPS);
     private final AtomicInteger incoming = new AtomicInteger();
     /** Incoming connections over which no message has come, half-open ones too, or none will; the oldest first. */
     private final Set<Channel> silent = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -187,8 +192,14 @@ public final class LightningTransport implements Transport {
 
     private CompletionStage<PeerConnection> dial(PublicKey nodeId, String host, int port, Opener opener) {
         CompletableFuture<PeerConnection> dialled = new CompletableFuture<>();
-        // Looking a name up blocks, for seconds sometimes: never on a network thread.
-        Thread.ofVirtual().name("dial").start(() -> {
+        boolean isName = !NetUtil.isValidIpV4Address(host) && !NetUtil.isValidIpV6Address(host);
+        int places = isName && opener == Opener.NODE ? 1 : 0;
+        if (!lookups.tryAcquire(places)) {
+            return CompletableFuture.failedStage(new IOException("too many names are being looked up"));
+        }
+        // Looking a name up blocks for as long as its owner likes, and a virtual thread would keep its carrier.
+        Thread.Builder thread = isName ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
+        thread.name("dial").start(() -> {
             try {
                 InetSocketAddress address = new InetSocketAddress(host, port);
                 if (address.isUnresolved()) {
@@ -197,6 +208,8 @@ public final class LightningTransport implements Transport {
                 connect(nodeId, address, opener, dialled);
             } catch (UnknownHostException | RuntimeException cannotConnect) {
                 dialled.completeExceptionally(cannotConnect);
+            } finally {
+                lookups.release(places);
             }
         });
         return dialled;

@@ -1,0 +1,54 @@
+package lnhub.actors.gossip;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import lnhub.actors.NodePortrait;
+import lnhub.protocol.wire.Features;
+import lnhub.routing.gossip.GossipRules;
+import lnhub.routing.gossip.NetworkView;
+import lnhub.routing.graph.Graph;
+import org.junit.jupiter.api.Test;
+
+/** Peers take turns in being asked for what we have missed, and not each of them answers. */
+class HourlyLookTest extends GossipFixture {
+    private final GossipRules rules = GossipRules.standard(Party.CHAIN, US.id());
+    private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.nodeKey(), rules,
+            Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0, List.of()), chain, clock, TestNode.LIMITS,
+            Runnable::run, new GraphView(), id -> id), () -> NetworkView.of(rules, Graph.EMPTY));
+
+    private GossipPeer comes(Party party) {
+        GossipPeer peer = new GossipPeer(kit.system().ignoreRef(), party.id(), true, new EarlyChannels.Room());
+        syncs.connected(peer);
+        return peer;
+    }
+
+    @Test
+    void noPartOfTheChannelsIsLeftForGoodToTheSamePeer() {
+        syncs.blockHeight(TestChain.HEIGHT);
+        List<GossipPeer> peers = List.of(comes(A), comes(B));
+        Set<Integer> askedOfOne = new HashSet<>();
+        for (int hours = 0; hours < 7 * PeerSyncs.PARTS; hours++) {
+            clock.advance(TestNode.LIMITS.syncTimeout());
+            syncs.tick(peers);
+            clock.advance(TestNode.LIMITS.resync());
+            syncs.tick(peers);
+            askedOfOne.add(peers.getFirst().askedPart);
+        }
+        assertThat(askedOfOne).as("in a week").hasSize(PeerSyncs.PARTS);
+    }
+
+    /** His other connections sit out their turns, so that the last one has never been asked. */
+    @Test
+    void whoHasJustComeAndWaitsForHisTurnDoesNotTakeTheLookFromOthers() {
+        syncs.blockHeight(TestChain.HEIGHT);
+        GossipPeer honest = comes(A);
+        clock.advance(TestNode.LIMITS.syncTimeout());
+        syncs.tick(List.of(honest));
+        clock.advance(TestNode.LIMITS.resync());
+        syncs.tick(List.of(honest, comes(B), comes(C), comes(Party.of(5)), comes(Party.of(6))));
+        assertThat(honest.askedPart).isZero();
+    }
+}
