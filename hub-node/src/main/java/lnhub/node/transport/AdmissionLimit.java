@@ -92,7 +92,7 @@ final class AdmissionLimit {
         return admission.nearby ? Math.max(perAddress, total / 2) : perAddress;
     }
 
-    private static boolean isNearby(InetAddress remote) {
+    static boolean isNearby(InetAddress remote) {
         return remote.isLoopbackAddress() || remote.isSiteLocalAddress() || isPrivate(remote.getAddress());
     }
 

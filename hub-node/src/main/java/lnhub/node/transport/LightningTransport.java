@@ -69,6 +69,7 @@ public final class LightningTransport implements Transport {
     /** Of those who are no strangers: as much again, and all that one of them may leave unread. */
     private final StrangersMemory othersMemory;
     private final Semaphore lookups = new Semaphore(MAX_LOOKUPS);
+    private final DialsNearby nearby = new DialsNearby();
     private final AtomicInteger incoming = new AtomicInteger();
     /** Incoming connections over which no message has come, half-open ones too, or none will; the oldest first. */
     private final Set<Channel> silent = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -219,6 +220,10 @@ public final class LightningTransport implements Transport {
             CompletableFuture<PeerConnection> dialled) {
         if (closing) {
             throw new IllegalStateException("this node shuts down");
+        }
+        if (opener == Opener.NODE && !nearby.admits(address, dialled)) {
+            dialled.completeExceptionally(new IOException("too many others are being dialled at this address"));
+            return;
         }
         new Bootstrap()
                 .group(threads)
