@@ -111,8 +111,8 @@ public final class Membership implements AutoCloseable {
 
     /** @throws IllegalStateException when a process runs this node that means to be alone */
     public void inCluster(ActorSystem system) throws SQLException {
-        SameDatabase.answer(system, id, processes, this::lacksDatabase);
         List<Row> others = begin(Cluster.get(Adapter.toTyped(system)).selfMember().address().toString());
+        SameDatabase.answer(system, id, processes, this::lacksDatabase);
         refuse(others.stream().filter(row -> row.address().isEmpty()), "its hub.cluster.enabled is false");
     }
 

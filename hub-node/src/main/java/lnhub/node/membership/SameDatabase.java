@@ -39,8 +39,8 @@ final class SameDatabase {
     private final String id;
     /** By who has answered: whether it may be so. */
     private final Map<Address, Boolean> answers = new ConcurrentHashMap<>();
-    private final long began = System.nanoTime();
-    /** When the first of the others was reached, and when the first has answered. */
+    /** When the first of the others was asked, when the first was reached, and when the first has answered. */
+    private final CompletableFuture<Long> asked = new CompletableFuture<>();
     private final CompletableFuture<Long> reached = new CompletableFuture<>();
     private final CompletableFuture<Long> answered = new CompletableFuture<>();
 
@@ -55,9 +55,13 @@ final class SameDatabase {
         system.actorOf(Props.create(Answering.class, () -> new Answering(processes, id, away)), NAME);
     }
 
-    /** Who is reached gets all its time to answer, and who has answered all its time to let this one in. */
+    /**
+     * Who is reached gets all its time to answer, and who has answered all its time to let this one in. Nothing counts
+     * before one is asked: this process may have waited for the database, as they have.
+     */
     Duration waited() {
-        return Duration.ofNanos(System.nanoTime() - answered.getNow(reached.getNow(began)));
+        long now = System.nanoTime();
+        return Duration.ofNanos(now - answered.getNow(reached.getNow(asked.getNow(now))));
     }
 
     /**
@@ -70,7 +74,8 @@ final class SameDatabase {
             if (!shared) {
                 throw new IllegalStateException("the process at " + other + " runs this node, and its database does "
                         + "not list this one. If this one's is a copy, start no hub on it while the node runs; else "
-                        + "give both the same hub.journal.url, and start this one again");
+                        + "give both the same hub.journal.url, and start this one again. Where that process has lost "
+                        + "its database since it has refused a copy, stop it first");
             }
         });
         others.stream().filter(other -> !answers.containsKey(other)).forEach(this::ask);
@@ -79,6 +84,7 @@ final class SameDatabase {
 
     /** Who is dead does not answer, and would take nobody in either. */
     private void ask(Address other) {
+        asked.complete(System.nanoTime());
         ActorSelection there = system.actorSelection(other + "/user/" + NAME);
         there.resolveOne(ANSWER_WITHIN).thenRun(() -> reached.complete(System.nanoTime()));
         Patterns.ask(there, id, ANSWER_WITHIN).thenAccept(shared -> {

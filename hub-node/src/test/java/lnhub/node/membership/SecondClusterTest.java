@@ -25,6 +25,7 @@ import lnhub.node.Await;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,7 +102,7 @@ class SecondClusterTest {
             Cluster.get(running).join(Cluster.get(running).selfAddress());
             member(processes, "running", running);
             silenceAll(tables);
-            Processes hanging = new Processes(before("mayList", tables, () -> over.await(60, TimeUnit.SECONDS)));
+            Processes hanging = new Processes(before("lists", tables, () -> over.await(60, TimeUnit.SECONDS)));
             AtomicInteger looks = new AtomicInteger();
             DataSource watched = before("whomToJoin", tables, () -> {
                 // Two seconds for the first handshake of a process that has only just started.
@@ -117,6 +118,69 @@ class SecondClusterTest {
             }
         } finally {
             over.countDown();
+            end(starting);
+            end(running);
+        }
+    }
+
+    /** The time for the others to be heard of begins when the database is back, not while it is waited for. */
+    @Test
+    void whoHasWaitedForTheDatabaseItselfStrikesNobodyOffAtOnce() throws Exception {
+        ActorSystem running = system();
+        ActorSystem starting = system();
+        try (HikariDataSource tables = tables(folder)) {
+            Processes processes = new Processes(tables);
+            Cluster.get(running).join(Cluster.get(running).selfAddress());
+            member(processes, "running", running);
+            silenceAll(tables);
+            AtomicInteger looks = new AtomicInteger();
+            DataSource watched = before("whomToJoin", tables, () -> {
+                if (looks.incrementAndGet() == 1) {
+                    // The rest of the outage.
+                    return new CountDownLatch(1).await(4_600, TimeUnit.MILLISECONDS);
+                }
+                // A second for the first handshake, and for the next heartbeat.
+                if (looks.get() == 3) {
+                    SameDatabase.answer(running, "running", processes, () -> false);
+                    processes.heard("running", Processes.Stage.MEMBER);
+                }
+                return null;
+            });
+            try (Membership membership = new Membership(new Processes(watched), "starting", "", () -> { })) {
+                membership.inCluster(starting);
+                membership.join(starting);
+                assertThat(processes.all()).extracting(Processes.Row::id).containsExactly("running", "starting");
+            }
+        } finally {
+            end(starting);
+            end(running);
+        }
+    }
+
+    /** Only a newcomer can go on in place of a last member that has lost its way to the database. */
+    @Test
+    @Tag("found")
+    void whoHasRefusedACopyAndLacksTheDatabaseKeepsNoSuccessorOut() throws Exception {
+        ActorSystem running = system();
+        ActorSystem starting = system();
+        try (HikariDataSource tables = tables(folder)) {
+            Processes processes = new Processes(tables);
+            Cluster.get(running).join(Cluster.get(running).selfAddress());
+            member(processes, "running", running);
+            AtomicBoolean away = new AtomicBoolean();
+            SameDatabase.answer(running, "running", processes, away::get);
+            SameDatabase copy = new SameDatabase(running, "on a copy");
+            List<Address> members = List.of(Cluster.get(running).selfAddress());
+            assertThatThrownBy(() -> Await.until("an answer", () -> !copy.sharedWith(members).isEmpty()))
+                    .hasMessageContaining("its database does not list");
+            away.set(true);
+            silenceAll(tables);
+            try (Membership membership = new Membership(processes, "starting", "", () -> { })) {
+                membership.inCluster(starting);
+                membership.join(starting);
+                assertThat(Cluster.get(starting).state().members().size()).as("members of its cluster").isEqualTo(2);
+            }
+        } finally {
             end(starting);
             end(running);
         }
