@@ -93,7 +93,8 @@ final class AdmissionLimit {
     }
 
     static boolean isNearby(InetAddress remote) {
-        return remote.isLoopbackAddress() || remote.isSiteLocalAddress() || isPrivate(remote.getAddress());
+        return remote.isLoopbackAddress() || remote.isSiteLocalAddress() || remote.isLinkLocalAddress()
+                || isPrivate(remote.getAddress());
     }
 
     /** Those that Java does not take for local: fc00::/7 (RFC 4193) and 100.64.0.0/10 (RFC 6598). */

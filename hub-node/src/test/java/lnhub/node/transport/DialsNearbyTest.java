@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import lnhub.protocol.crypto.PublicKey;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +49,18 @@ class DialsNearbyTest {
             }
         } finally {
             hub.close();
+        }
+    }
+
+    /** From a container of Podman the machine itself, with its bitcoind, is always at the first of these. */
+    @Test
+    void aLinkLocalAddressIsNearbyToo() {
+        for (String host : List.of("169.254.1.2", "fe80::1")) {
+            DialsNearby nearby = new DialsNearby();
+            InetSocketAddress bitcoind = new InetSocketAddress(InetAddress.ofLiteral(host), 8332);
+            long admitted = IntStream.range(0, DIALS)
+                    .filter(_ -> nearby.admits(bitcoind, new CompletableFuture<>())).count();
+            assertThat(admitted).as(host).isEqualTo(MOST);
         }
     }
 
