@@ -33,8 +33,8 @@ class SlowNamesTest {
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
             assertThat(hub.waitFor(5, TimeUnit.MINUTES)).isTrue();
-            assertThat(Files.readAllLines(log)).filteredOn(line -> !line.contains("logback"))
-                    .contains("other work is done: true", "an address is dialled");
+            // Not by lines: another thread may be in the middle of a warning.
+            assertThat(Files.readString(log)).contains("other work is done: true", "an address is dialled");
         } finally {
             hub.destroyForcibly();
         }
