@@ -138,7 +138,7 @@ public final class Membership implements AutoCloseable {
         Cluster cluster = Cluster.get(Adapter.toTyped(system));
         CompletableFuture<Void> up = new CompletableFuture<>();
         akka.cluster.Cluster.get(system).registerOnMemberUp(() -> up.complete(null));
-        SameDatabase database = new SameDatabase(system, id);
+        SameDatabase database = new SameDatabase(system, id, processes.url());
         long began = System.nanoTime();
         List<Address> asked = List.of();
         while (!up.isDone()) {

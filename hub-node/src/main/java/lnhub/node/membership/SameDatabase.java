@@ -36,7 +36,8 @@ final class SameDatabase {
     private static final Duration WARY = Duration.ofMinutes(10);
 
     private final ActorSystem system;
-    private final String id;
+    /** Two lines: the id of this process, and the URL of its database. */
+    private final String question;
     /** By who has answered: whether it may be so. */
     private final Map<Address, Boolean> answers = new ConcurrentHashMap<>();
     /** When the first of the others was asked, when the first was reached, and when the first has answered. */
@@ -44,10 +45,10 @@ final class SameDatabase {
     private final CompletableFuture<Long> reached = new CompletableFuture<>();
     private final CompletableFuture<Long> answered = new CompletableFuture<>();
 
-    /** @param id of this process */
-    SameDatabase(ActorSystem system, String id) {
+    /** @param id of this process. @param url of its database */
+    SameDatabase(ActorSystem system, String id, String url) {
         this.system = system;
-        this.id = id;
+        this.question = id + "\n" + url;
     }
 
     /** From now on others are answered. @param away whether this process lacks its database */
@@ -75,7 +76,7 @@ final class SameDatabase {
                 throw new IllegalStateException("the process at " + other + " runs this node, and its database does "
                         + "not list this one. If this one's is a copy, start no hub on it while the node runs; else "
                         + "give both the same hub.journal.url, and start this one again. Where that process has lost "
-                        + "its database since it has refused a copy, stop it first");
+                        + "its database since it has refused a copy by the same URL, stop it first");
             }
         });
         others.stream().filter(other -> !answers.containsKey(other)).forEach(this::ask);
@@ -87,18 +88,19 @@ final class SameDatabase {
         asked.complete(System.nanoTime());
         ActorSelection there = system.actorSelection(other + "/user/" + NAME);
         there.resolveOne(ANSWER_WITHIN).thenRun(() -> reached.complete(System.nanoTime()));
-        Patterns.ask(there, id, ANSWER_WITHIN).thenAccept(shared -> {
+        Patterns.ask(there, question, ANSWER_WITHIN).thenAccept(shared -> {
             answered.complete(System.nanoTime());
             answers.merge(other, (Boolean) shared, Boolean::logicalAnd);
         });
     }
 
-    /** One that cannot tell agrees, unless it is wary: it may take the newcomer to go on without it. */
+    /** One that cannot tell agrees, unless it is wary of that URL: it may take the newcomer to go on without it. */
     private static final class Answering extends AbstractActor {
         private final Processes processes;
         private final String id;
         private final BooleanSupplier away;
-        private volatile long waryUntilNanos = System.nanoTime();
+        /** When a newcomer was last refused, by the URL of its database. */
+        private final Map<String, Long> refusedNanos = new ConcurrentHashMap<>();
 
         Answering(Processes processes, String id, BooleanSupplier away) {
             this.processes = processes;
@@ -108,24 +110,27 @@ final class SameDatabase {
 
         @Override
         public Receive createReceive() {
-            return receiveBuilder().match(String.class, asking -> {
+            return receiveBuilder().match(String.class, question -> {
                 ActorRef replyTo = getSender();
-                boolean inDoubt = System.nanoTime() - waryUntilNanos >= 0;
-                CompletableFuture.supplyAsync(() -> lists(asking).orElse(inDoubt), Thread::startVirtualThread)
+                String asking = question.lines().findFirst().orElse("");
+                String url = question.substring(asking.length()).strip();
+                refusedNanos.values().removeIf(then -> System.nanoTime() - then >= WARY.toNanos());
+                boolean inDoubt = !refusedNanos.containsKey(url);
+                CompletableFuture.supplyAsync(() -> lists(asking, url).orElse(inDoubt), Thread::startVirtualThread)
                         .completeOnTimeout(inDoubt, READ_SECONDS, TimeUnit.SECONDS)
                         .thenAccept(shared -> replyTo.tell(shared, ActorRef.noSender()));
             }).build();
         }
 
         /** Empty when it cannot tell. */
-        private Optional<Boolean> lists(String asking) {
+        private Optional<Boolean> lists(String asking, String url) {
             try {
                 List<String> listed = away.getAsBoolean() ? List.of() : processes.all().stream().map(Row::id).toList();
                 if (!listed.contains(id)) {
                     return Optional.empty();
                 }
                 if (!listed.contains(asking)) {
-                    waryUntilNanos = System.nanoTime() + WARY.toNanos();
+                    refusedNanos.put(url, System.nanoTime());
                 }
                 return Optional.of(listed.contains(asking));
             } catch (SQLException | RuntimeException notNow) {

@@ -14,7 +14,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +27,8 @@ import lnhub.node.Await;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,218 +38,183 @@ import org.junit.jupiter.api.io.TempDir;
 class SecondClusterTest {
     @TempDir
     private Path folder;
+    private final List<ActorSystem> systems = new ArrayList<>();
+    private final List<HikariDataSource> databases = new ArrayList<>();
+    private final AtomicInteger looks = new AtomicInteger();
+    private final ActorSystem running = system();
+    private final ActorSystem starting = system();
+    private DataSource tables;
+    private Processes processes;
+    private Membership newcomer;
+
+    @BeforeEach
+    void openDatabase() throws SQLException {
+        tables = tables("live");
+        processes = new Processes(tables);
+    }
+
+    @AfterEach
+    void endAll() throws Exception {
+        if (newcomer != null) {
+            newcomer.close();
+        }
+        databases.forEach(HikariDataSource::close);
+        systems.forEach(ActorSystem::terminate);
+        for (ActorSystem system : systems) {
+            system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        }
+    }
 
     @Test
     void whoIsHeardOfAtTheLastMomentIsJoined() throws Exception {
-        ActorSystem running = system();
-        ActorSystem starting = system();
-        try (HikariDataSource tables = tables(folder)) {
-            Processes processes = new Processes(tables);
-            member(processes, "running", running);
-            SameDatabase.answer(running, "running", processes, () -> false);
-            silenceAll(tables);
-            // Until then it lets nobody in, as if the link to it were cut.
-            DataSource stalled = before("found", tables, () -> {
-                Cluster.get(running).join(Cluster.get(running).selfAddress());
-                return processes.heard("running", Processes.Stage.MEMBER);
-            });
-            try (Membership membership = new Membership(new Processes(stalled), "starting", "", () -> { })) {
-                membership.inCluster(starting);
-                membership.join(starting);
-                assertThat(processes.all()).extracting(Processes.Row::stage)
-                        .containsExactly(Processes.Stage.MEMBER, Processes.Stage.MEMBER);
-                assertThat(Cluster.get(starting).state().members().size()).as("members of its cluster").isEqualTo(2);
-            }
-        } finally {
-            end(starting);
-            end(running);
-        }
+        member(processes, "running", running);
+        answer(processes);
+        silenceAll(tables);
+        // Until then it lets nobody in, as if the link to it were cut.
+        start(before("found", tables, () -> {
+            foundCluster();
+            return processes.heard("running", Processes.Stage.MEMBER);
+        }));
+        assertThat(processes.all()).extracting(Processes.Row::stage)
+                .containsExactly(Processes.Stage.MEMBER, Processes.Stage.MEMBER);
+        assertThat(members(starting)).as("members of its cluster").isEqualTo(2);
     }
 
     /** To Akka the first of those who are asked founds a cluster when nobody lets it in at once. */
     @Test
     void whoFindsItsOwnAddressAmongTheMembersFoundsNoneBesideThem() throws Exception {
-        ActorSystem running = system();
-        ActorSystem starting = system();
-        try (HikariDataSource tables = tables(folder)) {
-            Processes processes = new Processes(tables);
-            member(processes, "in another folder", starting);
-            member(processes, "running", running);
-            SameDatabase.answer(running, "running", processes, () -> false);
-            AtomicInteger looks = new AtomicInteger();
-            DataSource watched = before("whomToJoin", tables, () -> {
-                if (looks.incrementAndGet() == 7) {
-                    Cluster.get(running).join(Cluster.get(running).selfAddress());
-                }
-                return processes.heard("running", Processes.Stage.MEMBER);
-            });
-            try (Membership membership = new Membership(new Processes(watched), "starting", "", () -> { })) {
-                membership.inCluster(starting);
-                membership.join(starting);
-                assertThat(Cluster.get(starting).state().members().size()).as("members of its cluster").isEqualTo(2);
+        member(processes, "in another folder", starting);
+        member(processes, "running", running);
+        answer(processes);
+        start(before("whomToJoin", tables, () -> {
+            if (looks.incrementAndGet() == 7) {
+                foundCluster();
             }
-        } finally {
-            end(starting);
-            end(running);
-        }
+            return processes.heard("running", Processes.Stage.MEMBER);
+        }));
+        assertThat(members(starting)).as("members of its cluster").isEqualTo(2);
     }
 
     /** After a failover its heartbeat hangs on the old connection, and so does its look for the newcomer. */
     @Test
     void whoIsReachedLateAndWaitsForItsDatabaseIsNotStruckOff() throws Exception {
-        ActorSystem running = system();
-        ActorSystem starting = system();
+        foundCluster();
+        member(processes, "running", running);
+        silenceAll(tables);
         CountDownLatch over = new CountDownLatch(1);
-        try (HikariDataSource tables = tables(folder)) {
-            Processes processes = new Processes(tables);
-            Cluster.get(running).join(Cluster.get(running).selfAddress());
-            member(processes, "running", running);
-            silenceAll(tables);
-            Processes hanging = new Processes(before("lists", tables, () -> over.await(60, TimeUnit.SECONDS)));
-            AtomicInteger looks = new AtomicInteger();
-            DataSource watched = before("whomToJoin", tables, () -> {
+        Processes hanging = new Processes(before("lists", tables, () -> over.await(60, TimeUnit.SECONDS)));
+        try {
+            start(before("whomToJoin", tables, () -> {
                 // Two seconds for the first handshake of a process that has only just started.
                 if (looks.incrementAndGet() == 5) {
-                    SameDatabase.answer(running, "running", hanging, () -> false);
+                    answer(hanging);
                 }
                 return null;
-            });
-            try (Membership membership = new Membership(new Processes(watched), "starting", "", () -> { })) {
-                membership.inCluster(starting);
-                membership.join(starting);
-                assertThat(processes.all()).extracting(Processes.Row::id).containsExactly("running", "starting");
-            }
+            }));
+            assertThat(processes.all()).extracting(Processes.Row::id).containsExactly("running", "starting");
         } finally {
             over.countDown();
-            end(starting);
-            end(running);
         }
     }
 
     /** The time for the others to be heard of begins when the database is back, not while it is waited for. */
     @Test
     void whoHasWaitedForTheDatabaseItselfStrikesNobodyOffAtOnce() throws Exception {
-        ActorSystem running = system();
-        ActorSystem starting = system();
-        try (HikariDataSource tables = tables(folder)) {
-            Processes processes = new Processes(tables);
-            Cluster.get(running).join(Cluster.get(running).selfAddress());
-            member(processes, "running", running);
-            silenceAll(tables);
-            AtomicInteger looks = new AtomicInteger();
-            DataSource watched = before("whomToJoin", tables, () -> {
-                if (looks.incrementAndGet() == 1) {
-                    // The rest of the outage.
-                    return new CountDownLatch(1).await(4_600, TimeUnit.MILLISECONDS);
-                }
-                // A second for the first handshake, and for the next heartbeat.
-                if (looks.get() == 3) {
-                    SameDatabase.answer(running, "running", processes, () -> false);
-                    processes.heard("running", Processes.Stage.MEMBER);
-                }
-                return null;
-            });
-            try (Membership membership = new Membership(new Processes(watched), "starting", "", () -> { })) {
-                membership.inCluster(starting);
-                membership.join(starting);
-                assertThat(processes.all()).extracting(Processes.Row::id).containsExactly("running", "starting");
+        foundCluster();
+        member(processes, "running", running);
+        silenceAll(tables);
+        start(before("whomToJoin", tables, () -> {
+            if (looks.incrementAndGet() == 1) {
+                // The rest of the outage.
+                return new CountDownLatch(1).await(4_600, TimeUnit.MILLISECONDS);
             }
-        } finally {
-            end(starting);
-            end(running);
-        }
+            // A second for the first handshake, and for the next heartbeat.
+            if (looks.get() == 3) {
+                answer(processes);
+                processes.heard("running", Processes.Stage.MEMBER);
+            }
+            return null;
+        }));
+        assertThat(processes.all()).extracting(Processes.Row::id).containsExactly("running", "starting");
     }
 
     /** Only a newcomer can go on in place of a last member that has lost its way to the database. */
     @Test
-    @Tag("found")
     void whoHasRefusedACopyAndLacksTheDatabaseKeepsNoSuccessorOut() throws Exception {
-        ActorSystem running = system();
-        ActorSystem starting = system();
-        try (HikariDataSource tables = tables(folder)) {
-            Processes processes = new Processes(tables);
-            Cluster.get(running).join(Cluster.get(running).selfAddress());
-            member(processes, "running", running);
-            AtomicBoolean away = new AtomicBoolean();
-            SameDatabase.answer(running, "running", processes, away::get);
-            SameDatabase copy = new SameDatabase(running, "on a copy");
-            List<Address> members = List.of(Cluster.get(running).selfAddress());
-            assertThatThrownBy(() -> Await.until("an answer", () -> !copy.sharedWith(members).isEmpty()))
-                    .hasMessageContaining("its database does not list");
-            away.set(true);
-            silenceAll(tables);
-            try (Membership membership = new Membership(processes, "starting", "", () -> { })) {
-                membership.inCluster(starting);
-                membership.join(starting);
-                assertThat(Cluster.get(starting).state().members().size()).as("members of its cluster").isEqualTo(2);
-            }
-        } finally {
-            end(starting);
-            end(running);
-        }
+        foundCluster();
+        member(processes, "running", running);
+        AtomicBoolean away = new AtomicBoolean();
+        SameDatabase.answer(running, "running", processes, away::get);
+        assertThatACopyIsRefused();
+        away.set(true);
+        silenceAll(tables);
+        start(tables);
+        assertThat(members(starting)).as("members of its cluster").isEqualTo(2);
+    }
+
+    @Test
+    void aCopyThatIsStartedAgainAndAgainDoesNotGetInWhileTheDatabaseIsAway() throws Exception {
+        member(processes, "running", running);
+        AtomicBoolean away = new AtomicBoolean();
+        SameDatabase.answer(running, "running", processes, away::get);
+        assertThatACopyIsRefused();
+        away.set(true);
+        assertThatACopyIsRefused();
     }
 
     /** Two are started on a copy, and one listens where a member did. Its word is not that of the running one. */
     @Test
     void whoHasNotAnsweredIsNotJoinedOnTheWordOfAnother() throws Exception {
-        ActorSystem running = system();
         ActorSystem sibling = system();
-        ActorSystem starting = system();
-        try (HikariDataSource live = tables(folder.resolve("live"));
-                HikariDataSource copy = tables(folder.resolve("copy"))) {
-            Cluster.get(running).join(Cluster.get(running).selfAddress());
-            member(new Processes(live), "running", running);
-            Processes copied = new Processes(copy);
-            member(copied, "running", running);
-            member(copied, "stopped", sibling);
-            copied.start("sibling", "", Cluster.get(sibling).selfAddress().toString(), Processes.DEAD);
-            SameDatabase.answer(sibling, "sibling", copied, () -> false);
-            AtomicInteger looks = new AtomicInteger();
-            DataSource watched = before("whomToJoin", copy, () -> {
-                if (looks.incrementAndGet() == 5) {
-                    SameDatabase.answer(running, "running", new Processes(live), () -> false);
-                }
-                return null;
-            });
-            try (Membership membership = new Membership(new Processes(watched), "starting", "", () -> { })) {
-                membership.inCluster(starting);
-                assertThatThrownBy(() -> membership.join(starting)).hasMessageContaining("does not list");
-                assertThat(Cluster.get(running).state().members().size()).as("members that run").isEqualTo(1);
+        DataSource copy = tables("copy");
+        foundCluster();
+        member(processes, "running", running);
+        Processes copied = new Processes(copy);
+        member(copied, "running", running);
+        member(copied, "stopped", sibling);
+        copied.start("sibling", "", Cluster.get(sibling).selfAddress().toString(), Processes.DEAD);
+        SameDatabase.answer(sibling, "sibling", copied, () -> false);
+        DataSource watched = before("whomToJoin", copy, () -> {
+            if (looks.incrementAndGet() == 5) {
+                answer(processes);
             }
-        } finally {
-            end(starting);
-            end(sibling);
-            end(running);
-        }
+            return null;
+        });
+        assertThatThrownBy(() -> start(watched)).hasMessageContaining("does not list");
+        assertThat(members(running)).as("members that run").isEqualTo(1);
     }
 
-    private static HikariDataSource tables(Path folder) throws SQLException {
-        HikariDataSource tables = JournalConfig.dataSource(
-                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 4);
-        Schema.migrate(tables);
-        return tables;
+    /** Each start has another id. */
+    private void assertThatACopyIsRefused() {
+        SameDatabase copy = new SameDatabase(running, UUID.randomUUID().toString(), "jdbc:postgresql://copy/hub");
+        List<Address> members = List.of(Cluster.get(running).selfAddress());
+        assertThatThrownBy(() -> Await.until("an answer", () -> !copy.sharedWith(members).isEmpty()))
+                .hasMessageContaining("its database does not list");
     }
 
-    @Test
-    void aCopyThatIsStartedAgainAndAgainDoesNotGetInWhileTheDatabaseIsAway() throws Exception {
-        ActorSystem running = system();
-        try (HikariDataSource tables = JournalConfig.dataSource(
-                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 4)) {
-            Schema.migrate(tables);
-            Processes processes = new Processes(tables);
-            member(processes, "running", running);
-            AtomicBoolean away = new AtomicBoolean();
-            SameDatabase.answer(running, "running", processes, away::get);
-            List<Address> members = List.of(Cluster.get(running).selfAddress());
-            for (boolean isAway : List.of(false, true)) {
-                away.set(isAway);
-                SameDatabase copy = new SameDatabase(running, "on a copy");
-                assertThatThrownBy(() -> Await.until("an answer", () -> !copy.sharedWith(members).isEmpty()))
-                        .hasMessageContaining("its database does not list");
-            }
-        } finally {
-            end(running);
-        }
+    private void foundCluster() {
+        Cluster.get(running).join(Cluster.get(running).selfAddress());
+    }
+
+    private void answer(Processes by) {
+        SameDatabase.answer(running, "running", by, () -> false);
+    }
+
+    private void start(DataSource database) throws SQLException {
+        newcomer = new Membership(new Processes(database), "starting", "", () -> { });
+        newcomer.inCluster(starting);
+        newcomer.join(starting);
+    }
+
+    private static int members(ActorSystem system) {
+        return Cluster.get(system).state().members().size();
+    }
+
+    private DataSource tables(String name) throws SQLException {
+        databases.add(JournalConfig.dataSource(
+                JournalConfig.h2(folder.resolve(name)).withFallback(ConfigFactory.load()).resolve(), 4));
+        Schema.migrate(databases.getLast());
+        return databases.getLast();
     }
 
     private static void member(Processes processes, String id, ActorSystem system) throws SQLException {
@@ -271,18 +239,14 @@ class SecondClusterTest {
         }
     }
 
-    private static ActorSystem system() {
-        return ActorSystem.create("hub", ConfigFactory.parseString("""
+    private ActorSystem system() {
+        systems.add(ActorSystem.create("hub", ConfigFactory.parseString("""
                 akka.loglevel = WARNING
                 akka.actor.provider = cluster
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.cluster { jmx.enabled = off, seed-node-timeout = 2 s, retry-unsuccessful-join-after = 1 s }
                 akka.coordinated-shutdown.run-by-actor-system-terminate = off
-                """).withFallback(ConfigFactory.load()));
-    }
-
-    private static void end(ActorSystem system) throws Exception {
-        system.terminate();
-        system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
+                """).withFallback(ConfigFactory.load())));
+        return systems.getLast();
     }
 }

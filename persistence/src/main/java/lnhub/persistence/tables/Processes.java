@@ -174,6 +174,13 @@ public final class Processes {
         return !Sql.query(connection, "SELECT 1 FROM hub_process WHERE id = ?", row -> true, id).isEmpty();
     }
 
+    /** The URL by which this process knows the database, without parameters: a password may be among those. */
+    public String url() throws SQLException {
+        try (Connection connection = dataSource.getConnection()) {
+            return connection.getMetaData().getURL().split("[?;]", 2)[0];
+        }
+    }
+
     /** In the order in which they started. */
     public List<Row> all() throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
