@@ -224,8 +224,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             return;
         }
         introduced.run();
-        if (!peer.isWanted() && attach.routes().isEmpty()
-                && !services.connections().admits(peer, ROOM_FOR_STRANGERS)) {
+        if (!peer.isWanted() && attach.routes().isEmpty() && !services.connections().admits(peer, ROOM_FOR_STRANGERS)) {
             refuse("no room for more nodes without a channel");
             return;
         }
@@ -312,7 +311,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void leaves(ChannelRef ref) {
         traffic.leaves(ref).ifPresent(getContext()::unwatch);
-        services.connections().channelEnded(peer, routes.values().removeIf(ref::equals) && routes.isEmpty());
+        routes.values().removeIf(ref::equals);
+        services.connections().channelEnded(peer);
         resumeIfRoom();
     }
 

@@ -112,9 +112,12 @@ public final class Connections {
         return true;
     }
 
-    /** @param last then it makes room as all strangers do: its channel may have cost it nothing */
-    void channelEnded(PeerConnection peer, boolean last) {
-        if (last && !peer.isWanted()) {
+    /**
+     * Unless it has an open one it makes room as all strangers do: its channel may have cost it nothing. Whether that
+     * was its last a connection cannot tell: it may be told the id of a channel that has left it already.
+     */
+    void channelEnded(PeerConnection peer) {
+        if (!peer.isWanted()) {
             synchronized (strangers) {
                 strangers.add(peer);
             }

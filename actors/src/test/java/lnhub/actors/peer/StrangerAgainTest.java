@@ -17,9 +17,11 @@ import lnhub.actors.api.TestStates;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.channel.Command;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
@@ -86,6 +88,33 @@ class StrangerAgainTest extends PeerFixture {
         newcomer.actor.tell(new ConnectionCommand.Route(CHANNEL_ID, CHANNEL));
         newcomer.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
         assertThat(newcomer.pings()).as("one place is enough for a stranger").isEqualTo(new Pong(1));
+    }
+
+    /**
+     * He gives two channels one id, and ends both with one error. They tell the connection at once; the peer's entity
+     * records the end of the first, and then gives the id to the second, which is gone already.
+     */
+    @Test
+    void soDoesWhoIsLeftWithTheIdOfAChannelThatHasEnded() throws Exception {
+        ClusterSharding.get(kit.system()).init(Entity.of(Entities.PEER, entity -> Behaviors.ignore()));
+        Visitor squatter = comes(PEER, Map.of(CHANNEL_ID, CHANNEL), true);
+        peer.tell(new PeerCommand.Register(CHANNEL, CHANNEL_ID));
+        peer.tell(new PeerCommand.Connected(squatter.actor, Features.EMPTY,
+                new Command.PeerFeatures(true, true, true, true), new PeerCommand.Address("127.0.0.1", 1), true));
+        List<ChannelRef> twins = List.of(UNFUNDED, TestStates.ref(3));
+        twins.forEach(twin -> peer.tell(new PeerCommand.Register(twin, UNKNOWN)));
+        awaitChannels(3);
+        twins.forEach(twin -> squatter.actor.tell(new ConnectionCommand.Leaves(twin)));
+        twins.forEach(twin -> peer.tell(new PeerCommand.Ended(twin)));
+        awaitChannels(1);
+        squatter.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
+        assertThat(squatter.pings()).isEqualTo(new Pong(1));
+        for (int i = 1; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+            TestConnection.of(PEER, i, true, i).openIn(all);
+        }
+
+        assertThat(comes(51, Map.of()).pings()).as("what a newcomer hears").isEqualTo(new Pong(1));
+        assertThat(squatter.next()).isEqualTo("closed: others need the room");
     }
 
     /** He announces an address, opens a channel that he never funds, hangs up, and gives it up when we have called. */
