@@ -57,8 +57,6 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private static final String ANSWERS = "answers";
     /** Until the first heartbeat init must have come. lnd looks its channels up before it says that. */
     private static final Duration INIT_WITHIN = Duration.ofSeconds(30);
-    /** With more connections than this one without a channel has to go: the rest is for peers that have some. */
-    static final int ROOM_FOR_STRANGERS = 5_000;
 
     private final PeerConnection peer;
     private final ConnectionServices services;
@@ -224,7 +222,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             return;
         }
         introduced.run();
-        if (!peer.isWanted() && attach.routes().isEmpty() && !services.connections().admits(peer, ROOM_FOR_STRANGERS)) {
+        if (!services.connections().admits(peer, !attach.routes().isEmpty())) {
             refuse("no room for more nodes without a channel");
             return;
         }

@@ -22,7 +22,7 @@ public record ConnectionServices(Features features, Bytes32 chainHash, ActorRef<
 
     /** When room gets scarce nobody waits: strangers would fill it who are asked to leave only when they are known. */
     Runnable turn(PeerConnection peer, Runnable introduce) {
-        if (connections.size() <= ConnectionActor.ROOM_FOR_STRANGERS) {
+        if (connections.size() <= Connections.ROOM_FOR_STRANGERS) {
             return turn.apply(peer.nodeId(), introduce);
         }
         introduce.run();

@@ -27,6 +27,9 @@ import lnhub.protocol.wire.UnknownMessage;
  * by how many connections the transport admits.
  */
 public final class Connections {
+    static final int ROOM_FOR_STRANGERS = 5_000;
+    /** With more connections than this strangers give way to anybody, well before the transport takes no more. */
+    static final int ROOM = 9_000;
     private static final int MAX_LEFT_BEHIND = 1_000;
     /** A new one ends the one before, but not at once; and nobody counts what those of a peer with a channel hold. */
     private static final int MAX_OF_ONE_PEER = 8;
@@ -89,26 +92,31 @@ public final class Connections {
     }
 
     /**
-     * Whether a peer without a channel may stay. When there is no room left the one that has been here for longest
+     * Whether a peer that has come may stay. When there is no room left the stranger that has been here for longest
      * goes: whoever wants a channel opens it at once, and whoever only fills the room cannot keep others out.
      *
-     * @param room for how many connections in all
+     * @param hasChannel of any kind: then it stays in any case
      */
-    boolean admits(PeerConnection stranger, int room) {
-        Optional<PeerConnection> leaving = Optional.empty();
+    boolean admits(PeerConnection peer, boolean hasChannel) {
+        boolean isNew = !hasChannel && !peer.isWanted();
+        PeerConnection leaving = null;
         synchronized (strangers) {
-            if (size() > room) {
-                while (!strangers.isEmpty() && !isStranger(strangers.getFirst())) {
-                    strangers.removeFirst(); // it has opened a channel since
-                }
-                if (strangers.isEmpty()) {
-                    return false;
-                }
-                leaving = Optional.of(strangers.removeFirst());
+            while (!strangers.isEmpty() && !isStranger(strangers.getFirst())) {
+                strangers.removeFirst(); // it has opened a channel since
             }
-            strangers.add(stranger);
+            if (size() > ROOM || isNew && strangers.size() >= ROOM_FOR_STRANGERS) {
+                if (strangers.isEmpty()) {
+                    return !isNew;
+                }
+                leaving = strangers.removeFirst();
+            }
+            if (isNew) {
+                strangers.add(peer);
+            }
         }
-        leaving.ifPresent(oldest -> oldest.close("others need the room"));
+        if (leaving != null) {
+            leaving.close("others need the room");
+        }
         return true;
     }
 

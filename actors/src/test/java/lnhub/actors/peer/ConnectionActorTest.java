@@ -302,7 +302,7 @@ class ConnectionActorTest {
     void whenManyAreConnectedThoseWithoutAChannelMakeRoom() throws Exception {
         ActorRef<PeerCommand> entity = kit.spawn(Behaviors.<PeerCommand>ignore());
         PublicKey other = TestStates.key(77);
-        for (int i = 0; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+        for (int i = 0; i < Connections.ROOM; i++) {
             TestConnection.of(other, i, true, i).openIn(connections);
         }
         connection.tell(new ConnectionCommand.Attach(Map.of(), entity));
@@ -323,7 +323,7 @@ class ConnectionActorTest {
         connection.tell(new ConnectionCommand.Heartbeat());
         assertThat(next()).isInstanceOf(Ping.class);
         PublicKey other = TestStates.key(77);
-        for (int i = 0; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+        for (int i = 0; i < Connections.ROOM; i++) {
             TestConnection.of(other, i, true, i).openIn(connections);
         }
         start();

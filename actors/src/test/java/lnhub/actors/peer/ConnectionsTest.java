@@ -3,14 +3,21 @@ package lnhub.actors.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import lnhub.actors.api.TestStates;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
 
 class ConnectionsTest {
+    private static final PublicKey PEER = TestStates.key(10);
+    private static final PublicKey STRANGER = TestStates.key(11);
+
     private final Connections connections = new Connections(anybody -> true);
 
     private static TestConnection connection(int n) {
@@ -46,8 +53,41 @@ class ConnectionsTest {
 
     @Test
     void whoCameAsAStrangerAndHasOpenedAChannelDoesNotMakeRoom() {
-        assertThat(connections.admits(connection(1).openIn(connections), 1)).isTrue();
-        assertThat(connections.admits(connection(2).openIn(connections), 1)).isFalse();
+        assertThat(connections.admits(connection(1).openIn(connections), false)).isTrue();
+        PublicKey other = TestStates.key(77);
+        IntStream.range(1, Connections.ROOM).forEach(i -> TestConnection.of(other, i, true, i).openIn(connections));
+        assertThat(connections.admits(connection(2).openIn(connections), false)).isFalse();
+    }
+
+    /** A large node would else get no new peer at all. */
+    @Test
+    void peersWithChannelsDoNotFillTheRoomForStrangers() {
+        Connections all = new Connections(PEER::equals);
+        come(all, PEER, Connections.ROOM_FOR_STRANGERS + 1);
+        assertThat(come(all, STRANGER, 2)).allMatch(Queue::isEmpty);
+    }
+
+    @Test
+    void strangersGiveWayToTheirLikeAndToPeersWithChannels() {
+        Connections all = new Connections(PEER::equals);
+        List<Queue<Object>> told = come(all, STRANGER, Connections.ROOM_FOR_STRANGERS + 1);
+        assertThat(told.getFirst()).containsExactly("closed: others need the room");
+        come(all, PEER, Connections.ROOM - all.size());
+        assertThat(told.stream().skip(1)).allMatch(Queue::isEmpty);
+        come(all, PEER, 1);
+        assertThat(told.get(1)).containsExactly("closed: others need the room");
+        assertThat(told.stream().skip(2)).allMatch(Queue::isEmpty);
+    }
+
+    /** @return what each connection is told */
+    private static List<Queue<Object>> come(Connections all, PublicKey who, int many) {
+        List<Queue<Object>> told = Stream.<Queue<Object>>generate(ArrayDeque::new).limit(many).toList();
+        for (Queue<Object> said : told) {
+            FakeSocket socket = new FakeSocket(who, said, () -> 0);
+            all.opened(socket);
+            assertThat(all.admits(socket, who.equals(PEER))).isTrue();
+        }
+        return told;
     }
 
     @Test
@@ -71,7 +111,7 @@ class ConnectionsTest {
         services.turn(connection(1), () -> introduced.set(true));
         assertThat(introduced).isFalse();
         PublicKey stranger = TestStates.key(2);
-        for (int i = 0; i <= ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+        for (int i = 0; i <= Connections.ROOM_FOR_STRANGERS; i++) {
             TestConnection.of(stranger, i, true, i).openIn(connections);
         }
         services.turn(connection(1), () -> introduced.set(true));

@@ -71,7 +71,7 @@ class PeerMessagesTest {
     void strangersSayOnlySoMuchTogetherAndDrownNoPeerWithAChannel() {
         PeerMessages crowded = new PeerMessages(new Connections(PEER::equals), heard::add, nanos::get);
         UnknownMessage message = new UnknownMessage(40_001, Bytes.wrap(new byte[65_000]));
-        for (int i = 0; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+        for (int i = 0; i < Connections.ROOM_FOR_STRANGERS; i++) {
             PublicKey stranger = PrivateKey.wrap(Hashes.sha256(Integer.toString(i).getBytes()).toArray()).publicKey();
             IntStream.range(0, 4).forEach(again -> crowded.heard(stranger, message));
         }

@@ -77,7 +77,7 @@ class StrangerAgainTest extends PeerFixture {
         squatter.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
         assertThat(squatter.pings()).isEqualTo(new Pong(1));
         assertThat(((FakeSocket) all.to(TestStates.key(50)).orElseThrow()).strangerAgain).isTrue();
-        for (int i = 1; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+        for (int i = 1; i < Connections.ROOM; i++) {
             TestConnection.of(PEER, i, true, i).openIn(all);
         }
 
@@ -109,7 +109,7 @@ class StrangerAgainTest extends PeerFixture {
         awaitChannels(1);
         squatter.actor.tell(new ConnectionCommand.Leaves(CHANNEL));
         assertThat(squatter.pings()).isEqualTo(new Pong(1));
-        for (int i = 1; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+        for (int i = 1; i < Connections.ROOM; i++) {
             TestConnection.of(PEER, i, true, i).openIn(all);
         }
 
@@ -134,7 +134,7 @@ class StrangerAgainTest extends PeerFixture {
     @Test
     void whoHadUsDialHimForAChannelThatCameToNothingMakesRoom() throws Exception {
         isDialledAndGivesUp();
-        for (int i = 1; i < ConnectionActor.ROOM_FOR_STRANGERS; i++) {
+        for (int i = 1; i < Connections.ROOM; i++) {
             TestConnection.of(PEER, i, false, i).openIn(all);
         }
         assertThat(comes(51, Map.of()).pings()).as("what a newcomer hears").isEqualTo(new Pong(1));
