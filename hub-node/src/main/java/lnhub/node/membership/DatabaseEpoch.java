@@ -29,6 +29,7 @@ import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Epoch.Seen;
 import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Processes;
+import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     private static final String ADOPTED = "adopted";
     private static final String BRIEF = "brief";
     private static final String AT = "at=";
+    private static final String MADE = "made=";
 
     private final Path file;
     private final DataSource tables;
@@ -69,8 +71,9 @@ public final class DatabaseEpoch implements AutoCloseable {
      * @param adopted the folder was new and the database was not, and nothing was recovered from here since:
      *     however long it has run with it, it cannot vouch that it was not a backup
      * @param brief   the run has not been {@link #LASTING}: the next start retires its row
+     * @param made    see {@link Schema#madeAt}; 0 where it is not known
      */
-    private record Noted(Seen seen, boolean adopted, boolean brief) {
+    private record Noted(Seen seen, boolean adopted, boolean brief, long made) {
     }
 
     private DatabaseEpoch(Path file, DataSource tables, Optional<Identity.Owner> owner, Noted last, Set<String> lost,
@@ -117,6 +120,9 @@ public final class DatabaseEpoch implements AutoCloseable {
         Optional<Identity.Owner> owner = Identity.owner(tables);
         long run = Epoch.newRun(new SecureRandom());
         Optional<Seen> next = Epoch.advance(tables, known, run);
+        if (next.isEmpty() && policy == OlderDatabase.REFUSE) {
+            refuseTriedOut(file, tables, noted);
+        }
         while (next.isEmpty()) {
             String finding = finding(tables, known.epoch());
             // Others may not have noticed: they must not go on with it.
@@ -129,12 +135,25 @@ public final class DatabaseEpoch implements AutoCloseable {
             LOG.warn("hub.journal.older-database = recover has given up no channel at this start. If the database is "
                     + "an older one that was not recovered yet, stop all processes, delete {} and start again", file);
         }
-        Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0), true);
+        Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0), true,
+                Schema.madeAt(tables));
         replace(file, tables, noted, now);
         DatabaseEpoch epoch = new DatabaseEpoch(file, tables, owner, now, Epoch.lost(tables), older);
         epoch.timer.scheduleWithFixedDelay(epoch::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
         return epoch;
+    }
+
+    /**
+     * A folder that began with a database of its own, when this one was there already, knows nothing of this one: to
+     * mark it would end the node's processes for nothing. One that was recovered does know that it was given up.
+     */
+    private static void refuseTriedOut(Path file, DataSource tables, Noted noted) throws SQLException {
+        if (noted.made() > Schema.madeAt(tables) && !Epoch.wasAccepted(0, noted.seen().epoch())) {
+            throw new IllegalStateException("this data folder has worked with another database, which was made after"
+                    + " this one. Check hub.journal. If that was only tried out, and this is the node's latest, delete "
+                    + file + " and start again");
+        }
     }
 
     /** A row is retired only when it is certain that the file does not name it. */
@@ -217,25 +236,30 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     private static Noted read(Path file) throws IOException {
         if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-            return new Noted(new Seen(0), false, false);
+            return new Noted(new Seen(0), false, false, 0);
         }
         List<String> words = List.of(Files.readString(file, StandardCharsets.US_ASCII).strip().split(" "));
         try {
             long epoch = Long.parseLong(words.getFirst());
             // Builds before named no run, or no time.
-            long at = words.stream().filter(word -> word.startsWith(AT))
-                    .mapToLong(word -> Long.parseLong(word.substring(AT.length()))).findFirst().orElse(0);
+            long at = number(words, AT);
             return new Noted(words.size() == 1 ? new Seen(epoch) : new Seen(epoch, Long.parseLong(words.get(1)), at),
-                    words.contains(ADOPTED), words.contains(BRIEF));
+                    words.contains(ADOPTED), words.contains(BRIEF), number(words, MADE));
         } catch (NumberFormatException damaged) {
             throw new IOException(file + " is damaged: expected a number. Without it an older database would not be"
                     + " recognised; delete it only if the database is the latest one");
         }
     }
 
+    private static long number(List<String> words, String name) {
+        return words.stream().filter(word -> word.startsWith(name))
+                .mapToLong(word -> Long.parseLong(word.substring(name.length()))).findFirst().orElse(0);
+    }
+
     private static void write(Path file, Noted noted) throws IOException {
         String text = noted.seen().epoch() + " " + noted.seen().run() + " " + AT + noted.seen().at()
-                + (noted.adopted() ? " " + ADOPTED : "") + (noted.brief() ? " " + BRIEF : "");
+                + " " + MADE + noted.made() + (noted.adopted() ? " " + ADOPTED : "")
+                + (noted.brief() ? " " + BRIEF : "");
         DataFiles.write(file, text.getBytes(StandardCharsets.US_ASCII), false);
     }
 
@@ -256,7 +280,7 @@ public final class DatabaseEpoch implements AutoCloseable {
                         + "is read at the start");
                 return;
             }
-            last = new Noted(next.get(), last.adopted(), ++advances < LASTING);
+            last = new Noted(next.get(), last.adopted(), ++advances < LASTING, last.made());
             write(file, last);
         } catch (SQLException away) {
             // Membership asks more often, and tells of it.

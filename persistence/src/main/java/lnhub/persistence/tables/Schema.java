@@ -120,6 +120,12 @@ public final class Schema {
         }
     }
 
+    /** When the first tables were made, in milliseconds since 1970: the same in all backups and standbys. */
+    public static long madeAt(DataSource dataSource) throws SQLException {
+        return Sql.query(dataSource, "SELECT applied FROM hub_schema WHERE version = 1",
+                row -> row.getTimestamp(1).getTime()).getFirst();
+    }
+
     private static String read(String file) {
         try (InputStream stream = Schema.class.getResourceAsStream("/lnhub/persistence/schema/" + file)) {
             if (stream == null) {
