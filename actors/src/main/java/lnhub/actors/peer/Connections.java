@@ -101,23 +101,40 @@ public final class Connections {
         boolean isNew = !hasChannel && !peer.isWanted();
         PeerConnection leaving = null;
         synchronized (strangers) {
-            while (!strangers.isEmpty() && !isStranger(strangers.getFirst())) {
-                strangers.removeFirst(); // it has opened a channel since
-            }
+            beginWithAStranger();
             if (size() > ROOM || isNew && strangers.size() >= ROOM_FOR_STRANGERS) {
-                if (strangers.isEmpty()) {
-                    return !isNew;
+                if (strangers.isEmpty() && isNew) {
+                    return false;
                 }
-                leaving = strangers.removeFirst();
+                leaving = strangers.isEmpty() ? withoutOpenChannel(peer) : strangers.removeFirst();
             }
             if (isNew) {
                 strangers.add(peer);
             }
         }
+        giveWay(leaving);
+        return true;
+    }
+
+    /**
+     * Channels that are never funded are counted by the process that hosts them, and all their peers may connect to
+     * this one. @return the oldest of those, for one that has paid for its place; else null
+     */
+    private PeerConnection withoutOpenChannel(PeerConnection comer) {
+        return isStranger(comer) ? null : after(0).map(Open::connection)
+                .filter(other -> other.isOpen() && isStranger(other)).findFirst().orElse(null);
+    }
+
+    private void beginWithAStranger() {
+        while (!strangers.isEmpty() && !isStranger(strangers.getFirst())) {
+            strangers.removeFirst(); // it has opened a channel since
+        }
+    }
+
+    private static void giveWay(PeerConnection leaving) {
         if (leaving != null) {
             leaving.close("others need the room");
         }
-        return true;
     }
 
     /**
@@ -125,11 +142,15 @@ public final class Connections {
      * was its last a connection cannot tell: it may be told the id of a channel that has left it already.
      */
     void channelEnded(PeerConnection peer) {
-        if (!peer.isWanted()) {
-            synchronized (strangers) {
-                strangers.add(peer);
+        PeerConnection leaving = null;
+        synchronized (strangers) {
+            if (!peer.isWanted() && strangers.add(peer) && isStranger(peer)) {
+                // As if it came now: else each channel that is given up would make the room wider.
+                beginWithAStranger();
+                leaving = strangers.size() > ROOM_FOR_STRANGERS ? strangers.removeFirst() : null;
             }
         }
+        giveWay(leaving);
         peer.mayBeStrangerAgain(); // those that are left may never be funded
     }
 

@@ -79,6 +79,37 @@ class ConnectionsTest {
         assertThat(told.stream().skip(2)).allMatch(Queue::isEmpty);
     }
 
+    /** He comes with a channel that he never funds, and gives it up. Each day there are a thousand places for that. */
+    @Test
+    void whoHasGivenUpHisChannelDoesNotWidenTheRoomForStrangers() {
+        Connections all = new Connections(PEER::equals);
+        List<Queue<Object>> told = come(all, STRANGER, Connections.ROOM_FOR_STRANGERS);
+        for (int i = 0; i < 1_000; i++) {
+            FakeSocket squatter = new FakeSocket(STRANGER, new ArrayDeque<>(), () -> 0);
+            all.opened(squatter);
+            all.admits(squatter, true);
+            all.channelEnded(squatter);
+            all.channelEnded(squatter);
+        }
+        come(all, PEER, 1);
+        all.channelEnded(all.to(PEER).orElseThrow());
+        assertThat(told.stream().filter(said -> !said.isEmpty()).count()).as("who made room").isEqualTo(1_000);
+    }
+
+    @Test
+    void whoHasNoOpenChannelGivesWayLastToWhoHasOne() {
+        Connections all = new Connections(PEER::equals);
+        Queue<Object> told = new ArrayDeque<>();
+        for (int i = 0; i <= Connections.ROOM; i++) {
+            FakeSocket neverFunded = new FakeSocket(STRANGER, told, () -> 0);
+            all.opened(neverFunded);
+            assertThat(all.admits(neverFunded, true)).isTrue();
+        }
+        assertThat(told).isEmpty();
+        come(all, PEER, 1);
+        assertThat(told).containsExactly("closed: others need the room");
+    }
+
     /** @return what each connection is told */
     private static List<Queue<Object>> come(Connections all, PublicKey who, int many) {
         List<Queue<Object>> told = Stream.<Queue<Object>>generate(ArrayDeque::new).limit(many).toList();
