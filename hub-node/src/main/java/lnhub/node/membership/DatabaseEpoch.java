@@ -60,8 +60,10 @@ public final class DatabaseEpoch implements AutoCloseable {
     private final Optional<Identity.Owner> owner;
     private final Set<String> lost;
     private final Consumer<String> older;
+    private final Noted beforeStart;
     private volatile Noted last;
     private long advances;
+    private boolean withdrawn;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("epoch").unstarted(task));
 
@@ -76,11 +78,12 @@ public final class DatabaseEpoch implements AutoCloseable {
     private record Noted(Seen seen, boolean adopted, boolean brief, long made) {
     }
 
-    private DatabaseEpoch(Path file, DataSource tables, Optional<Identity.Owner> owner, Noted last, Set<String> lost,
-            Consumer<String> older) {
+    private DatabaseEpoch(Path file, DataSource tables, Optional<Identity.Owner> owner, Noted beforeStart, Noted last,
+            Set<String> lost, Consumer<String> older) {
         this.file = file;
         this.tables = tables;
         this.owner = owner;
+        this.beforeStart = beforeStart;
         this.last = last;
         this.lost = lost;
         this.older = older;
@@ -138,7 +141,7 @@ public final class DatabaseEpoch implements AutoCloseable {
         Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0), true,
                 Schema.madeAt(tables));
         replace(file, tables, noted, now);
-        DatabaseEpoch epoch = new DatabaseEpoch(file, tables, owner, now, Epoch.lost(tables), older);
+        DatabaseEpoch epoch = new DatabaseEpoch(file, tables, owner, noted, now, Epoch.lost(tables), older);
         epoch.timer.scheduleWithFixedDelay(epoch::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
         return epoch;
@@ -265,6 +268,9 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     /** Both, the database's first; but neither in an older database, which the next start would take for the latest. */
     synchronized void advance() {
+        if (withdrawn) {
+            return;
+        }
         try {
             Optional<Seen> next = Epoch.advanceOrMark(tables, owner, last.seen(), last.seen().run());
             if (next.isEmpty()) {
@@ -288,6 +294,19 @@ public final class DatabaseEpoch implements AutoCloseable {
         } catch (IOException | RuntimeException | Error failed) {
             LOG.warn("The database's epoch is not noted in {}, so that an older one may not be recognised: {}", file,
                     failed.toString());
+        }
+    }
+
+    /**
+     * For a process that has hosted nothing, and will not: the file is as before this start. If this database is a
+     * copy, the folder would else take the node's own for an older one, and end all its processes.
+     */
+    synchronized void withdraw() {
+        withdrawn = true;
+        try {
+            write(file, beforeStart);
+        } catch (IOException failed) {
+            LOG.warn("Delete {} before this folder is given another database: {}", file, failed.toString());
         }
     }
 

@@ -67,6 +67,7 @@ public final class Membership implements AutoCloseable {
     private Map<String, Integer> silent = Map.of();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
     private Supplier<Optional<Seen>> seen = Optional::empty;
+    private Runnable neverLetIn = () -> { };
     private Runnable outdone = () -> { };
     private int besideHearing;
     private boolean hasHeard;
@@ -86,6 +87,7 @@ public final class Membership implements AutoCloseable {
     /** From now on it is heard of in no older database: whoever starts there would take it for the latest. */
     public synchronized void vouchBy(DatabaseEpoch epoch) {
         seen = () -> Optional.of(epoch.seen());
+        neverLetIn = epoch::withdraw;
     }
 
     /**
@@ -147,7 +149,7 @@ public final class Membership implements AutoCloseable {
             List<Address> now = akka.cluster.Cluster.get(system).state().members().size() > 1 ? asked
                     : whomToJoin(cluster.selfMember().address(), database.waited());
             boolean founds = now.equals(List.of(cluster.selfMember().address()));
-            List<Address> whom = founds ? now : database.sharedWith(now);
+            List<Address> whom = founds ? now : sharing(database, now, asked);
             if (!whom.isEmpty() && !whom.equals(asked) && (!founds || processes.found(id, DEAD))) {
                 asked = whom;
                 tell(cluster, whom);
@@ -163,6 +165,18 @@ public final class Membership implements AutoCloseable {
             stage = Stage.MEMBER;
             processes.heard(id, stage, seen.get());
             joined = Optional.of(system);
+        }
+    }
+
+    /** @param asked to let this process in: if any were, it may have hosted something by now */
+    private List<Address> sharing(SameDatabase database, List<Address> others, List<Address> asked) {
+        try {
+            return database.sharedWith(others);
+        } catch (IllegalStateException refused) {
+            if (asked.isEmpty()) {
+                neverLetIn.run();
+            }
+            throw refused;
         }
     }
 

@@ -2,6 +2,7 @@ package lnhub.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import akka.actor.ActorSystem;
 import akka.actor.Address;
@@ -9,6 +10,7 @@ import akka.cluster.Cluster;
 import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import lnhub.node.Await;
+import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
@@ -32,6 +35,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a stall of the database everybody looks dead for a moment, until the heartbeats that have waited are in. */
 @Timeout(300)
@@ -184,6 +189,45 @@ class SecondClusterTest {
         assertThat(members(running)).as("members that run").isEqualTo(1);
     }
 
+    /** It has hosted nothing there, so the node's database lacks nothing that it knows of. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whoWasRefusedOnACopyEndsNobodyWhenItIsGivenTheRightDatabase(boolean ranBefore) throws Exception {
+        List<String> told = new ArrayList<>();
+        if (ranBefore) {
+            epoch("added", tables, told).close();
+        }
+        try (DatabaseEpoch member = epoch("running", tables, told)) {
+            member(processes, "running", running);
+            answer(processes);
+            DataSource copy = copy();
+            try (DatabaseEpoch mistaken = epoch("added", copy, told)) {
+                newcomer = new Membership(new Processes(copy), "starting", "", () -> { });
+                newcomer.vouchBy(mistaken);
+                newcomer.inCluster(starting);
+                assertThatThrownBy(() -> newcomer.join(starting)).hasMessageContaining("the same hub.journal.url");
+                mistaken.advance();
+            }
+            Throwable refused = catchThrowable(() -> epoch("added", tables, told).close());
+            member.advance();
+            assertThat(told).as("why the member ends").isEmpty();
+            assertThat(refused).isNull();
+        }
+    }
+
+    private DatabaseEpoch epoch(String name, DataSource database, List<String> told) throws Exception {
+        return DatabaseEpoch.open(Files.createDirectories(folder.resolve(name)), database, OlderDatabase.REFUSE,
+                told::add);
+    }
+
+    /** Its member is heard of lately, however slow this machine is. */
+    private DataSource copy() throws SQLException {
+        DataSource copy = tables("copy");
+        execute(tables, "SCRIPT TO '" + folder.resolve("dump") + "'");
+        execute(copy, "DROP ALL OBJECTS; RUNSCRIPT FROM '" + folder.resolve("dump") + "'");
+        return before("whomToJoin", copy, () -> new Processes(copy).heard("running", Processes.Stage.MEMBER));
+    }
+
     /** Each start has another id. */
     private void assertThatACopyIsRefused() {
         SameDatabase copy = new SameDatabase(running, UUID.randomUUID().toString(), "jdbc:postgresql://copy/hub");
@@ -234,8 +278,12 @@ class SecondClusterTest {
     }
 
     private static void silenceAll(DataSource tables) throws SQLException {
+        execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '10' SECOND");
+    }
+
+    private static void execute(DataSource tables, String sql) throws SQLException {
         try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
-            statement.execute("UPDATE hub_process SET heard_at = heard_at - INTERVAL '10' SECOND");
+            statement.execute(sql);
         }
     }
 
