@@ -28,8 +28,8 @@ final class ForgottenPreimages {
     }
 
     /**
-     * A channel that has lost data delivers only what a preimage would still claim: any other HTLC may have been failed
-     * back since, and an invoice would count as paid by it. A payee tells its preimage once, and that may get lost.
+     * While an invoice could take it, a channel that has lost data delivers only what a preimage would still claim: any
+     * other HTLC may have been failed back since. A payee tells its preimage once, and that may get lost.
      */
     static void askPayees(OnChain state, DecisionDraft draft, Context context) {
         if (!state.lost() || !(state.spend().orElse(null) instanceof FundingSpend.Peers)) {

@@ -371,9 +371,10 @@ final class Forwarding {
             long left = htlc.cltvExpiry() - context.blockHeight();
             boolean asks = draft.link().isUp() ? !state.isLost() && !draft.link().acks().taken().contains(htlc.id())
                     : (left > 0 || state instanceof OnChain) && left <= context.policy().fulfillSafetyBlocks();
+            // So late no invoice takes it for a payment any more, and one that holds it has to cancel itself.
+            boolean delivers = !state.isLost() || left < ChannelPolicy.LEAST_FINAL_BLOCKS;
             boolean open = htlc.isUndecided() && !draft.link().isRemoving(htlc.id())
-                    && htlc.assignment().filter(to -> to instanceof Assignment.ToPayee ? !state.isLost() : asks)
-                            .isPresent();
+                    && htlc.assignment().filter(to -> to instanceof Assignment.ToPayee ? delivers : asks).isPresent();
             if (open) {
                 Admission.repeat(htlc, funded, draft.link(), context).ifPresent(draft::effect);
             }

@@ -43,6 +43,19 @@ class InvoiceOfALostChannelTest {
         assertThat(pair.bob.tell(new Command.PayDebts()).effects()).noneMatch(Effect.Deliver.class::isInstance);
     }
 
+    /** No invoice takes it any more, and only a delivery has one that holds it cancel itself. */
+    @Test
+    void whenItsTimeIsOverTheInvoiceHearsOfItThoughThePayerDoesNotClose() {
+        heldAndLost();
+        long expiry = pair.bob.commitments().received().get(0).orElseThrow().cltvExpiry();
+        pair.bob.node.height = (int) expiry - ChannelPolicy.LEAST_FINAL_BLOCKS;
+        assertThat(pair.bob.tell(new Command.PayDebts()).effects()).noneMatch(Effect.Deliver.class::isInstance);
+
+        pair.bob.node.height++;
+        assertThat(pair.bob.tell(new Command.PayDebts()).effects()).as("too few blocks are left")
+                .anyMatch(Effect.Deliver.class::isInstance);
+    }
+
     private void heldAndLost() {
         pair.hold = true;
         pair.pay(pair.alice, 1, AMOUNT);
