@@ -183,7 +183,9 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             return answer(state, receive, answered.get());
         }
         if (state.isHeld(receive.htlc())) {
-            return hold(state, receive.tip());
+            return receive.delivery().isGone() ? cancel(state) : hold(state, receive.tip());
+        } else if (receive.delivery().isGone() && parts.have(receive.htlc())) {
+            return refuse(taken(), part -> unknown(part, part.blockHeight()));
         }
         Optional<FailureMessage> tampered = FinalNode.tampered(receive.delivery());
         if (tampered.isPresent()) {
@@ -353,8 +355,6 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             leaveIfUnknown(state);
         });
     }
-
-    // --- answers ---
 
     private static Optional<Settlement> answeredBefore(InvoiceState state, HtlcKey htlc) {
         if (state.settled().stream().anyMatch(settled -> settled.htlc().equals(htlc))) {

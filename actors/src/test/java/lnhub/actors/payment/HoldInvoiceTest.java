@@ -16,6 +16,8 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Of a hold invoice only the operator has the preimage: what pays it waits, over crashes too, until it is decided. */
 class HoldInvoiceTest extends InvoiceHarness {
@@ -68,6 +70,19 @@ class HoldInvoiceTest extends InvoiceHarness {
             Settlement settlement = ((Command.Settle) sent.command()).settlement();
             assertThat(settlement.isFulfilled()).isEqualTo(fulfilled);
         }
+    }
+
+    /** The payer has closed with a commitment in which no preimage claims one of them. */
+    @ParameterizedTest
+    @CsvSource({"2, CANCELED", "3, OPEN"})
+    void allPartsAreGivenBackWhenOneIsGone(int ofSoMany, InvoiceStatus then) {
+        add();
+        deliver(1, AMOUNT / ofSoMany);
+        deliver(2, AMOUNT / ofSoMany);
+        entity.tell(new InvoiceCommand.Receive(channel(1), part(1, AMOUNT / ofSoMany, HEIGHT, HEIGHT).delivery().gone(),
+                HEIGHT, HEIGHT));
+        assertAnswered(false, 1, 2);
+        assertRefused(settle(HEIGHT), then);
     }
 
     @Test

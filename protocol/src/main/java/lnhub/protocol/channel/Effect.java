@@ -172,6 +172,14 @@ public sealed interface Effect {
     /** An HTLC for this node itself. */
     record Deliver(long htlcId, Bytes32 paymentHash, long amountMsat, long cltvExpiry, HopPayload.Final payload)
             implements Unbinding {
+        /** The same when no preimage would claim it any more: whoever holds it gives its payment back. */
+        public Deliver gone() {
+            return new Deliver(htlcId, paymentHash, amountMsat, 0, payload);
+        }
+
+        public boolean isGone() {
+            return cltvExpiry == 0;
+        }
     }
 
     record TellTaken(Origin origin) implements Unbinding {

@@ -1,10 +1,8 @@
 package lnhub.protocol.channel;
 
 import java.util.Optional;
-import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes32;
 
@@ -25,22 +23,6 @@ final class ForgottenPreimages {
                         .flatMap(htlc -> shown(input, htlc.paymentHash()).map(preimage ->
                                 new Event.SettlementRecorded(htlc.id(), new Settlement.Fulfilled(preimage))))
                         .ifPresent(draft::event)));
-    }
-
-    /**
-     * While an invoice could take it, a channel that has lost data delivers only what a preimage would still claim: any
-     * other HTLC may have been failed back since. A payee tells its preimage once, and that may get lost.
-     */
-    static void askPayees(OnChain state, DecisionDraft draft, Context context) {
-        if (!state.lost() || !(state.spend().orElse(null) instanceof FundingSpend.Peers)) {
-            return;
-        }
-        ChainClaims.of(state, context.signer()).orElseThrow().htlcs().values().stream()
-                .filter(output -> !output.offeredByUs() && !state.facts().isTaken(output.outPoint()))
-                .flatMap(output -> state.funded().commitments().received().get(output.htlc().id()).stream())
-                .filter(htlc -> htlc.isUndecided() && htlc.assignment().orElse(null) instanceof Assignment.ToPayee)
-                .forEach(htlc ->
-                        Admission.repeat(htlc, state.funded(), draft.link(), context).ifPresent(draft::effect));
     }
 
     /** Only we can take the output with it. In any other input the peer could start a race once his pin is in place. */

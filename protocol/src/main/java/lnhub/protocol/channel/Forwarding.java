@@ -353,16 +353,15 @@ final class Forwarding {
         }
         funded.debts().revoked().chunks(acks.revokedStored()).forEach(draft::effect);
         askAgain(state, draft, context);
+        Deliveries.repeat(state, draft, context);
     }
 
     /**
-     * HTLCs without an outcome are offered on, or delivered here, once more. Offered only while the peer has said that
-     * this state is the latest: in an older one there may be HTLCs that were failed back since, for which nobody would
-     * pay us. Once a channel ends on chain nobody says so any more, nor pays for what has no output there; what was
-     * taken before has its outcome told all the same. A delivery costs nothing, and a payee that was paid has answered
-     * once: without the preimage the peer need only stay away until the HTLC has expired. When it is time
-     * to claim one on chain its channel is asked for the same reason, by an offer that nobody takes: a failover may
-     * have lost a preimage that we had acknowledged. On chain also after that time: the channel ends with the answer.
+     * HTLCs without an outcome are offered on once more: only while the peer has said that this state is the latest. In
+     * an older one there may be HTLCs that were failed back since, for which nobody would pay us. Once a channel ends
+     * on chain nobody says so any more, nor pays for what has no output there; what was taken before has its outcome
+     * told all the same. When it is time to claim one on chain its channel is asked, by an offer that nobody takes: a
+     * failover may have lost a preimage that we had acknowledged. On chain also later: it ends with the answer.
      * So asks a channel that has lost data, too, and one that was told that the HTLC is taken.
      */
     private static void askAgain(Live state, DecisionDraft draft, Context context) {
@@ -371,11 +370,8 @@ final class Forwarding {
             long left = htlc.cltvExpiry() - context.blockHeight();
             boolean asks = draft.link().isUp() ? !state.isLost() && !draft.link().acks().taken().contains(htlc.id())
                     : (left > 0 || state instanceof OnChain) && left <= context.policy().fulfillSafetyBlocks();
-            // So late no invoice takes it for a payment any more, and one that holds it has to cancel itself.
-            boolean delivers = !state.isLost() || left < ChannelPolicy.LEAST_FINAL_BLOCKS;
-            boolean open = htlc.isUndecided() && !draft.link().isRemoving(htlc.id())
-                    && htlc.assignment().filter(to -> to instanceof Assignment.ToPayee ? delivers : asks).isPresent();
-            if (open) {
+            if (asks && htlc.isUndecided() && !draft.link().isRemoving(htlc.id())
+                    && htlc.assignment().filter(to -> !(to instanceof Assignment.ToPayee)).isPresent()) {
                 Admission.repeat(htlc, funded, draft.link(), context).ifPresent(draft::effect);
             }
         }

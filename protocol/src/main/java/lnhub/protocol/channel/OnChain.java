@@ -201,7 +201,6 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         DecisionDraft draft = new DecisionDraft(link);
         Forwarding.repeatDebts(this, draft, context);
         Holding.askOnChain(this, draft, context);
-        ForgottenPreimages.askPayees(this, draft, context);
         return new Enforcement(this, draft, context).advance();
     }
 

@@ -37,7 +37,7 @@ final class OnChainEnd {
         Set<OutPoint> worthless = worthless(state, claims);
         return ChainFacts.isBuried(spend.height(), height, depth)
                 && (spend.revoked().isPresent() || !(spend.kind() instanceof FundingSpend.Revoked))
-                && OfferedOutcomes.open(state).isEmpty()
+                && OfferedOutcomes.open(state).isEmpty() && !Deliveries.mayBeUnheard(state, claims, context)
                 && claims.all().stream().map(Claim::outPoint).allMatch(output -> worthless.contains(output)
                         || OfferedOutcomes.isBuried(state.facts().taken().get(output), depth, height))
                 && (height >= spend.height() + 2 * LONGEST_WAIT || claims.forgottenHtlcs().stream()

@@ -2,16 +2,18 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
-import org.junit.jupiter.api.Tag;
+import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 
 /**
  * A payment waits for the operator of Alice, and the payer closes with a commitment in which no preimage of hers claims
- * it. An invoice hears of its HTLCs by deliveries alone: it stays accepted, and takes the preimage as if it were paid.
+ * it. An invoice hears of its HTLCs by deliveries alone: it would stay accepted, and take the preimage as if paid.
  */
-@Tag("found")
 class HeldPaymentWithoutAClaimTest {
     private static final int EXPIRY = TestNode.HEIGHT + 80;
 
@@ -31,7 +33,7 @@ class HeldPaymentWithoutAClaimTest {
         payerCloses();
         assertThat(((OnChain) hub.state()).spend()).containsInstanceOf(FundingSpend.PeersFuture.class);
 
-        assertThatTheChannelEndsOnlyWithItsInvoice();
+        assertThatItIsDeliveredAsGone();
     }
 
     @Test
@@ -40,7 +42,7 @@ class HeldPaymentWithoutAClaimTest {
         chained.pair.disconnect();
         payerCloses();
 
-        assertThatTheChannelEndsOnlyWithItsInvoice();
+        assertThatItIsDeliveredAsGone();
     }
 
     private void hold(long payment, long amountMsat) {
@@ -55,10 +57,34 @@ class HeldPaymentWithoutAClaimTest {
         chained.mine(1);
     }
 
-    /** Nothing tells an invoice that an HTLC is gone: so the channel has to be there when its time is over. */
-    private void assertThatTheChannelEndsOnlyWithItsInvoice() {
+    @Test
+    void whatHasAnOutputIsNotGone() {
+        hold(1, 1_000_000_000);
+        chained.pair.disconnect();
+        payerCloses();
+        assertThat(delivered()).singleElement().matches(delivery -> !delivery.isGone());
+    }
+
+    @Test
+    void afterAnOutageTheChannelEndsOnlyWhenTheInvoiceHasAnswered() {
+        hold(1, 300_000);
+        chained.pair.disconnect();
+        payerCloses();
+        OnChain state = (OnChain) hub.state();
+        ChainClaims claims = ChainClaims.of(state, hub.node.signer(hub.ref)).orElseThrow();
+        hub.node.followedSince = hub.node.height;
+        assertThat(Deliveries.mayBeUnheard(state, claims, hub.node.context(hub.ref))).isTrue();
+        hub.tell(new Command.Settle(0, new Settlement.Rejected(Bytes.wrap(new byte[] {0x40, 15})), Optional.empty()));
+        assertThat(Deliveries.mayBeUnheard((OnChain) hub.state(), claims, hub.node.context(hub.ref))).isFalse();
+    }
+
+    private List<Effect.Deliver> delivered() {
+        return hub.tell(new Command.PayDebts()).effects().stream().filter(Effect.Deliver.class::isInstance)
+                .map(Effect.Deliver.class::cast).toList();
+    }
+
+    private void assertThatItIsDeliveredAsGone() {
+        assertThat(delivered()).singleElement().matches(Effect.Deliver::isGone);
         chained.mineUntilClosed(chained.alice, 200);
-        assertThat(EXPIRY - chained.ledger.height()).as("blocks left for the HTLC when its channel has ended")
-                .isLessThan(ChannelPolicy.LEAST_FINAL_BLOCKS);
     }
 }

@@ -1,0 +1,62 @@
+package lnhub.protocol.channel;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.Assignment;
+import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.transactions.OutPoint;
+
+/**
+ * HTLCs for this node itself are delivered again until their payee has answered. That costs nothing, and a payee that
+ * was paid has answered once: without the preimage the peer need only stay away until the HTLC has expired. Nor does
+ * an invoice that holds one hear of it in any other way.
+ */
+final class Deliveries {
+    private Deliveries() {
+    }
+
+    /**
+     * What has no output that a preimage claims is delivered as gone: dust, or any HTLC when the channel has ended with
+     * a commitment that we do not know. A channel that has lost data may have failed an HTLC back since: it delivers
+     * what has such an output, and what no invoice takes for a payment any more, so that one that holds it cancels.
+     */
+    static void repeat(Live state, DecisionDraft draft, Context context) {
+        List<Htlc.Received> open = unanswered(state).stream().filter(htlc -> !draft.link().isRemoving(htlc.id()))
+                .toList();
+        Optional<Map<Long, OutPoint>> outputs = !open.isEmpty() && state instanceof OnChain ended
+                ? ChainClaims.of(ended, context.signer()).map(Deliveries::outputs) : Optional.empty();
+        for (Htlc.Received htlc : open) {
+            Optional<OutPoint> output = outputs.map(all -> all.get(htlc.id()));
+            boolean gone = outputs.isPresent() && output.isEmpty();
+            boolean claimable = state instanceof OnChain ended
+                    && output.filter(there -> !ended.facts().isTaken(there)).isPresent();
+            boolean late = htlc.cltvExpiry() - context.blockHeight() < ChannelPolicy.LEAST_FINAL_BLOCKS;
+            if (gone || claimable || late || !state.isLost()) {
+                Admission.repeat(htlc, state.funded(), draft.link(), context).ifPresent(again ->
+                        draft.effect(gone && again instanceof Effect.Deliver deliver ? deliver.gone() : again));
+            }
+        }
+    }
+
+    /** After an outage a channel may be at its end at once: a payee has a block's time to hear what is gone. */
+    static boolean mayBeUnheard(OnChain state, ChainClaims claims, Context context) {
+        Map<Long, OutPoint> outputs = outputs(claims);
+        return context.blocksWaited(0) == 0
+                && unanswered(state).stream().anyMatch(htlc -> !outputs.containsKey(htlc.id()));
+    }
+
+    private static List<Htlc.Received> unanswered(Live state) {
+        return state.funded().commitments().received().htlcs().stream().filter(htlc -> htlc.isUndecided()
+                && htlc.assignment().orElse(null) instanceof Assignment.ToPayee).toList();
+    }
+
+    /** Of the peer's HTLCs, by their ids. */
+    private static Map<Long, OutPoint> outputs(ChainClaims claims) {
+        Map<Long, OutPoint> outputs = new HashMap<>();
+        claims.htlcs().values().stream().filter(output -> !output.offeredByUs())
+                .forEach(output -> outputs.put(output.htlc().id(), output.outPoint()));
+        return outputs;
+    }
+}
