@@ -183,7 +183,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             return answer(state, receive, answered.get());
         }
         if (state.isHeld(receive.htlc())) {
-            return receive.delivery().isGone() ? cancel(state) : hold(state, receive.tip());
+            return hold(state, receive);
         } else if (receive.delivery().isGone() && parts.have(receive.htlc())) {
             return refuse(taken(), part -> unknown(part, part.blockHeight()));
         }
@@ -221,8 +221,6 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
                     after.view().ifPresent(news);
                 });
     }
-
-    // --- payments in parts ---
 
     private Effect<InvoiceEvent, InvoiceState> await() {
         if (!timers.isTimerActive(LOOK)) {
@@ -265,7 +263,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     }
 
     /** Recorded first: what was refused once must never count as a part again. */
-    private Effect<InvoiceEvent, InvoiceState> refuse(List<Receive> htlcs, Function<Receive, Bytes> failure) {
+    private EffectBuilder<InvoiceEvent, InvoiceState> refuse(List<Receive> htlcs, Function<Receive, Bytes> failure) {
         List<InvoiceEvent> refusals = htlcs.stream()
                 .<InvoiceEvent>map(htlc -> new HtlcRefused(htlc.htlc(), failure.apply(htlc))).toList();
         return Effect().persist(refusals).thenRun(after ->
@@ -275,8 +273,6 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private static Bytes unknown(Receive htlc, int blockHeight) {
         return FinalNode.unknownDetails(htlc.delivery(), blockHeight).encode();
     }
-
-    // --- payments that wait for the operator ---
 
     private void tellOfHeld(InvoiceState state) {
         toldOfHeld = true;
@@ -289,13 +285,15 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
 
     /**
      * Channels deliver an HTLC again and again while it has no answer, so this notices when its time is over. Only
-     * blocks that are known count: while the chain is not heard of, the operator may still need the payment.
+     * blocks that are known count: while the chain is not heard of, the operator may still need the payment. He may
+     * have acted on it, too: so a part that is gone goes alone, or its payer could take all back by closing for dust.
      */
-    private Effect<InvoiceEvent, InvoiceState> hold(InvoiceState state, int tip) {
-        if (state.isTooShort(tip)) {
+    private Effect<InvoiceEvent, InvoiceState> hold(InvoiceState state, Receive part) {
+        if (state.isTooShort(part.tip()) || part.delivery().isGone() && state.kept().size() == 1) {
             return cancel(state);
-        }
-        if (clock.millis() >= confirmAtMs) {
+        } else if (part.delivery().isGone()) {
+            return refuse(List.of(part), gone -> unknown(gone, gone.blockHeight())).thenRun(this::tellOfHeld);
+        } else if (clock.millis() >= confirmAtMs) {
             confirmAtMs = Long.MAX_VALUE;
             return Effect().persist(new InvoiceAdded(state.invoice().orElseThrow()));
         }
@@ -320,7 +318,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         }
         return Effect().persist(state.settledWith(order.preimage(), clock.millis())).thenRun(after -> {
             order.replyTo().tell(answer(after));
-            after.held().forEach(htlc -> settle(after, htlc.htlc(), new Settlement.Fulfilled(order.preimage())));
+            after.kept().forEach(htlc -> settle(after, htlc.htlc(), new Settlement.Fulfilled(order.preimage())));
             after.view().ifPresent(news);
         });
     }
@@ -335,7 +333,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     /** Parts that still wait for others are given back, too. */
     private EffectBuilder<InvoiceEvent, InvoiceState> cancel(InvoiceState state) {
         Map<HtlcKey, Bytes> refusals = new LinkedHashMap<>();
-        state.held().forEach(htlc -> refusals.put(htlc.htlc(), new FailureMessage.IncorrectOrUnknownPaymentDetails(
+        state.kept().forEach(htlc -> refusals.put(htlc.htlc(), new FailureMessage.IncorrectOrUnknownPaymentDetails(
                 htlc.amountMsat(), htlc.arrival().blockHeight()).encode()));
         taken().forEach(part -> refusals.put(part.htlc(), unknown(part, part.blockHeight())));
         List<InvoiceEvent> events = new ArrayList<>(List.of(new InvoiceCanceled(clock.millis())));

@@ -76,19 +76,24 @@ record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> refused
         return status() != InvoiceStatus.OPEN || expired || refused.size() >= MAX_REFUSED;
     }
 
+    /** What is held and was not given back. A part whose channel has ended without an output for it goes alone. */
+    List<HtlcHeld> kept() {
+        return held.stream().filter(each -> !refused.containsKey(each.htlc())).toList();
+    }
+
     boolean isHeld(HtlcKey htlc) {
-        return status() == InvoiceStatus.ACCEPTED && held.stream().anyMatch(each -> each.htlc().equals(htlc));
+        return status() == InvoiceStatus.ACCEPTED && kept().stream().anyMatch(each -> each.htlc().equals(htlc));
     }
 
     /** Whether too few blocks are left to claim all that is held on chain: its parts end together. */
     boolean isTooShort(int blockHeight) {
-        return held.stream().anyMatch(htlc -> FinalNode.isTooShort(htlc.arrival().cltvExpiry(), blockHeight));
+        return kept().stream().anyMatch(htlc -> FinalNode.isTooShort(htlc.arrival().cltvExpiry(), blockHeight));
     }
 
     /** What is recorded when the operator gives the preimage: all that is held gets it, and nothing else ever. */
     List<InvoiceEvent> settledWith(Bytes32 preimage, long nowMs) {
         List<InvoiceEvent> events = new ArrayList<>(List.of(new PreimageGiven(preimage)));
-        held.forEach(htlc -> events.add(new InvoiceSettled(htlc.htlc(), htlc.amountMsat(), nowMs, htlc.records(),
+        kept().forEach(htlc -> events.add(new InvoiceSettled(htlc.htlc(), htlc.amountMsat(), nowMs, htlc.records(),
                 Optional.of(htlc.arrival()))));
         return events;
     }
@@ -97,17 +102,19 @@ record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> refused
         InvoiceStatus status = expired && status() == InvoiceStatus.OPEN ? InvoiceStatus.CANCELED : status();
         long paidMsat = switch (status) {
             case SETTLED -> settled.stream().mapToLong(InvoiceSettled::amountMsat).sum();
-            case ACCEPTED -> held.stream().mapToLong(HtlcHeld::amountMsat).sum();
+            case ACCEPTED -> kept().stream().mapToLong(HtlcHeld::amountMsat).sum();
             case OPEN, CANCELED -> 0;
         };
         boolean over = status == InvoiceStatus.SETTLED || status == InvoiceStatus.CANCELED;
-        int revision = 1 + (held.isEmpty() ? 0 : 1) + (over ? 1 : 0);
+        // Each part that goes alone is a change, and all but the last may have before it was cancelled.
+        int revision = 1 + (held.isEmpty() ? 0 : 1 + held.size() - Math.max(1, kept().size())) + (over ? 1 : 0);
         return invoice.map(known -> new InvoiceView(known, revision, status, paidMsat,
                 settled.stream().map(InvoiceSettled::atMs).findFirst(), htlcs()));
     }
 
     private List<PayingHtlc> htlcs() {
-        return settled.isEmpty() ? held.stream().map(htlc -> PayingHtlc.of(htlc, canceledMs)).toList()
+        List<HtlcHeld> shown = canceledMs.isPresent() ? held : kept();
+        return settled.isEmpty() ? shown.stream().map(htlc -> PayingHtlc.of(htlc, canceledMs)).toList()
                 : settled.stream().map(PayingHtlc::of).toList();
     }
 }

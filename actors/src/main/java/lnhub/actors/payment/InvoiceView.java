@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * An invoice as its owner sees it.
  *
- * @param revision 1, and one more with each change of its status
+ * @param revision 1, and more with each change of its status, or of what is held
  * @param paidMsat what came; 0 while it is open, and when it was given back
  * @param settledAtMs milliseconds since the epoch
  * @param htlcs that pay it, or did before they were given back

@@ -16,8 +16,6 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Of a hold invoice only the operator has the preimage: what pays it waits, over crashes too, until it is decided. */
 class HoldInvoiceTest extends InvoiceHarness {
@@ -72,17 +70,47 @@ class HoldInvoiceTest extends InvoiceHarness {
         }
     }
 
-    /** The payer has closed with a commitment in which no preimage claims one of them. */
-    @ParameterizedTest
-    @CsvSource({"2, CANCELED", "3, OPEN"})
-    void allPartsAreGivenBackWhenOneIsGone(int ofSoMany, InvoiceStatus then) {
+    /** The payer has closed with a commitment in which no preimage claims it. */
+    private void gone(int channel, long amountMsat) {
+        entity.tell(new InvoiceCommand.Receive(channel(channel),
+                part(channel, amountMsat, HEIGHT, HEIGHT).delivery().gone(), HEIGHT, HEIGHT));
+    }
+
+    @Test
+    void partsThatWaitForMoreAreGivenBackWhenOneIsGone() {
         add();
-        deliver(1, AMOUNT / ofSoMany);
-        deliver(2, AMOUNT / ofSoMany);
-        entity.tell(new InvoiceCommand.Receive(channel(1), part(1, AMOUNT / ofSoMany, HEIGHT, HEIGHT).delivery().gone(),
-                HEIGHT, HEIGHT));
+        deliver(1, AMOUNT / 3);
+        deliver(2, AMOUNT / 3);
+        gone(1, AMOUNT / 3);
         assertAnswered(false, 1, 2);
-        assertRefused(settle(HEIGHT), then);
+        assertRefused(settle(HEIGHT), InvoiceStatus.OPEN);
+    }
+
+    /** The operator may have acted on the payment, in a swap say: its payer must not be able to take it back. */
+    @Test
+    void aHeldPartThatIsGoneGoesAloneAndDoesNotCountAsPaid() {
+        add();
+        deliver(1, AMOUNT - 1_000);
+        deliver(2, 1_000);
+        gone(2, 1_000);
+        assertAnswered(false, 2);
+        InvoiceView settled = ((InvoiceAnswer.Found) settle(HEIGHT)).view();
+        assertThat(settled.status()).isEqualTo(InvoiceStatus.SETTLED);
+        assertThat(settled.paidMsat()).isEqualTo(AMOUNT - 1_000);
+        assertAnswered(true, 1);
+    }
+
+    @Test
+    void withItsLastPartTheInvoiceIsCancelled() {
+        add();
+        deliver(1, AMOUNT / 2);
+        deliver(2, AMOUNT / 2);
+        gone(2, AMOUNT / 2);
+        assertAnswered(false, 2);
+        assertThat(status()).isEqualTo(InvoiceStatus.ACCEPTED);
+        gone(1, AMOUNT / 2);
+        assertAnswered(false, 1);
+        assertRefused(settle(HEIGHT), InvoiceStatus.CANCELED);
     }
 
     @Test
