@@ -30,6 +30,8 @@ public final class Connections {
     static final int ROOM_FOR_STRANGERS = 5_000;
     /** With more connections than this strangers give way to anybody, well before the transport takes no more. */
     static final int ROOM = 9_000;
+    /** The transport takes 10,000, and then hangs up before it can know who comes. */
+    private static final int MAX_INCOMING = 9_500;
     private static final int MAX_LEFT_BEHIND = 1_000;
     /** A new one ends the one before, but not at once; and nobody counts what those of a peer with a channel hold. */
     private static final int MAX_OF_ONE_PEER = 8;
@@ -41,6 +43,7 @@ public final class Connections {
     private final AtomicLong borrowed = new AtomicLong();
     /** Of all strangers together; a quarter of the queue to another process (cluster.conf). */
     private final Allowance forNoChannel = new Allowance(32_768, 1_000);
+    private final AtomicInteger incoming = new AtomicInteger();
     private final AtomicLong last = new AtomicLong();
     private final Map<PeerConnection, Long> numbers = new ConcurrentHashMap<>();
     private final Map<PublicKey, Integer> ofPeer = new ConcurrentHashMap<>();
@@ -76,6 +79,16 @@ public final class Connections {
         numbers.put(connection, number);
         count(connection.nodeId(), 1);
         open.put(number, new Open(number, connection, Duration.ZERO));
+        if (connection.incoming() && incoming.incrementAndGet() > MAX_INCOMING) {
+            makeRoomBeside(connection);
+        }
+    }
+
+    /** {@link #admits} does not see who still waits for his entity, and lets all stay who have begun a channel. */
+    private void makeRoomBeside(PeerConnection comer) {
+        after(0).map(Open::connection)
+                .filter(other -> other != comer && other.incoming() && other.isOpen() && isStranger(other))
+                .findFirst().ifPresent(Connections::giveWay);
     }
 
     /** What counts the messages between a new connection and its channels. */
@@ -103,10 +116,10 @@ public final class Connections {
         synchronized (strangers) {
             beginWithAStranger();
             if (size() > ROOM || isNew && strangers.size() >= ROOM_FOR_STRANGERS) {
-                if (strangers.isEmpty() && isNew) {
-                    return false;
+                if (strangers.isEmpty()) {
+                    return !isNew;
                 }
-                leaving = strangers.isEmpty() ? withoutOpenChannel(peer) : strangers.removeFirst();
+                leaving = strangers.removeFirst();
             }
             if (isNew) {
                 strangers.add(peer);
@@ -114,15 +127,6 @@ public final class Connections {
         }
         giveWay(leaving);
         return true;
-    }
-
-    /**
-     * Channels that are never funded are counted by the process that hosts them, and all their peers may connect to
-     * this one. @return the oldest of those, for one that has paid for its place; else null
-     */
-    private PeerConnection withoutOpenChannel(PeerConnection comer) {
-        return isStranger(comer) ? null : after(0).map(Open::connection)
-                .filter(other -> other.isOpen() && isStranger(other)).findFirst().orElse(null);
     }
 
     private void beginWithAStranger() {
@@ -217,6 +221,9 @@ public final class Connections {
         if (number != null) {
             count(connection.nodeId(), -1);
             open.remove(number);
+            if (connection.incoming()) {
+                incoming.decrementAndGet();
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.api.TestStates;
@@ -96,18 +97,31 @@ class ConnectionsTest {
         assertThat(told.stream().filter(said -> !said.isEmpty()).count()).as("who made room").isEqualTo(1_000);
     }
 
+    /** The journal is read for each new name, and handshakes can be faster: none of these is known yet. */
     @Test
-    void whoHasNoOpenChannelGivesWayLastToWhoHasOne() {
+    void strangersWhoWaitForTheirEntitiesDoNotFillTheTransport() {
+        leaveRoomInTheTransport((all, stranger) -> { });
+    }
+
+    @Test
+    void norDoThoseWhoseChannelsAreNeverFunded() {
+        leaveRoomInTheTransport((all, neverFunded) -> all.admits(neverFunded, true));
+    }
+
+    /** When it is full of those who have spoken it hangs up before it can know who comes. */
+    private static void leaveRoomInTheTransport(BiConsumer<Connections, PeerConnection> afterInit) {
+        int transportTakes = 10_000;
         Connections all = new Connections(PEER::equals);
-        Queue<Object> told = new ArrayDeque<>();
-        for (int i = 0; i <= Connections.ROOM; i++) {
-            FakeSocket neverFunded = new FakeSocket(STRANGER, told, () -> 0);
-            all.opened(neverFunded);
-            assertThat(all.admits(neverFunded, true)).isTrue();
+        List<Queue<Object>> toldPeers = come(all, PEER, 100);
+        while (all.size() < transportTakes) {
+            FakeSocket socket = new FakeSocket(STRANGER, new ArrayDeque<>(), () -> 0);
+            assertThat(all.refusal(socket)).isEmpty();
+            all.opened(socket);
+            afterInit.accept(all, socket);
+            assertThat(socket.isOpen()).as("who comes last").isTrue();
         }
-        assertThat(told).isEmpty();
-        come(all, PEER, 1);
-        assertThat(told).containsExactly("closed: others need the room");
+        assertThat(all.after(0).filter(open -> open.connection().isOpen()).count()).isLessThan(transportTakes - 400);
+        assertThat(toldPeers).allMatch(Queue::isEmpty);
     }
 
     /** @return what each connection is told */

@@ -19,6 +19,7 @@ final class FakeSocket implements PeerConnection {
     volatile boolean strangerAgain;
     volatile long receivedBytes;
     volatile boolean incoming = true;
+    private volatile boolean open = true;
 
     /** @param bytesRead what the peer has read */
     FakeSocket(PublicKey nodeId, Queue<Object> said, LongSupplier bytesRead) {
@@ -49,7 +50,7 @@ final class FakeSocket implements PeerConnection {
 
     @Override
     public boolean isOpen() {
-        return true;
+        return open;
     }
 
     @Override
@@ -99,6 +100,7 @@ final class FakeSocket implements PeerConnection {
 
     @Override
     public void close(String why) {
+        open = false;
         said.add("closed: " + why);
     }
 }
