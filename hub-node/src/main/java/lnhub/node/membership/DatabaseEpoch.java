@@ -63,7 +63,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     private final Noted beforeStart;
     private volatile Noted last;
     private long advances;
-    private boolean withdrawn;
+    private volatile boolean begun;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("epoch").unstarted(task));
 
@@ -106,12 +106,20 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
     }
 
+    /** {@link #check} and {@link #begin} at once. */
+    static DatabaseEpoch open(Path folder, DataSource tables, OlderDatabase policy, Consumer<String> older)
+            throws IOException, SQLException {
+        DatabaseEpoch epoch = check(folder, tables, policy, older);
+        epoch.begin();
+        return epoch;
+    }
+
     /**
      * @param older told why the process must end, when an older database takes the place of this one while it runs;
      *     the next start judges
      * @throws IllegalStateException when the database is older and {@code policy} is to refuse it
      */
-    public static DatabaseEpoch open(Path folder, DataSource tables, OlderDatabase policy, Consumer<String> older)
+    public static DatabaseEpoch check(Path folder, DataSource tables, OlderDatabase policy, Consumer<String> older)
             throws IOException, SQLException {
         Path file = folder.resolve(FILE);
         Noted noted = read(file);
@@ -123,8 +131,8 @@ public final class DatabaseEpoch implements AutoCloseable {
         Optional<Identity.Owner> owner = Identity.owner(tables);
         long run = Epoch.newRun(new SecureRandom());
         Optional<Seen> next = Epoch.advance(tables, known, run);
-        if (next.isEmpty() && policy == OlderDatabase.REFUSE) {
-            refuseTriedOut(file, tables, noted);
+        if (next.isEmpty() && policy != OlderDatabase.TRUST) {
+            refuseTriedOut(file, tables, noted, policy);
         }
         while (next.isEmpty()) {
             String finding = finding(tables, known.epoch());
@@ -140,19 +148,36 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
         Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0), true,
                 Schema.madeAt(tables));
-        replace(file, tables, noted, now);
         DatabaseEpoch epoch = new DatabaseEpoch(file, tables, owner, noted, now, Epoch.lost(tables), older);
-        epoch.timer.scheduleWithFixedDelay(epoch::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
-                TimeUnit.MILLISECONDS);
+        if (policy != OlderDatabase.REFUSE) {
+            // The operator's word has been acted on, and may be taken back before the next start.
+            epoch.begin();
+        }
         return epoch;
+    }
+
+    /**
+     * Before this process can host anything, and no sooner: a start on a copy that came to nothing must leave the file
+     * as it was. The folder would else take the node's own database for an older one, and end all its processes.
+     */
+    synchronized void begin() throws IOException, SQLException {
+        if (!begun) {
+            begun = true;
+            replace(file, tables, beforeStart, last);
+            timer.scheduleWithFixedDelay(this::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
+                    TimeUnit.MILLISECONDS);
+        }
     }
 
     /**
      * A folder that began with a database of its own, when this one was there already, knows nothing of this one: to
      * mark it would end the node's processes for nothing. One that was recovered does know that it was given up.
+     * As in a new folder, the word to recover does not hold beside processes that run.
      */
-    private static void refuseTriedOut(Path file, DataSource tables, Noted noted) throws SQLException {
-        if (noted.made() > Schema.madeAt(tables) && !Epoch.wasAccepted(0, noted.seen().epoch())) {
+    private static void refuseTriedOut(Path file, DataSource tables, Noted noted, OlderDatabase policy)
+            throws SQLException {
+        if (noted.made() > Schema.madeAt(tables)
+                && (policy == OlderDatabase.REFUSE ? !Epoch.wasAccepted(0, noted.seen().epoch()) : !isAlone(tables))) {
             throw new IllegalStateException("this data folder has worked with another database, which was made after"
                     + " this one. Check hub.journal. If that was only tried out, and this is the node's latest, delete "
                     + file + " and start again");
@@ -268,9 +293,6 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     /** Both, the database's first; but neither in an older database, which the next start would take for the latest. */
     synchronized void advance() {
-        if (withdrawn) {
-            return;
-        }
         try {
             Optional<Seen> next = Epoch.advanceOrMark(tables, owner, last.seen(), last.seen().run());
             if (next.isEmpty()) {
@@ -297,19 +319,6 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
     }
 
-    /**
-     * For a process that has hosted nothing, and will not: the file is as before this start. If this database is a
-     * copy, the folder would else take the node's own for an older one, and end all its processes.
-     */
-    synchronized void withdraw() {
-        withdrawn = true;
-        try {
-            write(file, beforeStart);
-        } catch (IOException failed) {
-            LOG.warn("Delete {} before this folder is given another database: {}", file, failed.toString());
-        }
-    }
-
     Seen seen() {
         return last.seen();
     }
@@ -328,5 +337,12 @@ public final class DatabaseEpoch implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+        if (!begun) {
+            try {
+                Epoch.retire(tables, last.seen());
+            } catch (SQLException away) {
+                LOG.debug("The row of a run that never began stays", away);
+            }
+        }
     }
 }

@@ -9,6 +9,7 @@ import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,7 +24,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import lnhub.persistence.journal.CountedJournal;
-import lnhub.persistence.tables.Epoch.Seen;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Row;
 import lnhub.persistence.tables.Processes.Stage;
@@ -66,8 +66,7 @@ public final class Membership implements AutoCloseable {
     private Optional<ActorSystem> joined = Optional.empty();
     private Map<String, Integer> silent = Map.of();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
-    private Supplier<Optional<Seen>> seen = Optional::empty;
-    private Runnable neverLetIn = () -> { };
+    private volatile Optional<DatabaseEpoch> epoch = Optional.empty();
     private Runnable outdone = () -> { };
     private int besideHearing;
     private boolean hasHeard;
@@ -86,8 +85,7 @@ public final class Membership implements AutoCloseable {
 
     /** From now on it is heard of in no older database: whoever starts there would take it for the latest. */
     public synchronized void vouchBy(DatabaseEpoch epoch) {
-        seen = () -> Optional.of(epoch.seen());
-        neverLetIn = epoch::withdraw;
+        this.epoch = Optional.of(epoch);
     }
 
     /**
@@ -136,7 +134,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Blocks until this process is a member of the node's cluster. A process alone is a cluster of one. */
-    public void join(ActorSystem system) throws SQLException {
+    public void join(ActorSystem system) throws IOException, SQLException {
         Cluster cluster = Cluster.get(Adapter.toTyped(system));
         CompletableFuture<Void> up = new CompletableFuture<>();
         akka.cluster.Cluster.get(system).registerOnMemberUp(() -> up.complete(null));
@@ -149,9 +147,12 @@ public final class Membership implements AutoCloseable {
             List<Address> now = akka.cluster.Cluster.get(system).state().members().size() > 1 ? asked
                     : whomToJoin(cluster.selfMember().address(), database.waited());
             boolean founds = now.equals(List.of(cluster.selfMember().address()));
-            List<Address> whom = founds ? now : sharing(database, now, asked);
+            List<Address> whom = founds ? now : database.sharedWith(now);
             if (!whom.isEmpty() && !whom.equals(asked) && (!founds || processes.found(id, DEAD))) {
                 asked = whom;
+                if (epoch.isPresent()) {
+                    epoch.get().begin();
+                }
                 tell(cluster, whom);
             }
             if (System.nanoTime() - began > JOIN_WITHIN.toNanos()) {
@@ -163,20 +164,8 @@ public final class Membership implements AutoCloseable {
         // Not beside a heartbeat, which would say once more that it starts.
         synchronized (this) {
             stage = Stage.MEMBER;
-            processes.heard(id, stage, seen.get());
+            processes.heard(id, stage, epoch.map(DatabaseEpoch::seen));
             joined = Optional.of(system);
-        }
-    }
-
-    /** @param asked to let this process in: if any were, it may have hosted something by now */
-    private List<Address> sharing(SameDatabase database, List<Address> others, List<Address> asked) {
-        try {
-            return database.sharedWith(others);
-        } catch (IllegalStateException refused) {
-            if (asked.isEmpty()) {
-                neverLetIn.run();
-            }
-            throw refused;
         }
     }
 
@@ -250,7 +239,7 @@ public final class Membership implements AutoCloseable {
         try {
             // An idle node writes nothing else.
             CountedJournal.asked(this);
-            boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage, seen.get());
+            boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage, epoch.map(DatabaseEpoch::seen));
             CountedJournal.answered(this);
             if (!listed) {
                 excluded.run();

@@ -201,12 +201,12 @@ class SecondClusterTest {
             member(processes, "running", running);
             answer(processes);
             DataSource copy = copy();
-            try (DatabaseEpoch mistaken = epoch("added", copy, told)) {
+            try (DatabaseEpoch mistaken = DatabaseEpoch.check(Files.createDirectories(folder.resolve("added")), copy,
+                    OlderDatabase.REFUSE, told::add)) {
                 newcomer = new Membership(new Processes(copy), "starting", "", () -> { });
                 newcomer.vouchBy(mistaken);
                 newcomer.inCluster(starting);
                 assertThatThrownBy(() -> newcomer.join(starting)).hasMessageContaining("the same hub.journal.url");
-                mistaken.advance();
             }
             Throwable refused = catchThrowable(() -> epoch("added", tables, told).close());
             member.advance();
@@ -244,7 +244,7 @@ class SecondClusterTest {
         SameDatabase.answer(running, "running", by, () -> false);
     }
 
-    private void start(DataSource database) throws SQLException {
+    private void start(DataSource database) throws Exception {
         newcomer = new Membership(new Processes(database), "starting", "", () -> { });
         newcomer.inCluster(starting);
         newcomer.join(starting);

@@ -9,10 +9,19 @@ import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import lnhub.actors.messages.Entities;
 import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.tables.Epoch;
+import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +63,63 @@ class TriedOutFolderTest {
                 fresh.advance();
             }
             assertThat(told).as("why the other one ends").hasSize(1);
+        }
+    }
+
+    @Test
+    void toldToRecoverItGivesUpNothingBesideAMember() throws Exception {
+        assertMemberGoesOn(OlderDatabase.REFUSE);
+    }
+
+    /** The word was in its settings from the beginning, so the embedded database counts as recovered. */
+    @Test
+    void norWhenItWasToldSoAtItsFirstStartToo() throws Exception {
+        assertMemberGoesOn(OlderDatabase.RECOVER);
+    }
+
+    private void assertMemberGoesOn(OlderDatabase atFirst) throws Exception {
+        try (HikariDataSource shared = database("member"); HikariDataSource embedded = database("added");
+                DatabaseEpoch member = open("member", shared, OlderDatabase.REFUSE);
+                ScheduledExecutorService heart = Executors.newSingleThreadScheduledExecutor()) {
+            execute(shared, """
+                    INSERT INTO "snapshot" ("persistence_id", "sequence_number", "created", "snapshot_ser_id",
+                    "snapshot_ser_manifest", "snapshot_payload") VALUES ('%s|ab', 1, 1, 1, '', X'00')"""
+                    .formatted(Entities.CHANNEL.name()));
+            Processes processes = new Processes(shared);
+            processes.start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
+            processes.heard("a", Processes.Stage.MEMBER);
+            heart.scheduleWithFixedDelay(() -> assertThatCode(() -> processes.heard("a", Processes.Stage.MEMBER))
+                    .doesNotThrowAnyException(), 0, 100, TimeUnit.MILLISECONDS);
+            open("added", embedded, atFirst).close();
+            Throwable refused = catchThrowable(() -> open("added", shared, OlderDatabase.RECOVER).close());
+            member.advance();
+            assertThat(Epoch.lost(shared)).as("channels that are closed for good").isEmpty();
+            assertThat(told).as("why the member ends").isEmpty();
+            assertThat(refused).hasMessageContaining("another database");
+        }
+    }
+
+    /** Its start ends before the members are asked: bitcoind does not answer, or it is stopped to be put right. */
+    @Test
+    void aStartOnACopyThatNeverJoinedDoesNotEndTheNode() throws Exception {
+        try (HikariDataSource shared = database("member"); HikariDataSource copy = database("added");
+                DatabaseEpoch member = open("member", shared, OlderDatabase.REFUSE)) {
+            execute(shared, "SCRIPT TO '" + folder.resolve("dump") + "'");
+            execute(copy, "DROP ALL OBJECTS; RUNSCRIPT FROM '" + folder.resolve("dump") + "'");
+            try (Membership starting = new Membership(new Processes(copy), "b", "", () -> { });
+                    DatabaseEpoch epoch = DatabaseEpoch.check(folder.resolve("added"), copy, OlderDatabase.REFUSE,
+                            told::add)) {
+                starting.vouchBy(epoch);
+            }
+            Throwable refused = catchThrowable(() -> open("added", shared, OlderDatabase.REFUSE).close());
+            member.advance();
+            assertThat(told).as("why the member ends, after: " + refused).isEmpty();
+        }
+    }
+
+    private static void execute(HikariDataSource tables, String sql) throws SQLException {
+        try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
+            statement.execute(sql);
         }
     }
 
