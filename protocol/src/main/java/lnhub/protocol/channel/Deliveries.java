@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.OutPoint;
 
 /**
@@ -26,6 +27,7 @@ final class Deliveries {
         List<Htlc.Received> open = unanswered(state).stream().filter(htlc -> !draft.link().isRemoving(htlc.id()))
                 .toList();
         Optional<Map<Long, OutPoint>> outputs = !open.isEmpty() && state instanceof OnChain ended
+                && !isPenaltyInDoubt(ended, context)
                 ? ChainClaims.of(ended, context.signer()).map(Deliveries::outputs) : Optional.empty();
         for (Htlc.Received htlc : open) {
             Optional<OutPoint> output = outputs.map(all -> all.get(htlc.id()));
@@ -38,6 +40,16 @@ final class Deliveries {
                         draft.effect(gone && again instanceof Effect.Deliver deliver ? deliver.gone() : again));
             }
         }
+    }
+
+    /**
+     * A penalty takes the HTLCs' money too. Where its block is undone, only a preimage does, and a payee cannot take
+     * back a refusal. So he hears of a revoked commitment a block before the channel can end with it.
+     */
+    private static boolean isPenaltyInDoubt(OnChain state, Context context) {
+        return state.facts().spend().filter(spend -> spend.kind() instanceof FundingSpend.Revoked
+                && !ChainFacts.isBuried(spend.height(), context.blockHeight() + 1, context.policy().buriedDepth()))
+                .isPresent();
     }
 
     /** After an outage a channel may be at its end at once: a payee has a block's time to hear what is gone. */

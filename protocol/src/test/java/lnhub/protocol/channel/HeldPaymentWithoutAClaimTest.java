@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 class HeldPaymentWithoutAClaimTest {
     private static final int EXPIRY = TestNode.HEIGHT + 80;
+    private static final Settlement REFUSED = new Settlement.Rejected(Bytes.wrap(new byte[] {0x40, 15}));
 
     private final ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(TestNode.HEIGHT));
     private final End hub = chained.alice.end;
@@ -74,8 +77,45 @@ class HeldPaymentWithoutAClaimTest {
         ChainClaims claims = ChainClaims.of(state, hub.node.signer(hub.ref)).orElseThrow();
         hub.node.followedSince = hub.node.height;
         assertThat(Deliveries.mayBeUnheard(state, claims, hub.node.context(hub.ref))).isTrue();
-        hub.tell(new Command.Settle(0, new Settlement.Rejected(Bytes.wrap(new byte[] {0x40, 15})), Optional.empty()));
+        hub.tell(new Command.Settle(0, REFUSED, Optional.empty()));
         assertThat(Deliveries.mayBeUnheard((OnChain) hub.state(), claims, hub.node.context(hub.ref))).isFalse();
+    }
+
+    /** The operator may have paid for the preimage. With that block the penalty goes, and the HTLC is there again. */
+    @Test
+    void aRevokedCommitmentThatIsUndoneDoesNotGiveThePaymentBack() {
+        Bytes revoked = payerCheats();
+        chained.alice.payee = delivery -> Optional.of(REFUSED).filter(any -> delivery.isGone());
+        chained.alice.tell(new Command.PayDebts());
+        chained.undo(1);
+        chained.ledger.forget(ChainTransaction.parse(revoked).txid());
+        chained.alice.tell(new Command.PayDebts());
+        chained.mine(2);
+        assertThat(((OnChain) hub.state()).spend()).containsInstanceOf(FundingSpend.Ours.class);
+
+        chained.alice.payee = delivery -> Optional.of(new Settlement.Fulfilled(Onions.preimage(1)));
+        chained.alice.tell(new Command.PayDebts());
+        chained.mineUntilClosed(chained.alice, 200);
+        assertThat(chained.gainedSat(chained.alice)).isGreaterThan(ChainedPair.CAPACITY_SAT / 2 + 900_000);
+    }
+
+    @Test
+    void theInvoiceHearsOfARevokedCommitmentABlockBeforeItIsBuried() {
+        payerCheats();
+        chained.mine(hub.node.policy.buriedDepth() - 2);
+
+        assertThatItIsDeliveredAsGone();
+    }
+
+    private Bytes payerCheats() {
+        End payer = chained.bob.end;
+        Bytes revoked = CommitmentTransactions.signedLocal(payer.commitments(), payer.node.signer(payer.ref));
+        hold(1, 1_000_000_000);
+        chained.pair.disconnect();
+        chained.bob.mute = true;
+        assertThat(chained.ledger.publish(List.of(revoked))).isEmpty();
+        chained.mine(1);
+        return revoked;
     }
 
     private List<Effect.Deliver> delivered() {
