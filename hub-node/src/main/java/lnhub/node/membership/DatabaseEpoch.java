@@ -125,6 +125,7 @@ public final class DatabaseEpoch implements AutoCloseable {
         Noted noted = read(file);
         Seen known = noted.seen();
         long found = Epoch.current(tables);
+        boolean adopted = noted.adopted() || known.epoch() == 0 && Epoch.wasUsed(tables);
         if (policy == OlderDatabase.RECOVER) {
             recoverUnlessVouchedFor(tables, noted.adopted() ? new Seen(0) : known);
         }
@@ -146,10 +147,9 @@ public final class DatabaseEpoch implements AutoCloseable {
             LOG.warn("hub.journal.older-database = recover has given up no channel at this start. If the database is "
                     + "an older one that was not recovered yet, stop all processes, delete {} and start again", file);
         }
-        Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0), true,
-                Schema.madeAt(tables));
+        Noted now = new Noted(next.get(), !recovered && adopted, true, Schema.madeAt(tables));
         DatabaseEpoch epoch = new DatabaseEpoch(file, tables, owner, noted, now, Epoch.lost(tables), older);
-        if (policy != OlderDatabase.REFUSE) {
+        if (policy != OlderDatabase.REFUSE && Epoch.wasAccepted(found, next.get().epoch())) {
             // The operator's word has been acted on, and may be taken back before the next start.
             epoch.begin();
         }
@@ -166,6 +166,14 @@ public final class DatabaseEpoch implements AutoCloseable {
             replace(file, tables, beforeStart, last);
             timer.scheduleWithFixedDelay(this::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
                     TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** For a process that has hosted nothing, and will not: the operator's word may have been given on a copy. */
+    synchronized void withdraw() throws IOException {
+        if (begun) {
+            begun = false;
+            write(file, beforeStart);
         }
     }
 
@@ -293,6 +301,9 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     /** Both, the database's first; but neither in an older database, which the next start would take for the latest. */
     synchronized void advance() {
+        if (!begun) {
+            return;
+        }
         try {
             Optional<Seen> next = Epoch.advanceOrMark(tables, owner, last.seen(), last.seen().run());
             if (next.isEmpty()) {

@@ -147,7 +147,7 @@ public final class Membership implements AutoCloseable {
             List<Address> now = akka.cluster.Cluster.get(system).state().members().size() > 1 ? asked
                     : whomToJoin(cluster.selfMember().address(), database.waited());
             boolean founds = now.equals(List.of(cluster.selfMember().address()));
-            List<Address> whom = founds ? now : database.sharedWith(now);
+            List<Address> whom = founds ? now : sharing(database, now, asked);
             if (!whom.isEmpty() && !whom.equals(asked) && (!founds || processes.found(id, DEAD))) {
                 asked = whom;
                 if (epoch.isPresent()) {
@@ -166,6 +166,18 @@ public final class Membership implements AutoCloseable {
             stage = Stage.MEMBER;
             processes.heard(id, stage, epoch.map(DatabaseEpoch::seen));
             joined = Optional.of(system);
+        }
+    }
+
+    /** @param asked to let this process in: if any were, it may have hosted something by now */
+    private List<Address> sharing(SameDatabase database, List<Address> others, List<Address> asked) throws IOException {
+        try {
+            return database.sharedWith(others);
+        } catch (IllegalStateException refused) {
+            if (asked.isEmpty() && epoch.isPresent()) {
+                epoch.get().withdraw();
+            }
+            throw refused;
         }
     }
 

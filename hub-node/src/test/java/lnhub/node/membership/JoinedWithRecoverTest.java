@@ -81,12 +81,12 @@ class JoinedWithRecoverTest {
         });
     }
 
-    /** Two connections are for the epoch, then one for each look. */
+    /** Three connections are for the epoch, then one for each look. */
     private static DataSource beforeItsSecondLook(DataSource tables, Callable<?> happens) {
         AtomicInteger asked = new AtomicInteger();
         return (DataSource) Proxy.newProxyInstance(DataSource.class.getClassLoader(), new Class<?>[] {DataSource.class},
                 (_, method, arguments) -> {
-                    if (asked.incrementAndGet() == 4) {
+                    if (asked.incrementAndGet() == 5) {
                         happens.call();
                     }
                     return method.invoke(tables, arguments);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** After a stall of the database everybody looks dead for a moment, until the heartbeats that have waited are in. */
 @Timeout(300)
@@ -191,8 +191,9 @@ class SecondClusterTest {
 
     /** It has hosted nothing there, so the node's database lacks nothing that it knows of. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void whoWasRefusedOnACopyEndsNobodyWhenItIsGivenTheRightDatabase(boolean ranBefore) throws Exception {
+    @CsvSource({"true, REFUSE", "false, REFUSE", "true, TRUST", "false, RECOVER"})
+    void whoWasRefusedOnACopyEndsNobodyWhenItIsGivenTheRightDatabase(boolean ranBefore, OlderDatabase onTheCopy)
+            throws Exception {
         List<String> told = new ArrayList<>();
         if (ranBefore) {
             epoch("added", tables, told).close();
@@ -202,7 +203,7 @@ class SecondClusterTest {
             answer(processes);
             DataSource copy = copy();
             try (DatabaseEpoch mistaken = DatabaseEpoch.check(Files.createDirectories(folder.resolve("added")), copy,
-                    OlderDatabase.REFUSE, told::add)) {
+                    onTheCopy, told::add)) {
                 newcomer = new Membership(new Processes(copy), "starting", "", () -> { });
                 newcomer.vouchBy(mistaken);
                 newcomer.inCluster(starting);
@@ -225,6 +226,8 @@ class SecondClusterTest {
         DataSource copy = tables("copy");
         execute(tables, "SCRIPT TO '" + folder.resolve("dump") + "'");
         execute(copy, "DROP ALL OBJECTS; RUNSCRIPT FROM '" + folder.resolve("dump") + "'");
+        // Who is told to recover would wait twenty seconds for its next heartbeat.
+        execute(copy, "UPDATE hub_process SET stage = 'STARTING'");
         return before("whomToJoin", copy, () -> new Processes(copy).heard("running", Processes.Stage.MEMBER));
     }
 

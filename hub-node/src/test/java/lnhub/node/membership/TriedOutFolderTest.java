@@ -81,10 +81,7 @@ class TriedOutFolderTest {
         try (HikariDataSource shared = database("member"); HikariDataSource embedded = database("added");
                 DatabaseEpoch member = open("member", shared, OlderDatabase.REFUSE);
                 ScheduledExecutorService heart = Executors.newSingleThreadScheduledExecutor()) {
-            execute(shared, """
-                    INSERT INTO "snapshot" ("persistence_id", "sequence_number", "created", "snapshot_ser_id",
-                    "snapshot_ser_manifest", "snapshot_payload") VALUES ('%s|ab', 1, 1, 1, '', X'00')"""
-                    .formatted(Entities.CHANNEL.name()));
+            addChannel(shared);
             Processes processes = new Processes(shared);
             processes.start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
             processes.heard("a", Processes.Stage.MEMBER);
@@ -115,6 +112,25 @@ class TriedOutFolderTest {
             member.advance();
             assertThat(told).as("why the member ends, after: " + refused).isEmpty();
         }
+    }
+
+    /** The node's very first start ends for want of bitcoind. Its folder has seen all that the database ever had. */
+    @Test
+    void aFirstStartThatNeverJoinedDoesNotMakeTheFolderAStranger() throws Exception {
+        try (HikariDataSource own = database("first")) {
+            DatabaseEpoch.check(folder.resolve("first"), own, OlderDatabase.REFUSE, told::add).close();
+            open("first", own, OlderDatabase.REFUSE).close();
+            addChannel(own);
+            open("first", own, OlderDatabase.RECOVER).close();
+            assertThat(Epoch.lost(own)).as("channels that are closed for good").isEmpty();
+        }
+    }
+
+    private static void addChannel(HikariDataSource tables) throws SQLException {
+        execute(tables, """
+                INSERT INTO "snapshot" ("persistence_id", "sequence_number", "created", "snapshot_ser_id",
+                "snapshot_ser_manifest", "snapshot_payload") VALUES ('%s|ab', 1, 1, 1, '', X'00')"""
+                .formatted(Entities.CHANNEL.name()));
     }
 
     private static void execute(HikariDataSource tables, String sql) throws SQLException {

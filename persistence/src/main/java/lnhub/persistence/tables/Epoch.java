@@ -61,6 +61,12 @@ public final class Epoch {
         return of(connection, NODE);
     }
 
+    /** Whether a node may have run with it. Each start that never joined has added one, and has retired its row. */
+    public static boolean wasUsed(DataSource dataSource) throws SQLException {
+        return !Sql.query(dataSource, "SELECT 1 FROM hub_epoch WHERE id = 1"
+                + " AND epoch <> (SELECT COUNT(*) FROM hub_epoch WHERE id < 0)", row -> true).isEmpty();
+    }
+
     /** How far the node has come on this database, also on one that is marked as older: the rows of runs tell. */
     public static long reached(Connection connection) throws SQLException {
         return Sql.query(connection, "SELECT COALESCE(MAX(epoch), 0) FROM hub_epoch", row -> row.getLong(1)).getFirst();
