@@ -27,7 +27,7 @@ final class Deliveries {
         List<Htlc.Received> open = unanswered(state).stream().filter(htlc -> !draft.link().isRemoving(htlc.id()))
                 .toList();
         Optional<Map<Long, OutPoint>> outputs = !open.isEmpty() && state instanceof OnChain ended
-                && !isPenaltyInDoubt(ended, context)
+                && !isPenaltyInDoubt(ended, draft.link(), context)
                 ? ChainClaims.of(ended, context.signer()).map(Deliveries::outputs) : Optional.empty();
         for (Htlc.Received htlc : open) {
             Optional<OutPoint> output = outputs.map(all -> all.get(htlc.id()));
@@ -44,12 +44,13 @@ final class Deliveries {
 
     /**
      * A penalty takes the HTLCs' money too. Where its block is undone, only a preimage does, and a payee cannot take
-     * back a refusal. So he hears of a revoked commitment a block before the channel can end with it.
+     * back a refusal. So he hears of a revoked commitment a block before the channel can end with it. The tip
+     * says nothing of that: after a start it may be of a chain without that block.
      */
-    private static boolean isPenaltyInDoubt(OnChain state, Context context) {
+    private static boolean isPenaltyInDoubt(OnChain state, Link link, Context context) {
+        int told = link.chainHeight().orElse(-1);
         return state.facts().spend().filter(spend -> spend.kind() instanceof FundingSpend.Revoked
-                && !ChainFacts.isBuried(spend.height(), context.blockHeight() + 1, context.policy().buriedDepth()))
-                .isPresent();
+                && !ChainFacts.isBuried(spend.height(), told + 1, context.policy().buriedDepth())).isPresent();
     }
 
     /** After an outage a channel may be at its end at once: a payee has a block's time to hear what is gone. */

@@ -89,6 +89,38 @@ class HeldPaymentWithoutAClaimTest {
         chained.alice.tell(new Command.PayDebts());
         chained.undo(1);
         chained.ledger.forget(ChainTransaction.parse(revoked).txid());
+        assertThatThePreimageStillClaimsIt();
+    }
+
+    /** A channel that starts knows the tip and looks after its debts before it is told what became of its blocks. */
+    @Test
+    void norDoesOneThatIsUndoneDuringAnOutage() {
+        Bytes revoked = payerCheats();
+        int undone = chained.ledger.height();
+        chained.alice.payee = delivery -> Optional.of(REFUSED).filter(any -> delivery.isGone());
+        chained.alice.asleepUntil = Integer.MAX_VALUE;
+        chained.ledger.undo(1);
+        chained.book.undone(undone);
+        chained.bob.undone(undone);
+        chained.ledger.forget(ChainTransaction.parse(revoked).txid());
+        chained.mine(hub.node.policy.buriedDepth() - 1);
+
+        chained.alice.startAfterOutage();
+        chained.alice.tell(new Command.BlocksUndone(undone));
+        assertThatThePreimageStillClaimsIt();
+    }
+
+    @Test
+    void theInvoiceHearsOfARevokedCommitmentThatWasBuriedDuringAnOutage() {
+        payerCheats();
+        chained.alice.asleepUntil = Integer.MAX_VALUE;
+        chained.mine(hub.node.policy.buriedDepth() + 1);
+        chained.alice.startAfterOutage();
+
+        assertThatItIsDeliveredAsGone();
+    }
+
+    private void assertThatThePreimageStillClaimsIt() {
         chained.alice.tell(new Command.PayDebts());
         chained.mine(2);
         assertThat(((OnChain) hub.state()).spend()).containsInstanceOf(FundingSpend.Ours.class);
