@@ -146,7 +146,7 @@ final class PeerSyncs {
             resyncedMs = now;
             peers.stream().filter(peer -> peer.queries && !peer.closing && !active.contains(peer))
                     .filter(peer -> !queued.contains(peer)) // or whoever keeps coming anew would get every look
-                    .min(Comparator.comparing(this::isStranger).thenComparingLong(peer -> peer.syncedAtMs))
+                    .min(forTheNextLook())
                     .ifPresent(peer -> {
                         // Each day begins one further, or with two peers a part would always fall to the same.
                         peer.askedPart = (resyncs + resyncs / PARTS) % PARTS;
@@ -155,6 +155,8 @@ final class PeerSyncs {
                     });
         }
         queued.stream().filter(peer -> !isStranger(peer)).toList().reversed().forEach(queued::addFirst);
+        // To be nodes of the graph costs strangers next to nothing.
+        queued.stream().filter(peer -> peer.partner).toList().reversed().forEach(queued::addFirst);
         long timeoutMs = services.limits().syncTimeout().toMillis();
         for (GossipPeer peer : List.copyOf(active)) {
             boolean silent = peer.heldEnd.isEmpty() && Math.abs(now - peer.syncedAtMs) >= timeoutMs;
@@ -164,6 +166,12 @@ final class PeerSyncs {
             }
         }
         next();
+    }
+
+    /** Every other look is for a partner: among thousands of nodes of the graph its turn would take months to come. */
+    private Comparator<GossipPeer> forTheNextLook() {
+        return Comparator.comparing((GossipPeer peer) -> resyncs % 2 == 0 && !peer.partner)
+                .thenComparing(this::isStranger).thenComparingLong(peer -> peer.syncedAtMs);
     }
 
     /** Nodes with a channel come first: strangers may be thousands, and each can sit out its turn. */
