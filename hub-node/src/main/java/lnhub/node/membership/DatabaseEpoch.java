@@ -125,13 +125,13 @@ public final class DatabaseEpoch implements AutoCloseable {
         Noted noted = read(file);
         Seen known = noted.seen();
         long found = Epoch.current(tables);
-        boolean adopted = noted.adopted() || known.epoch() == 0 && Epoch.wasUsed(tables);
+        boolean adopted = noted.adopted() || known.epoch() == 0 && found != 0;
         if (policy == OlderDatabase.RECOVER) {
             recoverUnlessVouchedFor(tables, noted.adopted() ? new Seen(0) : known);
         }
         Optional<Identity.Owner> owner = Identity.owner(tables);
         long run = Epoch.newRun(new SecureRandom());
-        Optional<Seen> next = Epoch.advance(tables, known, run);
+        Optional<Seen> next = Epoch.enter(tables, known, run);
         if (next.isEmpty() && policy != OlderDatabase.TRUST) {
             refuseTriedOut(file, tables, noted, policy);
         }
@@ -140,7 +140,7 @@ public final class DatabaseEpoch implements AutoCloseable {
             // Others may not have noticed: they must not go on with it.
             Epoch.advanceOrMark(tables, owner, known, run);
             judge(tables, policy, finding, known);
-            next = Epoch.advance(tables, known, run);
+            next = Epoch.enter(tables, known, run);
         }
         boolean recovered = policy == OlderDatabase.RECOVER && Epoch.wasAccepted(found, next.get().epoch());
         if (policy == OlderDatabase.RECOVER && !recovered) {
@@ -159,9 +159,16 @@ public final class DatabaseEpoch implements AutoCloseable {
     /**
      * Before this process can host anything, and no sooner: a start on a copy that came to nothing must leave the file
      * as it was. The folder would else take the node's own database for an older one, and end all its processes.
+     *
+     * @throws IllegalStateException when the database is not what it was at the {@link #check}
      */
     synchronized void begin() throws IOException, SQLException {
         if (!begun) {
+            Seen next = Epoch.advanceOrMark(tables, owner, last.seen(), last.seen().run())
+                    .filter(seen -> !Epoch.wasAccepted(last.seen().epoch(), seen.epoch()))
+                    .orElseThrow(() -> new IllegalStateException("the database was replaced while this process started,"
+                            + " or another one was told to go on with an older database: start it again"));
+            last = new Noted(next, last.adopted(), last.brief(), last.made());
             begun = true;
             replace(file, tables, beforeStart, last);
             timer.scheduleWithFixedDelay(this::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),

@@ -126,6 +126,33 @@ class TriedOutFolderTest {
         }
     }
 
+    /** The word is left over from an earlier recovery, and a supervisor tries again and again while bitcoind is off. */
+    @Test
+    void startsThatNeverJoinedAreNotTakenForANodeThatWentOnElsewhere() throws Exception {
+        try (HikariDataSource own = database("only")) {
+            open("only", own, OlderDatabase.RECOVER).close();
+            addChannel(own);
+            for (int start = 0; start < 70; start++) {
+                DatabaseEpoch.check(folder.resolve("only"), own, OlderDatabase.RECOVER, told::add).close();
+            }
+            assertThat(Epoch.lost(own)).as("channels that are closed for good").isEmpty();
+        }
+    }
+
+    @Test
+    void whoStartedBeforeTheChannelsWereGivenUpDoesNotJoin() throws Exception {
+        try (HikariDataSource shared = database("slow")) {
+            open("slow", shared, OlderDatabase.REFUSE).close();
+            addChannel(shared);
+            Files.createDirectory(folder.resolve("new"));
+            try (DatabaseEpoch slow = DatabaseEpoch.check(folder.resolve("slow"), shared, OlderDatabase.REFUSE,
+                    told::add)) {
+                open("new", shared, OlderDatabase.RECOVER).close();
+                assertThatThrownBy(slow::begin).hasMessageContaining("start it again");
+            }
+        }
+    }
+
     private static void addChannel(HikariDataSource tables) throws SQLException {
         execute(tables, """
                 INSERT INTO "snapshot" ("persistence_id", "sequence_number", "created", "snapshot_ser_id",

@@ -61,12 +61,6 @@ public final class Epoch {
         return of(connection, NODE);
     }
 
-    /** Whether a node may have run with it. Each start that never joined has added one, and has retired its row. */
-    public static boolean wasUsed(DataSource dataSource) throws SQLException {
-        return !Sql.query(dataSource, "SELECT 1 FROM hub_epoch WHERE id = 1"
-                + " AND epoch <> (SELECT COUNT(*) FROM hub_epoch WHERE id < 0)", row -> true).isEmpty();
-    }
-
     /** How far the node has come on this database, also on one that is marked as older: the rows of runs tell. */
     public static long reached(Connection connection) throws SQLException {
         return Sql.query(connection, "SELECT COALESCE(MAX(epoch), 0) FROM hub_epoch", row -> row.getLong(1)).getFirst();
@@ -86,7 +80,15 @@ public final class Epoch {
      * @return empty, and the epoch stays, when the database lacks that: it is an older one
      */
     public static Optional<Seen> advance(DataSource dataSource, Seen seen, long run) throws SQLException {
-        return Sql.transaction(dataSource, connection -> advance(connection, seen, run));
+        return Sql.transaction(dataSource, connection -> advance(connection, seen, run, 1));
+    }
+
+    /**
+     * As {@link #advance}, but the epoch stays, and only the run is noted: starts that come to nothing must not look
+     * as if the node had gone on.
+     */
+    public static Optional<Seen> enter(DataSource dataSource, Seen seen, long run) throws SQLException {
+        return Sql.transaction(dataSource, connection -> advance(connection, seen, run, 0));
     }
 
     /**
@@ -102,7 +104,7 @@ public final class Epoch {
             if (!Identity.owner(connection).equals(owner)) {
                 return Optional.empty();
             }
-            Optional<Seen> next = advance(connection, seen, run);
+            Optional<Seen> next = advance(connection, seen, run, 1);
             if (next.isEmpty()) {
                 // It may be the higher one: the next jump must be one for those who have run with it too.
                 Sql.update(connection, "UPDATE hub_epoch SET epoch = LEAST(epoch, ? - epoch, ?) WHERE id = 1", OLDER,
@@ -112,14 +114,14 @@ public final class Epoch {
         });
     }
 
-    private static Optional<Seen> advance(Connection connection, Seen seen, long run) throws SQLException {
+    private static Optional<Seen> advance(Connection connection, Seen seen, long run, int by) throws SQLException {
         long now = locked(connection);
         if (!has(connection, now, seen) && !wasAcceptedAfter(connection, now, seen)) {
             return Optional.empty();
         }
-        Sql.put(connection, TABLE, NODE, now + 1);
-        Sql.put(connection, TABLE, run, now + 1);
-        return Optional.of(new Seen(now + 1, run, time(connection)));
+        Sql.put(connection, TABLE, NODE, now + by);
+        Sql.put(connection, TABLE, run, now + by);
+        return Optional.of(new Seen(now + by, run, time(connection)));
     }
 
     /** The operator has not spoken of what was done with another database afterwards. Builds before noted no time. */
