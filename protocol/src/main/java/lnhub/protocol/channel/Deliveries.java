@@ -19,9 +19,10 @@ final class Deliveries {
     }
 
     /**
-     * What has no output that a preimage claims is delivered as gone: dust, or any HTLC when the channel has ended with
-     * a commitment that we do not know. A channel that has lost data may have failed an HTLC back since: it delivers
-     * what has such an output, and what no invoice takes for a payment any more, so that one that holds it cancels.
+     * What has no output that a preimage claims is delivered as gone: dust, what the peer has taken, or any HTLC when
+     * the channel has ended with a commitment that we do not know. A channel that has lost data may have failed an HTLC
+     * back since: it delivers what has such an output, and what no invoice takes for a payment any more, so that one
+     * that holds it cancels.
      */
     static void repeat(Live state, DecisionDraft draft, Context context) {
         List<Htlc.Received> open = unanswered(state).stream().filter(htlc -> !draft.link().isRemoving(htlc.id()))
@@ -30,7 +31,8 @@ final class Deliveries {
                 && !isPenaltyInDoubt(ended, draft.link(), context)
                 ? ChainClaims.of(ended, context.signer()).map(Deliveries::outputs) : Optional.empty();
         for (Htlc.Received htlc : open) {
-            Optional<OutPoint> output = outputs.map(all -> all.get(htlc.id()));
+            Optional<OutPoint> output = outputs.map(all -> all.get(htlc.id()))
+                    .filter(there -> !isTakenByPeer(state, there));
             boolean gone = outputs.isPresent() && output.isEmpty();
             boolean claimable = state instanceof OnChain ended
                     && output.filter(there -> !ended.facts().isTaken(there)).isPresent();
@@ -40,6 +42,12 @@ final class Deliveries {
                         draft.effect(gone && again instanceof Effect.Deliver deliver ? deliver.gone() : again));
             }
         }
+    }
+
+    /** An undone block changes nothing: it has expired, or he has the secret that also takes what our claim pays to. */
+    private static boolean isTakenByPeer(Live state, OutPoint output) {
+        return state instanceof OnChain ended && ended.facts().isTaken(output)
+                && !ended.facts().taken().get(output).preimage();
     }
 
     /**

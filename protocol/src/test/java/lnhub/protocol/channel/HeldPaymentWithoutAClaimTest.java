@@ -25,6 +25,30 @@ class HeldPaymentWithoutAClaimTest {
 
     @Test
     void theInvoiceHearsOfACommitmentThatWasLostWithTheLastRecords() {
+        holdAndLoseTheLastRecords();
+        payerCloses();
+        assertThat(((OnChain) hub.state()).spend()).containsInstanceOf(FundingSpend.PeersFuture.class);
+
+        assertThatItIsDeliveredAsGone();
+    }
+
+    /** The channel ends long before the HTLC's time is over, so the invoice would not even cancel itself. */
+    @Test
+    void theInvoiceHearsThatThePayersPenaltyHasTakenItsHtlc() {
+        holdAndLoseTheLastRecords();
+        chained.alice.tell(new Command.ForceClose("the payer stays away"));
+        chained.mine(1);
+        assertThat(((OnChain) chained.bob.end.state()).spend()).containsInstanceOf(FundingSpend.Revoked.class);
+        assertThat(delivered()).as("it is still a race").singleElement().matches(delivery -> !delivery.isGone());
+        chained.mine(2);
+        assertThat(ChainClaims.of((OnChain) hub.state(), hub.node.signer(hub.ref)).orElseThrow().htlcs().keySet())
+                .singleElement().matches(((OnChain) hub.state()).facts()::isTaken);
+
+        assertThatItIsDeliveredAsGone();
+        assertThat(chained.ledger.height()).isLessThan(EXPIRY - ChannelPolicy.LEAST_FINAL_BLOCKS);
+    }
+
+    private void holdAndLoseTheLastRecords() {
         hold(1, 1_000_000_000);
         long known = hub.journal.size();
         hold(2, 1_000_000);
@@ -33,10 +57,6 @@ class HeldPaymentWithoutAClaimTest {
             hub.journal.forgetLast();
         }
         chained.alice.restart();
-        payerCloses();
-        assertThat(((OnChain) hub.state()).spend()).containsInstanceOf(FundingSpend.PeersFuture.class);
-
-        assertThatItIsDeliveredAsGone();
     }
 
     @Test
