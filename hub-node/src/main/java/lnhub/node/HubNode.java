@@ -134,7 +134,7 @@ public final class HubNode implements RunningNode {
         own(Compaction.start(tables));
         DataFolder.ProcessId process = folder.newProcess();
         Membership membership = membership(config, process, journal);
-        DatabaseEpoch epoch = own(DatabaseEpoch.check(folder.path(), tables, config.journal().olderDatabase(),
+        DatabaseEpoch epoch = own(DatabaseEpoch.open(folder.path(), tables, config.journal().olderDatabase(),
                 this::stop));
         membership.vouchBy(epoch);
 

@@ -63,7 +63,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     private final Noted beforeStart;
     private volatile Noted last;
     private long advances;
-    private volatile boolean begun;
+    private boolean withdrawn;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("epoch").unstarted(task));
 
@@ -106,32 +106,23 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
     }
 
-    /** {@link #check} and {@link #begin} at once. */
-    static DatabaseEpoch open(Path folder, DataSource tables, OlderDatabase policy, Consumer<String> older)
-            throws IOException, SQLException {
-        DatabaseEpoch epoch = check(folder, tables, policy, older);
-        epoch.begin();
-        return epoch;
-    }
-
     /**
      * @param older told why the process must end, when an older database takes the place of this one while it runs;
      *     the next start judges
      * @throws IllegalStateException when the database is older and {@code policy} is to refuse it
      */
-    public static DatabaseEpoch check(Path folder, DataSource tables, OlderDatabase policy, Consumer<String> older)
+    public static DatabaseEpoch open(Path folder, DataSource tables, OlderDatabase policy, Consumer<String> older)
             throws IOException, SQLException {
         Path file = folder.resolve(FILE);
         Noted noted = read(file);
         Seen known = noted.seen();
         long found = Epoch.current(tables);
-        boolean adopted = noted.adopted() || known.epoch() == 0 && found != 0;
         if (policy == OlderDatabase.RECOVER) {
             recoverUnlessVouchedFor(tables, noted.adopted() ? new Seen(0) : known);
         }
         Optional<Identity.Owner> owner = Identity.owner(tables);
         long run = Epoch.newRun(new SecureRandom());
-        Optional<Seen> next = Epoch.enter(tables, known, run);
+        Optional<Seen> next = Epoch.advance(tables, known, run);
         if (next.isEmpty() && policy != OlderDatabase.TRUST) {
             refuseTriedOut(file, tables, noted, policy);
         }
@@ -140,48 +131,20 @@ public final class DatabaseEpoch implements AutoCloseable {
             // Others may not have noticed: they must not go on with it.
             Epoch.advanceOrMark(tables, owner, known, run);
             judge(tables, policy, finding, known);
-            next = Epoch.enter(tables, known, run);
+            next = Epoch.advance(tables, known, run);
         }
         boolean recovered = policy == OlderDatabase.RECOVER && Epoch.wasAccepted(found, next.get().epoch());
         if (policy == OlderDatabase.RECOVER && !recovered) {
             LOG.warn("hub.journal.older-database = recover has given up no channel at this start. If the database is "
                     + "an older one that was not recovered yet, stop all processes, delete {} and start again", file);
         }
-        Noted now = new Noted(next.get(), !recovered && adopted, true, Schema.madeAt(tables));
+        Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0), true,
+                Schema.madeAt(tables));
+        replace(file, tables, noted, now);
         DatabaseEpoch epoch = new DatabaseEpoch(file, tables, owner, noted, now, Epoch.lost(tables), older);
-        if (policy != OlderDatabase.REFUSE && Epoch.wasAccepted(found, next.get().epoch())) {
-            // The operator's word has been acted on, and may be taken back before the next start.
-            epoch.begin();
-        }
+        epoch.timer.scheduleWithFixedDelay(epoch::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
         return epoch;
-    }
-
-    /**
-     * Before this process can host anything, and no sooner: a start on a copy that came to nothing must leave the file
-     * as it was. The folder would else take the node's own database for an older one, and end all its processes.
-     *
-     * @throws IllegalStateException when the database is not what it was at the {@link #check}
-     */
-    synchronized void begin() throws IOException, SQLException {
-        if (!begun) {
-            Seen next = Epoch.advanceOrMark(tables, owner, last.seen(), last.seen().run())
-                    .filter(seen -> !Epoch.wasAccepted(last.seen().epoch(), seen.epoch()))
-                    .orElseThrow(() -> new IllegalStateException("the database was replaced while this process started,"
-                            + " or another one was told to go on with an older database: start it again"));
-            last = new Noted(next, last.adopted(), last.brief(), last.made());
-            begun = true;
-            replace(file, tables, beforeStart, last);
-            timer.scheduleWithFixedDelay(this::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
-                    TimeUnit.MILLISECONDS);
-        }
-    }
-
-    /** For a process that has hosted nothing, and will not: the operator's word may have been given on a copy. */
-    synchronized void withdraw() throws IOException {
-        if (begun) {
-            begun = false;
-            write(file, beforeStart);
-        }
     }
 
     /**
@@ -308,7 +271,7 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     /** Both, the database's first; but neither in an older database, which the next start would take for the latest. */
     synchronized void advance() {
-        if (!begun) {
+        if (withdrawn) {
             return;
         }
         try {
@@ -337,6 +300,19 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
     }
 
+    /**
+     * For a process that has hosted nothing, and will not: the file is as before this start. If this database is a
+     * copy, the folder would else take the node's own for an older one, and end all its processes.
+     */
+    synchronized void withdraw() {
+        withdrawn = true;
+        try {
+            write(file, beforeStart);
+        } catch (IOException failed) {
+            LOG.warn("Delete {} before this folder is given another database: {}", file, failed.toString());
+        }
+    }
+
     Seen seen() {
         return last.seen();
     }
@@ -355,12 +331,5 @@ public final class DatabaseEpoch implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
-        if (!begun) {
-            try {
-                Epoch.retire(tables, last.seen());
-            } catch (SQLException away) {
-                LOG.debug("The row of a run that never began stays", away);
-            }
-        }
     }
 }

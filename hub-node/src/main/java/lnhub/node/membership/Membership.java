@@ -9,7 +9,6 @@ import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
-import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import lnhub.persistence.journal.CountedJournal;
+import lnhub.persistence.tables.Epoch.Seen;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Row;
 import lnhub.persistence.tables.Processes.Stage;
@@ -66,7 +66,8 @@ public final class Membership implements AutoCloseable {
     private Optional<ActorSystem> joined = Optional.empty();
     private Map<String, Integer> silent = Map.of();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
-    private volatile Optional<DatabaseEpoch> epoch = Optional.empty();
+    private Supplier<Optional<Seen>> seen = Optional::empty;
+    private Runnable neverLetIn = () -> { };
     private Runnable outdone = () -> { };
     private int besideHearing;
     private boolean hasHeard;
@@ -85,7 +86,8 @@ public final class Membership implements AutoCloseable {
 
     /** From now on it is heard of in no older database: whoever starts there would take it for the latest. */
     public synchronized void vouchBy(DatabaseEpoch epoch) {
-        this.epoch = Optional.of(epoch);
+        seen = () -> Optional.of(epoch.seen());
+        neverLetIn = epoch::withdraw;
     }
 
     /**
@@ -134,7 +136,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Blocks until this process is a member of the node's cluster. A process alone is a cluster of one. */
-    public void join(ActorSystem system) throws IOException, SQLException {
+    public void join(ActorSystem system) throws SQLException {
         Cluster cluster = Cluster.get(Adapter.toTyped(system));
         CompletableFuture<Void> up = new CompletableFuture<>();
         akka.cluster.Cluster.get(system).registerOnMemberUp(() -> up.complete(null));
@@ -150,9 +152,6 @@ public final class Membership implements AutoCloseable {
             List<Address> whom = founds ? now : sharing(database, now, asked);
             if (!whom.isEmpty() && !whom.equals(asked) && (!founds || processes.found(id, DEAD))) {
                 asked = whom;
-                if (epoch.isPresent()) {
-                    epoch.get().begin();
-                }
                 tell(cluster, whom);
             }
             if (System.nanoTime() - began > JOIN_WITHIN.toNanos()) {
@@ -164,18 +163,18 @@ public final class Membership implements AutoCloseable {
         // Not beside a heartbeat, which would say once more that it starts.
         synchronized (this) {
             stage = Stage.MEMBER;
-            processes.heard(id, stage, epoch.map(DatabaseEpoch::seen));
+            processes.heard(id, stage, seen.get());
             joined = Optional.of(system);
         }
     }
 
     /** @param asked to let this process in: if any were, it may have hosted something by now */
-    private List<Address> sharing(SameDatabase database, List<Address> others, List<Address> asked) throws IOException {
+    private List<Address> sharing(SameDatabase database, List<Address> others, List<Address> asked) {
         try {
             return database.sharedWith(others);
         } catch (IllegalStateException refused) {
-            if (asked.isEmpty() && epoch.isPresent()) {
-                epoch.get().withdraw();
+            if (asked.isEmpty()) {
+                neverLetIn.run();
             }
             throw refused;
         }
@@ -251,7 +250,7 @@ public final class Membership implements AutoCloseable {
         try {
             // An idle node writes nothing else.
             CountedJournal.asked(this);
-            boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage, epoch.map(DatabaseEpoch::seen));
+            boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage, seen.get());
             CountedJournal.answered(this);
             if (!listed) {
                 excluded.run();

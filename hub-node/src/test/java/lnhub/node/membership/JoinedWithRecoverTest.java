@@ -81,12 +81,12 @@ class JoinedWithRecoverTest {
         });
     }
 
-    /** Three connections are for the epoch, then one for each look. */
+    /** Two connections are for the epoch, then one for each look. */
     private static DataSource beforeItsSecondLook(DataSource tables, Callable<?> happens) {
         AtomicInteger asked = new AtomicInteger();
         return (DataSource) Proxy.newProxyInstance(DataSource.class.getClassLoader(), new Class<?>[] {DataSource.class},
                 (_, method, arguments) -> {
-                    if (asked.incrementAndGet() == 5) {
+                    if (asked.incrementAndGet() == 4) {
                         happens.call();
                     }
                     return method.invoke(tables, arguments);

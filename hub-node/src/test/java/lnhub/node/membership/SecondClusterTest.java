@@ -202,12 +202,13 @@ class SecondClusterTest {
             member(processes, "running", running);
             answer(processes);
             DataSource copy = copy();
-            try (DatabaseEpoch mistaken = DatabaseEpoch.check(Files.createDirectories(folder.resolve("added")), copy,
+            try (DatabaseEpoch mistaken = DatabaseEpoch.open(Files.createDirectories(folder.resolve("added")), copy,
                     onTheCopy, told::add)) {
                 newcomer = new Membership(new Processes(copy), "starting", "", () -> { });
                 newcomer.vouchBy(mistaken);
                 newcomer.inCluster(starting);
                 assertThatThrownBy(() -> newcomer.join(starting)).hasMessageContaining("the same hub.journal.url");
+                mistaken.advance();
             }
             Throwable refused = catchThrowable(() -> epoch("added", tables, told).close());
             member.advance();

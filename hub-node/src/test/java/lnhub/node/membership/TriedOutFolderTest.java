@@ -23,6 +23,7 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,7 +82,10 @@ class TriedOutFolderTest {
         try (HikariDataSource shared = database("member"); HikariDataSource embedded = database("added");
                 DatabaseEpoch member = open("member", shared, OlderDatabase.REFUSE);
                 ScheduledExecutorService heart = Executors.newSingleThreadScheduledExecutor()) {
-            addChannel(shared);
+            execute(shared, """
+                    INSERT INTO "snapshot" ("persistence_id", "sequence_number", "created", "snapshot_ser_id",
+                    "snapshot_ser_manifest", "snapshot_payload") VALUES ('%s|ab', 1, 1, 1, '', X'00')"""
+                    .formatted(Entities.CHANNEL.name()));
             Processes processes = new Processes(shared);
             processes.start("a", "", "akka://hub@10.0.0.1:25520", Processes.DEAD);
             processes.heard("a", Processes.Stage.MEMBER);
@@ -98,66 +102,20 @@ class TriedOutFolderTest {
 
     /** Its start ends before the members are asked: bitcoind does not answer, or it is stopped to be put right. */
     @Test
+    @Tag("found")
     void aStartOnACopyThatNeverJoinedDoesNotEndTheNode() throws Exception {
         try (HikariDataSource shared = database("member"); HikariDataSource copy = database("added");
                 DatabaseEpoch member = open("member", shared, OlderDatabase.REFUSE)) {
             execute(shared, "SCRIPT TO '" + folder.resolve("dump") + "'");
             execute(copy, "DROP ALL OBJECTS; RUNSCRIPT FROM '" + folder.resolve("dump") + "'");
             try (Membership starting = new Membership(new Processes(copy), "b", "", () -> { });
-                    DatabaseEpoch epoch = DatabaseEpoch.check(folder.resolve("added"), copy, OlderDatabase.REFUSE,
-                            told::add)) {
+                    DatabaseEpoch epoch = open("added", copy, OlderDatabase.REFUSE)) {
                 starting.vouchBy(epoch);
             }
             Throwable refused = catchThrowable(() -> open("added", shared, OlderDatabase.REFUSE).close());
             member.advance();
             assertThat(told).as("why the member ends, after: " + refused).isEmpty();
         }
-    }
-
-    /** The node's very first start ends for want of bitcoind. Its folder has seen all that the database ever had. */
-    @Test
-    void aFirstStartThatNeverJoinedDoesNotMakeTheFolderAStranger() throws Exception {
-        try (HikariDataSource own = database("first")) {
-            DatabaseEpoch.check(folder.resolve("first"), own, OlderDatabase.REFUSE, told::add).close();
-            open("first", own, OlderDatabase.REFUSE).close();
-            addChannel(own);
-            open("first", own, OlderDatabase.RECOVER).close();
-            assertThat(Epoch.lost(own)).as("channels that are closed for good").isEmpty();
-        }
-    }
-
-    /** The word is left over from an earlier recovery, and a supervisor tries again and again while bitcoind is off. */
-    @Test
-    void startsThatNeverJoinedAreNotTakenForANodeThatWentOnElsewhere() throws Exception {
-        try (HikariDataSource own = database("only")) {
-            open("only", own, OlderDatabase.RECOVER).close();
-            addChannel(own);
-            for (int start = 0; start < 70; start++) {
-                DatabaseEpoch.check(folder.resolve("only"), own, OlderDatabase.RECOVER, told::add).close();
-            }
-            assertThat(Epoch.lost(own)).as("channels that are closed for good").isEmpty();
-        }
-    }
-
-    @Test
-    void whoStartedBeforeTheChannelsWereGivenUpDoesNotJoin() throws Exception {
-        try (HikariDataSource shared = database("slow")) {
-            open("slow", shared, OlderDatabase.REFUSE).close();
-            addChannel(shared);
-            Files.createDirectory(folder.resolve("new"));
-            try (DatabaseEpoch slow = DatabaseEpoch.check(folder.resolve("slow"), shared, OlderDatabase.REFUSE,
-                    told::add)) {
-                open("new", shared, OlderDatabase.RECOVER).close();
-                assertThatThrownBy(slow::begin).hasMessageContaining("start it again");
-            }
-        }
-    }
-
-    private static void addChannel(HikariDataSource tables) throws SQLException {
-        execute(tables, """
-                INSERT INTO "snapshot" ("persistence_id", "sequence_number", "created", "snapshot_ser_id",
-                "snapshot_ser_manifest", "snapshot_payload") VALUES ('%s|ab', 1, 1, 1, '', X'00')"""
-                .formatted(Entities.CHANNEL.name()));
     }
 
     private static void execute(HikariDataSource tables, String sql) throws SQLException {

@@ -80,15 +80,7 @@ public final class Epoch {
      * @return empty, and the epoch stays, when the database lacks that: it is an older one
      */
     public static Optional<Seen> advance(DataSource dataSource, Seen seen, long run) throws SQLException {
-        return Sql.transaction(dataSource, connection -> advance(connection, seen, run, 1));
-    }
-
-    /**
-     * As {@link #advance}, but the epoch stays, and only the run is noted: starts that come to nothing must not look
-     * as if the node had gone on.
-     */
-    public static Optional<Seen> enter(DataSource dataSource, Seen seen, long run) throws SQLException {
-        return Sql.transaction(dataSource, connection -> advance(connection, seen, run, 0));
+        return Sql.transaction(dataSource, connection -> advance(connection, seen, run));
     }
 
     /**
@@ -104,7 +96,7 @@ public final class Epoch {
             if (!Identity.owner(connection).equals(owner)) {
                 return Optional.empty();
             }
-            Optional<Seen> next = advance(connection, seen, run, 1);
+            Optional<Seen> next = advance(connection, seen, run);
             if (next.isEmpty()) {
                 // It may be the higher one: the next jump must be one for those who have run with it too.
                 Sql.update(connection, "UPDATE hub_epoch SET epoch = LEAST(epoch, ? - epoch, ?) WHERE id = 1", OLDER,
@@ -114,14 +106,14 @@ public final class Epoch {
         });
     }
 
-    private static Optional<Seen> advance(Connection connection, Seen seen, long run, int by) throws SQLException {
+    private static Optional<Seen> advance(Connection connection, Seen seen, long run) throws SQLException {
         long now = locked(connection);
         if (!has(connection, now, seen) && !wasAcceptedAfter(connection, now, seen)) {
             return Optional.empty();
         }
-        Sql.put(connection, TABLE, NODE, now + by);
-        Sql.put(connection, TABLE, run, now + by);
-        return Optional.of(new Seen(now + by, run, time(connection)));
+        Sql.put(connection, TABLE, NODE, now + 1);
+        Sql.put(connection, TABLE, run, now + 1);
+        return Optional.of(new Seen(now + 1, run, time(connection)));
     }
 
     /** The operator has not spoken of what was done with another database afterwards. Builds before noted no time. */
