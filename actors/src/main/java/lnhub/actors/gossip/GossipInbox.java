@@ -17,6 +17,9 @@ final class GossipInbox {
     private final long maxBytes;
     private final long maxTotalBytes;
     private final ArrayDeque<GossipPeer> turns = new ArrayDeque<>();
+    /** They share every other turn: one among thousands of strangers would take days to tell of the network. */
+    private final ArrayDeque<GossipPeer> partnersTurns = new ArrayDeque<>();
+    private boolean partnerWasLast;
     private long totalBytes;
     private long dropped;
 
@@ -39,7 +42,7 @@ final class GossipInbox {
             return;
         }
         if (peer.received.isEmpty()) {
-            turns.add(peer);
+            lineOf(peer).add(peer);
         }
         peer.received.add(message);
         peer.receivedBytes += size;
@@ -51,8 +54,13 @@ final class GossipInbox {
         return peer.partner || peer.receivedBytes + size <= MODEST_BYTES ? maxTotalBytes : maxTotalBytes / 4 * 3;
     }
 
+    private ArrayDeque<GossipPeer> lineOf(GossipPeer peer) {
+        return peer.partner ? partnersTurns : turns;
+    }
+
     Optional<Received> poll() {
-        GossipPeer peer = turns.poll();
+        partnerWasLast = !partnersTurns.isEmpty() && (!partnerWasLast || turns.isEmpty());
+        GossipPeer peer = (partnerWasLast ? partnersTurns : turns).poll();
         if (peer == null) {
             return Optional.empty();
         }
@@ -60,13 +68,14 @@ final class GossipInbox {
         peer.receivedBytes -= GossipSize.of(message);
         totalBytes -= GossipSize.of(message);
         if (!peer.received.isEmpty()) {
-            turns.add(peer);
+            lineOf(peer).add(peer);
         }
         return Optional.of(new Received(peer, message));
     }
 
     void forget(GossipPeer peer) {
         turns.remove(peer);
+        partnersTurns.remove(peer);
         totalBytes -= peer.receivedBytes;
         peer.receivedBytes = 0;
         peer.received.clear();

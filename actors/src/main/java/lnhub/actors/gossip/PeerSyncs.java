@@ -159,13 +159,18 @@ final class PeerSyncs {
         queued.stream().filter(peer -> peer.partner).toList().reversed().forEach(queued::addFirst);
         long timeoutMs = services.limits().syncTimeout().toMillis();
         for (GossipPeer peer : List.copyOf(active)) {
-            boolean silent = peer.heldEnd.isEmpty() && Math.abs(now - peer.syncedAtMs) >= timeoutMs;
+            boolean silent = !hasAnswered(peer) && Math.abs(now - peer.syncedAtMs) >= timeoutMs;
             if (silent || Math.abs(now - peer.syncStartedMs) >= MAX_TIMEOUTS * timeoutMs) {
                 peer.late = true;
                 finished(peer);
             }
         }
         next();
+    }
+
+    /** Then it is we who are slow: the chain, or the judging of what thousands say. */
+    private static boolean hasAnswered(GossipPeer peer) {
+        return peer.heldEnd.isPresent() || peer.received.stream().anyMatch(ReplyShortChannelIdsEnd.class::isInstance);
     }
 
     /** Every other look is for a partner: among thousands of nodes of the graph its turn would take months to come. */
