@@ -23,6 +23,7 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -82,6 +83,27 @@ class FrozenWriterTest {
                 LockSupport.parkNanos(100_000_000);
             }
             assertThat(next.join().count()).isEqualTo(4);
+        }
+    }
+
+    /** Each process has a login of its own, or logins are being rotated: both are members of one role. */
+    @Test
+    @Tag("found")
+    void soIsOneThatHasAnotherLogin() throws Exception {
+        try (Connection admin = tables.getConnection(); Statement statement = admin.createStatement()) {
+            statement.execute("CREATE ROLE hub; GRANT ALL ON ALL TABLES IN SCHEMA public TO hub; "
+                    + "GRANT ALL ON ALL SEQUENCES IN SCHEMA public TO hub; "
+                    + "CREATE ROLE hub_a LOGIN IN ROLE hub; CREATE ROLE hub_b LOGIN IN ROLE hub");
+        }
+        try (Socket _ = HalfSent.batch(tables, "hub_a", APPEND); HikariDataSource other = JournalConfig.dataSource(
+                JournalConfig.postgres("jdbc:" + HalfSent.address(tables), "hub_b", ""), 1)) {
+            CompletableFuture<Void> failed = Tallies.ended(process, successor);
+            CompletableFuture<Tally.Total> next = Tallies.add(process, successor, 1);
+            while (!next.isDone() && !failed.isDone()) {
+                new Processes(other).heard("another", Processes.Stage.MEMBER);
+                LockSupport.parkNanos(100_000_000);
+            }
+            assertThat(next).as("the successor's append").isCompleted();
         }
     }
 
