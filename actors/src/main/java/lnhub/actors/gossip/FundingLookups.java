@@ -1,59 +1,84 @@
 package lnhub.actors.gossip;
 
 import akka.actor.typed.ActorRef;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.Consumer;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelAnnouncement;
 
 /**
  * The channels whose funding output the chain is asked for, a few at a time. How many can wait is bounded by the
- * rules ({@code maxWaiting}).
+ * rules ({@code maxWaiting}). To forge announcements costs nothing, and to become a partner little: so each partner has
+ * a line of his own, all others have one together, and the lines take turns.
  */
 final class FundingLookups {
     private static final int NOT_ASKED = -1;
 
     private final int atOnce;
+    private final int askedAtOnce;
     private final Consumer<ShortChannelId> chain;
     /** Each channel is either here or under way. */
-    private final SequencedMap<ShortChannelId, Lookup> waiting = new LinkedHashMap<>();
+    private final Map<ShortChannelId, Lookup> waiting = new HashMap<>();
     private final Map<ShortChannelId, Lookup> underWay = new HashMap<>();
     /** The chain has answered, and the rules have not spoken yet: more may still be heard of them. */
     private final Map<ShortChannelId, Lookup> answered = new HashMap<>();
-    /** What of the pending ones no partner has announced: to forge them costs nothing. */
-    private final Set<ShortChannelId> ofOthers = new HashSet<>();
+    /** Of those that wait, by partner; none is empty, and the first has the next turn. */
+    private final SequencedMap<Optional<PublicKey>, Deque<ShortChannelId>> lines = new LinkedHashMap<>();
     private boolean paused;
     private int blocks;
 
-    /** @param from who told us; none if several did, each something else @param blocks seen when the chain was asked */
-    record Lookup(ChannelAnnouncement announcement, Optional<ActorRef<ConnectionCommand>> from, int blocks) {
+    /**
+     * @param from    who told us; none if several did, each something else
+     * @param partner in whose line it waits
+     * @param blocks  seen when the chain was asked
+     */
+    record Lookup(ChannelAnnouncement announcement, Optional<ActorRef<ConnectionCommand>> from,
+            Optional<PublicKey> partner, int blocks) {
         ShortChannelId shortChannelId() {
             return announcement.shortChannelId();
         }
     }
 
     /** @param chain asks it */
-    FundingLookups(int atOnce, Consumer<ShortChannelId> chain) {
-        this.atOnce = atOnce;
+    FundingLookups(GossipLimits limits, Consumer<ShortChannelId> chain) {
+        this.atOnce = limits.lookupsAtOnce();
+        this.askedAtOnce = limits.syncsAtOnce();
         this.chain = chain;
     }
 
-    /** How many this peer is to wait for: a partner not for those of others, who can keep theirs coming. */
+    /**
+     * How many this peer is to wait for. A partner not for those of others, who can keep theirs coming; but each of
+     * his own counts for all who are asked at a time, so that together they want no more places.
+     */
     int pending(GossipPeer peer) {
-        return waiting.size() + underWay.size() - (peer.partner ? ofOthers.size() : 0);
+        return peer.partner ? askedAtOnce * lengthOfLine(peer) : waiting.size() + underWay.size();
     }
 
-    /** Two of five places are for partners alone. */
+    /** A line may be half again as long as places are free: alone it gets three of five, and some are always left. */
     boolean hasPlaceFor(GossipPeer peer, int places) {
-        return peer.partner || ofOthers.size() < places * 3 / 5;
+        return 2 * lengthOfLine(peer) < 3 * (places - waiting.size() - underWay.size());
+    }
+
+    private int lengthOfLine(GossipPeer peer) {
+        Deque<ShortChannelId> line = lines.get(asPartner(peer));
+        return line == null ? 0 : line.size();
+    }
+
+    private static Optional<PublicKey> asPartner(GossipPeer peer) {
+        return peer.partner ? Optional.of(peer.nodeId) : Optional.empty();
+    }
+
+    private Deque<ShortChannelId> lineOf(Lookup lookup) {
+        return lines.computeIfAbsent(lookup.partner(), none -> new ArrayDeque<>());
     }
 
     /**
@@ -63,12 +88,12 @@ final class FundingLookups {
      * @return what waited for the same answer until now: this has taken its place
      */
     Optional<Lookup> ask(ChannelAnnouncement announcement, GossipPeer from) {
-        Lookup lookup = new Lookup(announcement, Optional.of(from.connection), NOT_ASKED);
-        if (!from.partner) {
-            ofOthers.add(lookup.shortChannelId());
-        }
+        Lookup lookup = new Lookup(announcement, Optional.of(from.connection), asPartner(from), NOT_ASKED);
         Lookup before = (underWay.containsKey(lookup.shortChannelId()) ? underWay : waiting)
                 .put(lookup.shortChannelId(), lookup);
+        if (before == null) {
+            lineOf(lookup).add(lookup.shortChannelId());
+        }
         next();
         return Optional.ofNullable(before);
     }
@@ -77,7 +102,7 @@ final class FundingLookups {
     void heard(ShortChannelId shortChannelId, ActorRef<ConnectionCommand> from) {
         for (Map<ShortChannelId, Lookup> lookups : List.of(waiting, underWay, answered)) {
             lookups.computeIfPresent(shortChannelId, (id, lookup) -> lookup.from().filter(from::equals).isPresent()
-                    ? lookup : new Lookup(lookup.announcement(), Optional.empty(), lookup.blocks()));
+                    ? lookup : new Lookup(lookup.announcement(), Optional.empty(), lookup.partner(), lookup.blocks()));
         }
     }
 
@@ -96,9 +121,8 @@ final class FundingLookups {
         boolean isTrue = lookup.blocks() == blocks;
         if (isTrue) {
             answered.put(shortChannelId, lookup);
-            ofOthers.remove(shortChannelId);
         } else {
-            waiting.putFirst(shortChannelId, lookup);
+            putBack(lookup);
         }
         next();
         return isTrue ? Optional.of(lookup) : Optional.empty();
@@ -111,8 +135,13 @@ final class FundingLookups {
 
     /** The chain could not answer: nothing is known, so the channel goes on waiting, and all others with it. */
     void failed(ShortChannelId shortChannelId) {
-        waiting.putFirst(shortChannelId, underWay.remove(shortChannelId));
+        putBack(underWay.remove(shortChannelId));
         paused = true;
+    }
+
+    private void putBack(Lookup lookup) {
+        waiting.put(lookup.shortChannelId(), lookup);
+        lineOf(lookup).addFirst(lookup.shortChannelId());
     }
 
     void resume() {
@@ -122,8 +151,13 @@ final class FundingLookups {
 
     private void next() {
         while (!paused && underWay.size() < atOnce && !waiting.isEmpty()) {
-            Lookup lookup = waiting.pollFirstEntry().getValue();
-            underWay.put(lookup.shortChannelId(), new Lookup(lookup.announcement(), lookup.from(), blocks));
+            Map.Entry<Optional<PublicKey>, Deque<ShortChannelId>> line = lines.pollFirstEntry();
+            Lookup lookup = waiting.remove(line.getValue().remove());
+            if (!line.getValue().isEmpty()) {
+                lines.putLast(line.getKey(), line.getValue());
+            }
+            underWay.put(lookup.shortChannelId(),
+                    new Lookup(lookup.announcement(), lookup.from(), lookup.partner(), blocks));
             chain.accept(lookup.shortChannelId());
         }
     }

@@ -53,7 +53,7 @@ final class FundingWatch {
         this.heights = heights;
         this.funded = funded;
         this.spends = services.graph().fundings();
-        this.lookups = new FundingLookups(services.limits().lookupsAtOnce(), this::ask);
+        this.lookups = new FundingLookups(services.limits(), this::ask);
         askTip();
     }
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForgedFloodTest extends GossipFixture {
     private static final ShortChannelId OURS = ShortChannelId.of(ID.blockHeight(), 9, 1);
     private static final ShortChannelId OURS_WITH_B = ShortChannelId.of(ID.blockHeight(), 10, 1);
+    private static final ShortChannelId OURS_WITH_C = ShortChannelId.of(ID.blockHeight(), 11, 1);
     private static final List<ChannelAnnouncement> FORGED = forged();
 
     private final CompletableFuture<Void> chainAnswers = new CompletableFuture<>();
@@ -51,20 +52,41 @@ class ForgedFloodTest extends GossipFixture {
     }
 
     private void aStrangerForges(int channels) {
-        RawPeer stranger = new RawPeer(kit, node, C, false);
+        forges(new RawPeer(kit, node, C, false), channels);
+    }
+
+    /** Anybody may open a public channel of the least capacity, and keeps the money. */
+    private void aPeerWithAChannelForges(int channels) {
+        RawPeer forger = new RawPeer(kit, node, C, false);
+        node.announces(OURS_WITH_C, C);
+        forger.settled();
+        forges(forger, channels);
+    }
+
+    private static void forges(RawPeer forger, int channels) {
         for (int i = 0; i < channels; i++) {
-            stranger.sends(FORGED.get(i));
+            forger.sends(FORGED.get(i));
             if (i % 50 == 0) {
-                stranger.settled();
+                forger.settled();
             }
         }
-        stranger.settled();
+        forger.settled();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {100, 5_000})
     void aStrangerLeavesPlacesForWhatOurPeersAnnounce(int forged) {
         aStrangerForges(forged);
+        assertThePartnerIsHeard();
+    }
+
+    @Test
+    void aPeerWithAChannelLeavesPlacesForWhatTheOthersAnnounce() {
+        aPeerWithAChannelForges(5_000);
+        assertThePartnerIsHeard();
+    }
+
+    private void assertThePartnerIsHeard() {
         tellsOfAb(partner);
         partner.settled();
         chainAnswers.complete(null);
@@ -124,13 +146,22 @@ class ForgedFloodTest extends GossipFixture {
 
     @Test
     void aStrangerDoesNotKeepUsFromAskingOurPeersForTheGraph() {
+        assertThePartnerIsAskedOnAfter(() -> aStrangerForges(1_001));
+    }
+
+    @Test
+    void aPeerWithAChannelDoesNotKeepUsFromAskingTheOthersForTheGraph() {
+        assertThePartnerIsAskedOnAfter(() -> aPeerWithAChannelForges(1_001));
+    }
+
+    private void assertThePartnerIsAskedOnAfter(Runnable forging) {
         QueryChannelRange query = partner.awaits(QueryChannelRange.class);
         ByteBuffer ids = ByteBuffer.allocate(1 + Long.BYTES * (SyncState.BATCH + 1)).put((byte) 0);
         IntStream.rangeClosed(0, SyncState.BATCH).forEach(i -> ids.putLong(ShortChannelId.of(150, i, 0).value()));
         partner.sends(new ReplyChannelRange(Party.CHAIN, 0, query.numberOfBlocks(), true,
                 Bytes.wrap(ids.array()), TlvStream.EMPTY));
         assertThat(partner.settled()).anyMatch(QueryShortChannelIds.class::isInstance);
-        aStrangerForges(1_001);
+        forging.run();
         partner.sends(new ReplyShortChannelIdsEnd(Party.CHAIN, true, TlvStream.EMPTY));
         assertThat(partner.settled()).anyMatch(QueryShortChannelIds.class::isInstance);
     }
