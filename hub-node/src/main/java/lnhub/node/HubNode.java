@@ -153,7 +153,7 @@ public final class HubNode implements RunningNode {
         NodeSettings settings = network.settings(config);
         assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, random, chain, view, wallet,
                 tables, acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT,
-                        random)), epoch::isLost, this::blind);
+                        random).yielding(membership::mayBeReplaced)), epoch::isLost, this::blind);
         keepReserve(wallet, config.chain(), network.isMainnet(), view, settings.channels().maxAcceptedHtlcs());
         membership.follow(() -> Duration.between(view.heard(), Instant.now()), () -> stop(DEAF));
         membership.join(system);

@@ -62,6 +62,7 @@ public final class Membership implements AutoCloseable {
     private final Runnable excluded;
     private boolean begun;
     private volatile boolean away;
+    private volatile long listedNanos = System.nanoTime();
     private boolean broken;
     private Optional<ActorSystem> joined = Optional.empty();
     private Map<String, Integer> silent = Map.of();
@@ -123,6 +124,7 @@ public final class Membership implements AutoCloseable {
         begun = true;
         List<Row> others = processes.start(id, past, ownAddress, DEAD).stream().filter(row -> !row.id().equals(id))
                 .toList();
+        listedNanos = System.nanoTime();
         timer.scheduleWithFixedDelay(this::beat, HEARTBEAT.toMillis(), HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS);
         return others;
     }
@@ -194,6 +196,11 @@ public final class Membership implements AutoCloseable {
         return away;
     }
 
+    /** Whether the database has not heard of this process for so long that another one may have taken its place. */
+    public boolean mayBeReplaced() {
+        return System.nanoTime() - listedNanos >= DEAD.toNanos();
+    }
+
     private static void tell(Cluster cluster, List<Address> whom) {
         if (whom.equals(List.of(cluster.selfMember().address()))) {
             cluster.manager().tell(Join.create(whom.getFirst()));
@@ -252,7 +259,9 @@ public final class Membership implements AutoCloseable {
             CountedJournal.asked(this);
             boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage, seen.get());
             CountedJournal.answered(this);
-            if (!listed) {
+            if (listed) {
+                listedNanos = System.nanoTime();
+            } else {
                 excluded.run();
             }
             if (away) {

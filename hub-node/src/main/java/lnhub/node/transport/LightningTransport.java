@@ -36,6 +36,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.node.transport.NoiseConnection.Opener;
@@ -77,6 +78,7 @@ public final class LightningTransport implements Transport {
     private final boolean ownThreads;
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private volatile boolean closing;
+    private volatile BooleanSupplier mayBeReplaced = () -> false;
 
     /** @param random for ephemeral keys: it must be unpredictable */
     public LightningTransport(
@@ -102,6 +104,12 @@ public final class LightningTransport implements Transport {
     /** Another node's, on the threads of this one, which must outlive it: one process can play thousands of nodes. */
     public LightningTransport sharing(PrivateKey otherNodeKey, Acceptor otherAcceptor) {
         return new LightningTransport(otherNodeKey, otherAcceptor, settings, random, threads, false);
+    }
+
+    /** Meanwhile it dials only on the operator's word: for each new connection a peer would end the successor's. */
+    public LightningTransport yielding(BooleanSupplier mayBeReplaced) {
+        this.mayBeReplaced = mayBeReplaced;
+        return this;
     }
 
     @Override
@@ -188,6 +196,9 @@ public final class LightningTransport implements Transport {
 
     @Override
     public CompletionStage<PeerConnection> dialAgain(PublicKey nodeId, String host, int port) {
+        if (mayBeReplaced.getAsBoolean()) {
+            return CompletableFuture.failedStage(new IOException("another process may run this node by now"));
+        }
         return dial(nodeId, host, port, Opener.NODE);
     }
 
