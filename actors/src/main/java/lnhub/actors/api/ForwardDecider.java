@@ -54,6 +54,7 @@ final class ForwardDecider implements Decider {
     private final Map<Place, Long> answered = new LinkedHashMap<>();
     /** Preimages that were given, the oldest first: a channel that asks again has lost its own with a failed write. */
     private final SequencedMap<Place, Bytes32> taken = new LinkedHashMap<>();
+    private final LastPreimages last;
     private final Queue<HeldForward> unsent = new ArrayDeque<>();
     private Runnable unlisten = () -> { };
     private boolean sending;
@@ -69,6 +70,7 @@ final class ForwardDecider implements Decider {
         this.services = services;
         this.updates = updates;
         this.left = left;
+        this.last = new LastPreimages(services.system(), this::tell);
     }
 
     /** @param left told when the program has ended its stream itself */
@@ -188,10 +190,13 @@ final class ForwardDecider implements Decider {
             }
             if (question == null) {
                 // It was asked over a stream before this one. A channel that is not known here will ask again.
-                named(place.channel()).ifPresent(channel -> tell(channel,
-                        new Command.EndHeld(place.htlcId(), new Settlement.Fulfilled(preimage))));
+                named(place.channel()).ifPresent(channel -> {
+                    last.given(channel, place.htlcId(), preimage);
+                    tell(channel, new Command.EndHeld(place.htlcId(), new Settlement.Fulfilled(preimage)));
+                });
                 return;
             }
+            last.given(question.channel(), place.htlcId(), preimage);
         }
         end(place, new Settlement.Fulfilled(preimage));
     }
@@ -253,6 +258,7 @@ final class ForwardDecider implements Decider {
     private synchronized Map<Place, Question> stop() {
         over = true;
         unlisten.run();
+        last.repeat();
         Map<Place, Question> left = Map.copyOf(waiting);
         waiting.clear();
         unsent.clear();

@@ -1,0 +1,49 @@
+package lnhub.actors.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+import lnhub.actors.PluginApi.Decider;
+import lnhub.actors.PluginApi.Place;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.HeldForward;
+import lnhub.protocol.channel.commitment.Settlement;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A program has paid for an HTLC, gives its preimage and is done, just when the process that hosts the channel is
+ * killed. Nobody hears what the next host asks, and after two minutes that sends the HTLC on, or back.
+ */
+class PreimageOfAProgramThatHasGoneTest extends HubFixture {
+    private static final Command PAID = new Command.EndHeld(0, new Settlement.Fulfilled(TestStates.PREIMAGE));
+
+    @Test
+    void theNextHostGetsItFromOneThatHasLeft() throws Exception {
+        theNextHostGetsIt(Decider::leave);
+    }
+
+    @Test
+    void andFromOneThatHasHungUp() throws Exception {
+        theNextHostGetsIt(Decider::cancel);
+    }
+
+    private void theNextHostGetsIt(Consumer<Decider> end) throws Exception {
+        RecordedUpdates<HeldForward> forwards = new RecordedUpdates<>();
+        Decider decider = hub.api.plugins().decideForwards(forwards);
+        HeldForward question = PluginCallsTest.held(0);
+        hub.feeds.held().tell(question);
+        forwards.expect(question);
+        decider.settle(new Place(TestStates.id(1), 0), TestStates.PREIMAGE);
+        assertThat(told()).as("what is lost with the process").isEqualTo(PAID);
+        end.accept(decider);
+
+        hub.feeds.held().tell(question);
+        assertThat(told()).isEqualTo(PAID);
+    }
+
+    private Command told() {
+        return hub.channel.expectMessageClass(ChannelCommand.Tell.class, Duration.ofSeconds(20)).command();
+    }
+}
