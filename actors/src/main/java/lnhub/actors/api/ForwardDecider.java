@@ -70,7 +70,7 @@ final class ForwardDecider implements Decider {
         this.services = services;
         this.updates = updates;
         this.left = left;
-        this.last = new LastPreimages(services.system(), this::tell);
+        this.last = new LastPreimages(services.system(), services.tables(), this::tell);
     }
 
     /** @param left told when the program has ended its stream itself */
@@ -190,13 +190,13 @@ final class ForwardDecider implements Decider {
             }
             if (question == null) {
                 // It was asked over a stream before this one. A channel that is not known here will ask again.
-                named(place.channel()).ifPresent(channel -> {
-                    last.given(channel, place.htlcId(), preimage);
-                    tell(channel, new Command.EndHeld(place.htlcId(), new Settlement.Fulfilled(preimage)));
-                });
+                Optional<ChannelRef> known = named(place.channel());
+                last.given(place, known, preimage);
+                known.ifPresent(channel ->
+                        tell(channel, new Command.EndHeld(place.htlcId(), new Settlement.Fulfilled(preimage))));
                 return;
             }
-            last.given(question.channel(), place.htlcId(), preimage);
+            last.given(place, Optional.of(question.channel()), preimage);
         }
         end(place, new Settlement.Fulfilled(preimage));
     }

@@ -7,7 +7,9 @@ import java.util.function.Consumer;
 import lnhub.actors.PluginApi.Decider;
 import lnhub.actors.PluginApi.Place;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.commitment.Settlement;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,32 @@ class PreimageOfAProgramThatHasGoneTest extends HubFixture {
     @Test
     void andFromOneThatHasHungUp() throws Exception {
         theNextHostGetsIt(Decider::cancel);
+    }
+
+    /** It had spoken to the process that is killed, and dials one that has never hosted the channel. */
+    @Test
+    void alsoWhereNobodyHostedTheChannelWhenItWasGiven() {
+        givesOverItsNextStream(TestStates.normal(1));
+    }
+
+    /** Of a channel that closes other processes are not told the name. */
+    @Test
+    void aChannelThatClosesInAnotherProcessGetsItToo() {
+        givesOverItsNextStream(
+                TestStates.normal(1).apply(new Event.ForceCloseStarted("test", TestStates.spender(1).raw())));
+    }
+
+    private void givesOverItsNextStream(ChannelState elsewhere) {
+        hub.startLog();
+        hub.show(1, elsewhere);
+        hub.awaitLogged(1, hub.nanos.get());
+        hub.channels.left(TestStates.ref(1));
+
+        Decider next = hub.api.plugins().decideForwards(new RecordedUpdates<>());
+        next.settle(new Place(TestStates.id(1), 0), TestStates.PREIMAGE);
+        next.leave();
+
+        assertThat(told()).isEqualTo(PAID);
     }
 
     private void theNextHostGetsIt(Consumer<Decider> end) throws Exception {
