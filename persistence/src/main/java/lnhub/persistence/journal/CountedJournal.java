@@ -1,14 +1,10 @@
 package lnhub.persistence.journal;
 
-import akka.Done;
-import akka.NotUsed;
-import akka.persistence.PersistentRepr;
 import akka.persistence.jdbc.config.JournalConfig;
 import akka.persistence.jdbc.journal.dao.DefaultJournalDao;
 import akka.persistence.jdbc.journal.dao.JournalTables;
 import akka.serialization.Serialization;
 import akka.stream.Materializer;
-import akka.stream.scaladsl.Source;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import scala.Option;
 import scala.Tuple2;
 import scala.collection.immutable.List$;
 import scala.collection.immutable.Seq;
@@ -26,8 +21,6 @@ import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 import scala.runtime.BoxedUnit;
-import scala.util.Failure;
-import scala.util.Try;
 import slick.jdbc.JdbcBackend;
 import slick.jdbc.JdbcProfile;
 
@@ -61,20 +54,19 @@ public final class CountedJournal extends DefaultJournalDao {
         super(database, profile, config, serialization, threads, streams);
         this.threads = threads;
         this.latest = serialization.system().settings().setup().get(LatestDatabase.class);
-        compileQueries(streams);
+        compileInsert();
     }
 
     /**
-     * Writes no events and reads none. Slick compiles a query when it is first run, for half a second in a young JVM:
-     * the first channel that moves here would wait for that twice, and its payments with it.
+     * Writes no events. Slick compiles a query when it is first run, for half a second in a young JVM:
+     * the first channel that moves here would wait for that, and its payments with it.
      */
-    private void compileQueries(Materializer streams) {
+    private void compileInsert() {
         CompletableFuture.supplyAsync(() -> super.writeJournalRows(List$.MODULE$.empty()), Thread::startVirtualThread)
                 .thenCompose(FutureConverters::asJava)
-                .thenCompose(_ -> messagesWithBatch("", 1, 0, 1, Option.empty()).asJava().run(streams))
                 .exceptionally(failed -> {
-                    LOG.debug("the journal's queries are compiled when they are needed", failed);
-                    return Done.getInstance();
+                    LOG.debug("the journal's insert is compiled when it is needed", failed);
+                    return BoxedUnit.UNIT;
                 });
     }
 
@@ -151,27 +143,5 @@ public final class CountedJournal extends DefaultJournalDao {
     public Future<Object> highestSequenceNr(String id, long from) {
         Future<Object> highest = super.highestSequenceNr(id, from);
         return latest.isEmpty() ? highest : highest.flatMap(number -> latest.get().ifLatest(db(), number), threads);
-    }
-
-    /**
-     * Events are deleted while somebody reads them when he was frozen after he had read the snapshot before them, and
-     * others have gone on. He would take the rest for all, and with the latest number the journal lets him write.
-     * So it does whoever gets the events from an older database than the one that has told him the last number.
-     */
-    @Override
-    public Source<Try<Tuple2<PersistentRepr, Object>>, NotUsed> messages(String id, long from, long to, long max) {
-        long due = Math.min(max, to - from + 1);
-        Try<Tuple2<PersistentRepr, Object>> end = new Failure<>(new IllegalStateException("the events of " + id
-                + " end before " + to + ": they were deleted while they were to be read, or the database lacks them"));
-        return super.messages(id, from, to, max).asJava().concat(Source.single(end)).zipWithIndex()
-                .filter(next -> next.second() < due)
-                .map(next -> numbered(next.first(), from + next.second())).asScala();
-    }
-
-    private static Try<Tuple2<PersistentRepr, Object>> numbered(Try<Tuple2<PersistentRepr, Object>> event,
-            long number) {
-        return event.isFailure() || event.get()._1().sequenceNr() == number ? event
-                : new Failure<>(new IllegalStateException("event " + number + " of " + event.get()._1().persistenceId()
-                        + " is missing: it was deleted while it was to be read, or the journal is damaged"));
     }
 }

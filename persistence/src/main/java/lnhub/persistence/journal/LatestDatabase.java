@@ -4,9 +4,7 @@ import akka.actor.setup.Setup;
 import java.sql.Connection;
 import java.sql.SQLException;
 import scala.concurrent.Future;
-import slick.dbio.DBIOAction;
 import slick.jdbc.JdbcBackend;
-import slick.jdbc.SimpleJdbcAction;
 
 /**
  * Given to an actor system: its entities are read from no database but the one that the process has worked with, and
@@ -27,13 +25,11 @@ public final class LatestDatabase extends Setup {
         this.listsProcess = listsProcess;
     }
 
-    /** Java does not know Scala's variance. */
-    @SuppressWarnings({"unchecked", "rawtypes"})
     Future<Object> ifLatest(JdbcBackend.DatabaseDef database, Object answer) {
-        return database.run((DBIOAction) new SimpleJdbcAction<Object>(session -> {
-            require(session.connection());
+        return JournalPool.ask(database, connection -> {
+            require(connection);
             return answer;
-        }));
+        });
     }
 
     private void require(Connection connection) {
