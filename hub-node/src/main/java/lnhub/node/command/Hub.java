@@ -12,6 +12,7 @@ import lnhub.node.sandbox.demo.DemoChain;
 import lnhub.node.sandbox.demo.RpcChain;
 import lnhub.node.sandbox.processes.BitcoindBinary;
 import lnhub.node.sandbox.processes.BitcoindProcess;
+import picocli.CommandLine;
 
 /** Where the process begins. */
 public final class Hub {
@@ -19,8 +20,9 @@ public final class Hub {
     }
 
     public static void main(String[] arguments) {
-        System.exit(HubCommand.commandLine(HubNode::start, Hub::privateChain, Hub::bitcoind)
-                .execute(arguments));
+        CommandLine hub = arguments.length > 0 && arguments[0].equals("start") ? HubCommand.toStart(HubNode::start)
+                : HubCommand.commandLine(HubNode::start, Hub::privateChain, Hub::bitcoind);
+        System.exit(hub.execute(arguments));
     }
 
     /** The demonstration's chain: embedded, in memory, shared over bitcoind's JSON-RPC. */

@@ -26,11 +26,16 @@ public final class HubCommand implements Runnable {
     private HubCommand() {
     }
 
+    /** Knows only {@code start}: to read the options of all commands takes up to a second, and payments wait. */
+    static CommandLine toStart(RunningNode.Starter nodes) {
+        return new CommandLine(new HubCommand()).addSubcommand(new StartCommand(nodes))
+                .setExecutionExceptionHandler(HubCommand::failed);
+    }
+
     /** @param chains for the demonstration. @param bitcoinds for the demonstration on a real bitcoind */
     public static CommandLine commandLine(
             RunningNode.Starter nodes, DemoChain.Starter chains, DemoChain.Starter bitcoinds) {
-        CommandLine hub = new CommandLine(new HubCommand())
-                .addSubcommand(new StartCommand(nodes))
+        CommandLine hub = toStart(nodes)
                 .addSubcommand(new DemoCommand(nodes, chains, bitcoinds))
                 .addSubcommand(new CommandLine(new ClusterCommand(nodes, chains))
                         .addSubcommand(Verbs.clusterStatus()))
