@@ -30,13 +30,15 @@ import org.slf4j.LoggerFactory;
 /** What decisions want of chain, wallet and the store of revoked HTLCs. Nothing here decides anything. */
 final class OnChainEffects {
     private static final Logger LOG = LoggerFactory.getLogger(OnChainEffects.class);
+    /** One for all: with its stack trace it was a tenth of an idle channel. */
+    private static final CompletableFuture<Bytes> NOT_ASKED =
+            CompletableFuture.failedFuture(new IllegalStateException("the wallet was not asked yet"));
 
     private final ChannelRef ref;
     private final ChannelServices services;
     private final Consumer<Command> self;
     /** Where the wallet is paid; failed while nobody has asked. */
-    private volatile CompletableFuture<Bytes> walletScript =
-            CompletableFuture.failedFuture(new IllegalStateException("the wallet was not asked yet"));
+    private volatile CompletableFuture<Bytes> walletScript = NOT_ASKED;
     /**
      * Requests for coins that wait for the one before: who asks first may get the only one. A channel repeats them
      * every few seconds, and a wallet that many ask takes longer: the last amount counts.
