@@ -6,10 +6,8 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -41,6 +39,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     /** Tell this channel of every block. */
     public record Blocks(ChannelRef ref) implements Message {
+    }
+
+    /** Tell it of no new block until it asks again; of all else as before. */
+    public record Sleeps(ChannelRef ref) implements Message {
     }
 
     public record WatchFunding(ChannelRef ref, Effect.WatchFunding watch) implements Message {
@@ -103,14 +105,14 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private final ChainView view;
     private final BiConsumer<ChannelRef, Command> channels;
     private final Consumer<Throwable> blind;
-    private final Set<ChannelRef> listeners = new HashSet<>();
+    private final BlockAudience audience;
     private final Fundings fundings;
     private final WatchedOutputs outputs = new WatchedOutputs();
     private final MempoolLookups mempool;
     /** Of fundings that may never have been there: nobody else waits for them. */
     private final SpendLookups missing;
     private final SpendLookups spent;
-    private final Map<ChannelRef, Inquiry> inquiries = new HashMap<>();
+    private final Inquiries inquiries;
     private long abandoned;
 
     /** @param blind told why nothing of the chain will be heard any more: a node must not go on like that */
@@ -127,6 +129,8 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         this.view = view;
         this.channels = channels;
         this.fundings = new Fundings(channels);
+        this.inquiries = new Inquiries(channels, view::height);
+        this.audience = new BlockAudience(channels, inquiries::holdsBlocksBack);
         this.self = context.getSelf();
         this.mempool = new MempoolLookups(chain, spend -> self.tell(new Unconfirmed(spend)));
         this.missing = new SpendLookups(chain, () -> view.tip().height(), 1);
@@ -200,7 +204,8 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     private void receive(Message message) {
         switch (message) {
-            case Blocks blocks -> listeners.add(blocks.ref());
+            case Blocks blocks -> audience.wakes(blocks.ref(), view.height());
+            case Sleeps sleeps -> audience.sleeps(sleeps.ref());
             case WatchFunding watch -> watchFunding(watch);
             case WatchOutputs watch -> watchOutputs(watch.ref(), watch.watch());
             case Forget forget -> forget(forget.ref());
@@ -210,10 +215,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 channels.accept(ref, new Command.OutputSpentUnconfirmed(output, seen.transaction().raw()));
             });
             case MempoolUnknown unknown -> unknown.inquiry().lacksMempool(unknown.rounds());
-            case MempoolKnown known -> inquiries.forEach((ref, inquiry) -> {
-                inquiry.knowsMempool(known.round(), known.height());
-                tellIfCaughtUp(ref, inquiry);
-            });
+            case MempoolKnown known -> inquiries.knowMempool(known.round(), known.height());
             case Connected connected -> {
                 connected(connected.block());
                 connected.done().complete(null);
@@ -234,10 +236,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     private void forget(ChannelRef ref) {
-        listeners.remove(ref);
+        audience.forget(ref);
         fundings.forget(ref);
         outputs.unwatch(ref);
-        inquiries.remove(ref);
+        inquiries.forget(ref);
     }
 
     private boolean isWanted(LookUp lookUp) {
@@ -247,10 +249,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private void watchFunding(WatchFunding request) {
         ChannelRef ref = request.ref();
         OutPoint funding = request.watch().funding();
-        if (inquiries.computeIfAbsent(ref, first -> new Inquiry(funding)).knowsClose()) {
+        if (inquiries.asks(ref, funding).knowsClose()) {
             // Its close is undone, and it has forgotten all that it was told of it.
             outputs.unwatch(ref);
-            inquiries.put(ref, inquiries.get(ref).anew());
+            inquiries.beginAnew(ref);
         }
         if (outputs.isWatched(ref, funding)) {
             if (fundings.seeksAgain(ref)) {
@@ -319,7 +321,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     /** What was spent before it was watched is looked up; what the channel has seen is compared with the chain once. */
     private void watchOutputs(ChannelRef ref, Effect.WatchOutputs request) {
-        boolean first = inquiries.computeIfAbsent(ref, unknown -> new Inquiry(request.funding())).asksForOutputs();
+        boolean first = inquiries.asks(ref, request.funding()).asksForOutputs();
         Set<OutPoint> fresh = new HashSet<>(request.outputs());
         fresh.removeIf(output -> outputs.isWatched(ref, output));
         if (fresh.isEmpty() && !first) {
@@ -356,7 +358,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             fundings.tellIfUnconfirmed(ref, lookUp.outputs());
         }
         result.spends().forEach(found -> tellSpent(ref, found.output(), found.transaction(), found.block().tip()));
-        tellIfCaughtUp(ref, lookUp.inquiry());
+        inquiries.tellIfCaughtUp(ref);
     }
 
     private void notLookedUp(LookUp lookUp) {
@@ -369,16 +371,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         inquiries.get(ref).toldSpent(output);
     }
 
-    private void tellIfCaughtUp(ChannelRef ref, Inquiry inquiry) {
-        if (inquiry.catchesUpAt(view.height())) {
-            channels.accept(ref, new Command.CaughtUp(view.height()));
-        }
-    }
-
     private void connected(Block block) {
         view.advance(block.tip());
         if (view.isSilent()) {
-            inquiries.values().forEach(inquiry -> inquiry.missed(block.height(), mempool.rounds()));
+            inquiries.missed(block.height(), mempool.rounds());
         }
         for (ChainTransaction transaction : block.transactions()) {
             outputs.spentBy(transaction, (ref, output) -> tellSpent(ref, output, transaction, block.tip()));
@@ -386,15 +382,14 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         }
         fundings.tellDeep(block.height());
         view.awaitFeeRates(chain.feeRates());
-        listeners.stream().filter(ref -> !inquiries.containsKey(ref) || !inquiries.get(ref).holdsBlocksBack())
-                .forEach(ref -> channels.accept(ref, new Command.NewBlock(block.height())));
-        inquiries.forEach(this::tellIfCaughtUp);
+        audience.connected(block.height());
+        inquiries.tellWhoHasCaughtUp();
     }
 
     private void disconnected(Block block) {
         abandoned++;
         view.advance(block.parent());
         fundings.undone(block.height());
-        listeners.forEach(ref -> channels.accept(ref, new Command.BlocksUndone(block.height())));
+        audience.undone(block.height());
     }
 }

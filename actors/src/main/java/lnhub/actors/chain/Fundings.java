@@ -2,6 +2,7 @@ package lnhub.actors.chain;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,8 @@ final class Fundings {
     /** By channel: whoever funds one names the output, and may name another channel's. */
     private final Map<ChannelRef, Watch> watches = new HashMap<>();
     private final Map<Bytes32, Set<ChannelRef>> byTxid = new HashMap<>();
+    /** Whose funding was found in a block, and who may not know yet that it is deep: a block concerns no others. */
+    private final Set<ChannelRef> shallow = new LinkedHashSet<>();
     /** Whose funding was looked for since the last block. */
     private final Set<ChannelRef> sought = new HashSet<>();
     /** Whose funding is unspent in a block that could not be had, and has not been found since. */
@@ -96,6 +99,7 @@ final class Fundings {
 
     void forget(ChannelRef ref) {
         sought.remove(ref);
+        shallow.remove(ref);
         believed.remove(ref);
         Watch watch = watches.remove(ref);
         if (watch != null) {
@@ -124,6 +128,7 @@ final class Fundings {
         believed.remove(ref);
         watches.put(ref, new Watch(found.reward() ? mature(watch.wanted()) : watch.wanted(),
                 Optional.of(found.place()), watch.told()));
+        shallow.add(ref);
         tellIfDeep(ref, tip);
     }
 
@@ -136,13 +141,16 @@ final class Fundings {
     /** A block has come. */
     void tellDeep(int tip) {
         sought.clear();
-        Set.copyOf(watches.keySet()).forEach(ref -> tellIfDeep(ref, tip));
+        List.copyOf(shallow).forEach(ref -> tellIfDeep(ref, tip));
     }
 
     private void tellIfDeep(ChannelRef ref, int tip) {
         Watch watch = watches.get(ref);
         boolean deep = !watch.told() && watch.place().isPresent()
                 && tip - watch.place().get().blockHeight() + 1 >= watch.wanted().depth();
+        if (deep || watch.told() || watch.place().isEmpty()) {
+            shallow.remove(ref);
+        }
         if (deep) {
             watches.put(ref, new Watch(watch.wanted(), watch.place(), true));
             channels.accept(ref, new Command.FundingDeep(watch.place().get()));

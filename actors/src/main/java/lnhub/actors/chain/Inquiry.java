@@ -112,6 +112,11 @@ final class Inquiry {
         return there;
     }
 
+    /** Whether it is still to be told that it has caught up with a chain whose height is known. */
+    boolean isBehind() {
+        return reached.isPresent();
+    }
+
     private boolean isAnswered() {
         return !mustAsk && lookUps == 0 && !lacksMempool;
     }

@@ -145,6 +145,10 @@ final class ChannelEffects {
         }
     }
 
+    void sleeps(boolean asleep) {
+        services.chain().watcher().tell(asleep ? new ChainWatcher.Sleeps(ref) : new ChainWatcher.Blocks(ref));
+    }
+
     void announce(boolean disable) {
         disabled = disable;
         services.node().channels().get(ref).ifPresent(this::tellGossip);

@@ -81,7 +81,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                         new ChannelEntity(ref, services, entities, context, timers, passivate, backlog)))))
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.2));
         WakingOrder order = services.node().localEntities().waking();
-        return Departure.after(SleepingChannel.create(ref, order, awake), ref, services);
+        return Departure.after(UnreadChannel.create(ref, order, awake), ref, services);
     }
 
     private ChannelEntity(ChannelRef ref, ChannelServices services, Entities entities,
@@ -93,7 +93,6 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.services = services;
         this.context = context;
         this.timers = timers;
-        this.pulse = new Pulse(timers, services.settings().tick());
         this.passivate = passivate;
         this.backlog = backlog;
         this.incarnation = services.node().localEntities().nextIncarnation();
@@ -103,6 +102,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.attempts = new EndedAttempts(services.settings().clock());
         this.opening = new OpeningDeadline(timers, services.settings().openWithin());
         this.effects = new ChannelEffects(ref, services, entities, context, timers, peer);
+        this.pulse = new Pulse(timers, services.settings().tick(), effects::sleeps);
     }
 
     @Override

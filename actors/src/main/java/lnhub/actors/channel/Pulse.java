@@ -4,11 +4,12 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import lnhub.actors.messages.ChannelCommand;
 
 /**
- * How often a channel looks after what it owes, and is owed: every few seconds, and while there is nothing, about once
- * a minute. Of a large node's channels most are idle.
+ * How often a channel looks after what it owes, and is owed: every few seconds. While there is nothing it sleeps: it
+ * hears of no blocks, and looks about once a minute. Of a large node's channels most are idle.
  */
 final class Pulse {
     private static final int SLOWER = 12;
@@ -17,9 +18,12 @@ final class Pulse {
 
     private final TimerScheduler<ChannelCommand> timers;
     private final Duration tick;
+    private final Consumer<Boolean> sleeps;
     private boolean slow;
 
-    Pulse(TimerScheduler<ChannelCommand> timers, Duration tick) {
+    /** @param sleeps told true when it falls asleep, and false when it wakes up */
+    Pulse(TimerScheduler<ChannelCommand> timers, Duration tick, Consumer<Boolean> sleeps) {
+        this.sleeps = sleeps;
         this.timers = timers;
         // Channels that woke up together would stay in step. One that has the wallet's coins for a moment at each look
         // would then always have them when another one asks.
@@ -40,6 +44,7 @@ final class Pulse {
         if (idle && !slow) {
             every(tick.multipliedBy(SLOWER));
             slow = true;
+            sleeps.accept(true);
         }
     }
 
@@ -47,6 +52,7 @@ final class Pulse {
     void happened(BooleanSupplier idle) {
         if (slow && !idle.getAsBoolean()) {
             begin();
+            sleeps.accept(false);
         }
     }
 }

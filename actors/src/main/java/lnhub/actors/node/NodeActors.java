@@ -79,7 +79,6 @@ import lnhub.actors.peer.PeerServices;
 import lnhub.actors.peer.Transport;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.channel.Command;
-import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.LocalSigner;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.NodeSeed;
@@ -111,7 +110,6 @@ public final class NodeActors {
     /** When none has woken up for so long, all have. */
     private static final Duration LAST_AWAKE = Duration.ofSeconds(5);
     private static final Duration COUNT_AGAIN = Duration.ofSeconds(10);
-    private static final int BLOCKS_AT_REST = 6;
     private static final int TICKS_UNTIL_MISSED = 12;
     private static final Duration BUSY_AGAIN = Duration.ofMinutes(5);
     private static final Duration DIRECTORY_RETRY = Duration.ofSeconds(5);
@@ -251,18 +249,8 @@ public final class NodeActors {
     }
 
     private ActorRef<ChainWatcher.Message> chainWatcher() {
-        return system.systemActorOf(ChainWatcher.create(outside.chain(), outside.view(), this::tellOfChain,
+        return system.systemActorOf(ChainWatcher.create(outside.chain(), outside.view(), localEntities::tell,
                 outside.blind()), "chain-watcher", Props.empty());
-    }
-
-    /** Most channels of a large node rest. Of blocks only those hear now and then whose fee rate is ours to change. */
-    private void tellOfChain(ChannelRef ref, Command command) {
-        boolean rests = command instanceof Command.NewBlock block && directory.seen(ref).filter(known ->
-                known.state() instanceof Normal open && open.isAtRest(block.height(), settings.channels())
-                        && (block.height() % BLOCKS_AT_REST != 0 || !open.funded().params().funder())).isPresent();
-        if (!rests) {
-            localEntities.tell(ref, command);
-        }
     }
 
     private void startPeers() {

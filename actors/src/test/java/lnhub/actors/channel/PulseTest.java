@@ -23,7 +23,7 @@ class PulseTest {
     /** Whatever else than a tick it is told has happened to it. */
     private ActorRef<ChannelCommand> channel() {
         return kit.spawn(Behaviors.<ChannelCommand>withTimers(timers -> {
-            Pulse pulse = new Pulse(timers, TICK);
+            Pulse pulse = new Pulse(timers, TICK, asleep -> { });
             pulse.begin();
             return Behaviors.receiveMessage(message -> {
                 if (message instanceof ChannelCommand.Tick) {

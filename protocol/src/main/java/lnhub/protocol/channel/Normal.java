@@ -90,7 +90,7 @@ public record Normal(Funded funded) implements Live {
         return !link.acks().latest();
     }
 
-    /** Estimates come a moment after their block, a channel at rest does not hear of each, and a phone of none. */
+    /** Estimates come a moment after their block, a channel that sleeps hears of none, nor does a phone. */
     private Decision followFeerate(Decision decision, Context context) {
         return CommitmentFeerate.due(this, context)
                 .map(change -> decision.and(changeFeerate(change, decision.link(), context))).orElse(decision);
@@ -107,7 +107,6 @@ public record Normal(Funded funded) implements Live {
             case Command.Close close -> ShuttingDown.close(this, close, link);
             case Command.NewBlock block -> Channel.then(Announcing.ifDeep(this, link, block.height(), context),
                     funded.publishMissing(link));
-            // At once: a channel at rest hears of few blocks.
             case Command.FundingUnconfirmed gone -> Decision.of(link, funded.publishMissing(link));
             case Command.FromPeer message -> fromPeer(message.message(), link, context);
             default -> ignore(command, link);
@@ -115,18 +114,18 @@ public record Normal(Funded funded) implements Live {
     }
 
     /** Whether a block at this height means nothing to it, fee rates apart: no HTLC waits, no announcement is due. */
-    public boolean isAtRest(int height, ChannelPolicy policy) {
+    boolean isAtRest(int height, ChannelPolicy policy) {
         return funded.commitments().isQuiet() && !funded.isShuttingDown() && Announcing.isOver(this, height, policy);
     }
 
     /**
-     * Whether time alone changes nothing for it: it rests, all that it owed was acknowledged, and neither side waits
-     * for the other.
+     * Whether neither time nor blocks change anything for it: it rests, its funding needs no publishing, all that it
+     * owed was acknowledged, and neither side waits for the other.
      */
     public boolean isIdle(Link link, int height, ChannelPolicy policy) {
         boolean waits = !link.takesHtlcs() && (link.phase() != Link.Phase.DOWN || link.isSilent());
         Debts debts = funded.debts();
-        return !waits && !link.hasProposals() && isAtRest(height, policy)
+        return !waits && !link.hasProposals() && isAtRest(height, policy) && funded.missingTx(link).isEmpty()
                 && link.acks().paid().containsAll(debts.upstream().keySet())
                 && link.acks().stored().containsAll(debts.history().keySet())
                 && debts.revoked().chunks(link.acks().revokedStored()).isEmpty();

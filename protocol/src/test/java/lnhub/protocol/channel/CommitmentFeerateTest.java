@@ -37,7 +37,7 @@ class CommitmentFeerateTest {
         assertThat(CommitmentFeerate.due(pair.bob.state(), pair.bob.node.context(pair.bob.ref))).isEmpty();
     }
 
-    /** They do so each time, and a channel at rest hears of every sixth block only. */
+    /** They do so each time, and a channel that sleeps hears of no block. */
     @Test
     void estimatesThatComeAfterTheirBlockAreFollowedAllTheSame() {
         pair.alice.node.mempoolMinimum = 4_000;

@@ -8,12 +8,12 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.protocol.units.ChannelRef;
 
 /** A channel before its turn to wake up: it has read nothing yet, and keeps what it is told. */
-final class SleepingChannel {
+final class UnreadChannel {
     private static final int MAX_TOLD = 100_000;
     /** An honest peer waits for an answer long before. Another one may connect again and again, and say long ones. */
     private static final int ENOUGH = 256;
 
-    private SleepingChannel() {
+    private UnreadChannel() {
     }
 
     /** @param awake what it then becomes */
@@ -21,11 +21,11 @@ final class SleepingChannel {
         return Behaviors.setup(context -> {
             ActorRef<ChannelCommand> self = context.getSelf();
             order.enter(ref, () -> self.tell(new ChannelCommand.Next()));
-            return Behaviors.withStash(MAX_TOLD, told -> asleep(ref, order, awake, told));
+            return Behaviors.withStash(MAX_TOLD, told -> unread(ref, order, awake, told));
         });
     }
 
-    private static Behavior<ChannelCommand> asleep(ChannelRef ref, WakingOrder order, Behavior<ChannelCommand> awake,
+    private static Behavior<ChannelCommand> unread(ChannelRef ref, WakingOrder order, Behavior<ChannelCommand> awake,
             StashBuffer<ChannelCommand> told) {
         return Behaviors.receive(ChannelCommand.class)
                 .onMessage(ChannelCommand.Next.class, turn -> told.unstashAll(awake))
