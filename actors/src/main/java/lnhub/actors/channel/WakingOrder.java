@@ -45,6 +45,7 @@ public final class WakingOrder {
     private boolean comes;
     private int looks;
     private int peersInARow;
+    private boolean othersHeld;
 
     WakingOrder() {
         this(CompletableFuture.delayedExecutor(TURN_SECONDS, TimeUnit.SECONDS),
@@ -62,6 +63,18 @@ public final class WakingOrder {
         synchronized (this) {
             busy = Set.copyOf(channels);
         }
+    }
+
+    synchronized boolean isBusy(ChannelRef ref) {
+        return busy.contains(ref);
+    }
+
+    /** Meanwhile only busy channels and their peers have a turn, and channels that somebody wants something of. */
+    void holdOthers(boolean held) {
+        synchronized (this) {
+            othersHeld = held;
+        }
+        next();
     }
 
     /** @param wake run once, by any thread, when its turn has come */
@@ -92,7 +105,7 @@ public final class WakingOrder {
         synchronized (this) {
             turn = ChannelRef.with(peer.toArray(),
                     Bytes32.wrap(ByteBuffer.allocate(Bytes32.SIZE).putLong(++turns).array()));
-            waits = !isOver() && busy.stream().noneMatch(turn::isOfSamePeer);
+            waits = (othersHeld || !isOver()) && busy.stream().noneMatch(turn::isOfSamePeer);
             if (waits) {
                 peers.put(turn, introduce);
             }
@@ -188,7 +201,7 @@ public final class WakingOrder {
     private boolean isTurnOfNext() {
         return first.isEmpty()
                 ? !(peers.isEmpty() && others.isEmpty()) && waking.size() < AT_ONCE && !mayMoreCome()
-                        && Collections.disjoint(waking.keySet(), busy)
+                        && !othersHeld && Collections.disjoint(waking.keySet(), busy)
                 : waking.size() < 2 * AT_ONCE;
     }
 

@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,6 +38,7 @@ import lnhub.actors.chain.Publisher;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.channel.ChannelServices;
+import lnhub.actors.channel.HeadStart;
 import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.cluster.Moves;
 import lnhub.actors.cluster.PlacedById;
@@ -186,14 +188,14 @@ public final class NodeActors {
         this.invoices = Invoices.start(system, new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets), gateway,
                 settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
         this.experience = LearnedPairs.open(outside.database(), system.dispatchers().lookup(ASKING), settings.clock());
-        this.payments = Payments.start(system, new PaymentPorts(nodeId, routeFinder(), gateway, secrets,
+        Set<ChannelRef> open = tables.open();
+        this.payments = Payments.start(system, new PaymentPorts(nodeId, routeFinder(open), gateway, secrets,
                 settings.clock(), ledger.paid(), PaymentPorts.Settings.DEFAULT, new PaymentNews(this::paymentChanged)));
-        system.systemActorOf(SharedDirectory.create(directory, DirectoryTiming.DEFAULT), "shared-directory",
-                Props.empty());
+        shareDirectory();
         this.members = AllMembers.start(system, directory, peerConnections, codec);
         this.acceptors = Acceptors.start(system, settings.channels(), outside.wallet()::scriptOf);
         startPeers();
-        followBusyChannels();
+        followBusyChannels(open);
         startChannels(channelServices());
         // It wakes channels, which must be known to sharding by then.
         startDirectoryLog();
@@ -204,6 +206,11 @@ public final class NodeActors {
     private NodeLedger ledger(KryoCodec codec) {
         return NodeLedger.of(outside.database(), codec, system.dispatchers().lookup(ASKING), settings.clock(),
                 hash -> invoices.expire(hash));
+    }
+
+    private void shareDirectory() {
+        system.systemActorOf(SharedDirectory.create(directory, DirectoryTiming.DEFAULT), "shared-directory",
+                Props.empty());
     }
 
     private void shareWallet() {
@@ -233,9 +240,9 @@ public final class NodeActors {
                 system.dispatchers().lookup(BLOCKING), graph, id -> directory.idOf(id));
     }
 
-    private PatientFinder routeFinder() throws SQLException {
+    private PatientFinder routeFinder(Set<ChannelRef> open) {
         return new PatientFinder(new GraphRouteFinder(nodeId, graph::graph, directory, outside.view()::height,
-                experience::penalties, system.executionContext()), directory, tables.open(), settings.clock());
+                experience::penalties, system.executionContext()), directory, open, settings.clock());
     }
 
     private void startDirectoryLog() {
@@ -292,8 +299,9 @@ public final class NodeActors {
     }
 
     /** Those that forward most wake up first, here too when the process that has them now dies. */
-    private void followBusyChannels() throws SQLException {
+    private void followBusyChannels(Set<ChannelRef> open) throws SQLException {
         localEntities.waking().busy(tables.latelyBusy());
+        HeadStart.give(localEntities.waking(), directory, open);
         system.scheduler().scheduleWithFixedDelay(BUSY_AGAIN, BUSY_AGAIN, () -> {
             try {
                 localEntities.waking().busy(tables.latelyBusy());

@@ -1,0 +1,103 @@
+package lnhub.actors.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.forward.HostedChannel;
+import lnhub.actors.forward.NodeChannels;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Test;
+
+class HeadStartTest {
+    private static final ChannelRef BUSY = TestStates.ref(1);
+    private static final ChannelRef IDLE = TestStates.ref(2);
+    private final Deque<Runnable> looks = new ArrayDeque<>();
+    private final WakingOrder order = new WakingOrder(never -> { }, never -> { });
+    private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, 1_000_000));
+    private final List<String> woken = new ArrayList<>();
+
+    /** A peer connects before sharding has found any channel, and an idle one is found first. */
+    private void start(int idle) {
+        Set<ChannelRef> open = new HashSet<>(Set.of(BUSY));
+        for (int i = 0; i < idle; i++) {
+            open.add(new ChannelRef(Hashes.sha256(new byte[] {(byte) i, (byte) (i >> 8)})));
+        }
+        order.busy(Set.of(BUSY));
+        HeadStart.give(order, channels, open, looks::add);
+        order.connected(TestStates.key(7), () -> woken.add("peer"));
+        order.enter(IDLE, () -> woken.add("idle"));
+    }
+
+    private void readBusy() {
+        order.enter(BUSY, () -> woken.add("busy"));
+        channels.update(BUSY, TestStates.normal(1), false, 1);
+        order.done(BUSY);
+    }
+
+    private void look(int times) {
+        for (int i = 0; i < times; i++) {
+            looks.remove().run();
+        }
+    }
+
+    private void assertOthersBeginWithTheNextLook() {
+        assertThat(woken).doesNotContain("peer", "idle");
+        look(1);
+        assertThat(woken).contains("peer", "idle");
+        assertThat(looks).isEmpty();
+    }
+
+    @Test
+    void theOthersWaitUntilTheBusyOneCanForward() {
+        start(1_000);
+        readBusy();
+        look(3);
+        assertThat(woken).containsExactly("busy");
+        channels.update(BUSY, TestStates.normal(1), true, 2);
+        assertOthersBeginWithTheNextLook();
+    }
+
+    @Test
+    void butNotLongForAPeerThatStaysAway() {
+        start(1_000);
+        readBusy();
+        look(HeadStart.LOOKS_IN_VAIN);
+        assertOthersBeginWithTheNextLook();
+    }
+
+    @Test
+    void norForEverForOneThatCannotBeRead() {
+        start(1_000);
+        look(HeadStart.MOST_LOOKS - 1);
+        assertOthersBeginWithTheNextLook();
+    }
+
+    @Test
+    void norForOneInAnotherProcess() {
+        start(1_000);
+        channels.remote().here("another", new HostedChannel(BUSY, Optional.empty(), true, 1));
+        assertOthersBeginWithTheNextLook();
+    }
+
+    @Test
+    void whoSomebodyWaitsForIsNotHeld() {
+        start(1_000);
+        order.hurry(IDLE);
+        assertThat(woken).containsExactly("idle");
+    }
+
+    @Test
+    void inASmallNodeNobodyIs() {
+        start(10);
+        assertThat(woken).containsExactly("peer", "idle");
+    }
+}
