@@ -51,7 +51,7 @@ final class ForwardDecider implements Decider {
     private final Runnable left;
     private final Map<Place, Question> waiting = new HashMap<>();
     /** When each was answered, the oldest first. */
-    private final Map<Place, Long> answered = new LinkedHashMap<>();
+    private final SequencedMap<Place, Long> answered = new LinkedHashMap<>();
     /** Preimages that were given, the oldest first: a channel that asks again has lost its own with a failed write. */
     private final SequencedMap<Place, Bytes32> taken = new LinkedHashMap<>();
     private final LastPreimages last;
@@ -114,7 +114,9 @@ final class ForwardDecider implements Decider {
 
     private synchronized Heard hear(HeldForward forward) {
         long now = System.nanoTime();
-        answered.values().removeIf(at -> now - at > ANSWERED_NANOS);
+        while (!answered.isEmpty() && now - answered.firstEntry().getValue() > ANSWERED_NANOS) {
+            answered.pollFirstEntry();
+        }
         if (sending && now - sendingSince > READ_WITHIN_NANOS) {
             return Heard.UNREAD;
         }

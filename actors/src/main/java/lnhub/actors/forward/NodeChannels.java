@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -50,8 +49,7 @@ public final class NodeChannels {
     private final Map<ChannelRef, Boolean> funding = new ConcurrentHashMap<>();
     private final UnconfirmedChannels unconfirmed = new UnconfirmedChannels();
     private final Set<ChannelRef> restarting = ConcurrentHashMap.newKeySet();
-    private final AtomicLong claimWeight = new AtomicLong();
-    private final AtomicLong lives = new AtomicLong();
+    private final ChannelSums sums = new ChannelSums();
     private final List<Consumer<ChannelRef>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean policiesStored = new AtomicBoolean();
     private final AtomicBoolean policiesInDoubt = new AtomicBoolean();
@@ -100,10 +98,8 @@ public final class NodeChannels {
      * @param revision the sequence number of its last event
      */
     public record Seen(ChannelRef ref, ChannelState state, boolean connected, long revision) {
-        /** No coins pay for one that may never be funded, and anybody can open those. */
         private boolean hasAnchors() {
-            return state instanceof Live live && live.funded().params().format().hasAnchors()
-                    && !live.funded().awaitsFunding();
+            return ChannelSums.hasAnchors(state);
         }
     }
 
@@ -150,12 +146,12 @@ public final class NodeChannels {
 
     /** How many with anchors this process has. */
     public int withAnchorsHere() {
-        return (int) seen.values().stream().filter(Seen::hasAnchors).count();
+        return sums.withAnchors();
     }
 
     /** What the wallet would have to pay for if all channels of this process ended now, see {@link ClaimWeight}. */
     public long claimWeight() {
-        return claimWeight.get();
+        return sums.claimWeight();
     }
 
     /** The same for the channels of all processes, which have one wallet; more than that while some move. */
@@ -164,14 +160,12 @@ public final class NodeChannels {
     }
 
     private void weigh(Seen before, Optional<ChannelState> now) {
-        ChannelState was = before == null ? null : before.state;
-        claimWeight.addAndGet(now.map(ClaimWeight::of).orElse(0L) - (was == null ? 0 : ClaimWeight.of(was)));
-        lives.addAndGet((now.orElse(null) instanceof Live ? 1 : 0) - (was instanceof Live ? 1 : 0));
+        sums.changed(before == null ? ChannelState.NEW : before.state, now.orElse(ChannelState.NEW));
     }
 
     /** The node's open channels, or the funded ones of this process in whatever state: which are more. */
     public long confirmed() {
-        return Math.max(index.size(), lives.get() - unconfirmed.size());
+        return Math.max(index.size(), sums.live() - unconfirmed.size());
     }
 
     /** How many channels of this process wait for their funding to confirm, though they may be closing already. */
@@ -257,7 +251,7 @@ public final class NodeChannels {
         Seen was = seen.remove(ref);
         if (was != null && was.hasAnchors()) {
             remote.keep(ref, ClaimWeight.of(was.state));
-            remote.moves(ref);
+            remote.moves(ref, open.containsKey(ref));
         }
         weigh(was, Optional.empty());
         open.remove(ref);
@@ -373,7 +367,7 @@ public final class NodeChannels {
 
     /** Whether one with anchors has lately moved, or failed to write, and is not awake again. */
     public boolean missesOne() {
-        return remote.between(seen::containsKey) > 0;
+        return remote.isAnyBetween(seen::containsKey);
     }
 
     public Optional<NodeChannel> get(ChannelRef ref) {

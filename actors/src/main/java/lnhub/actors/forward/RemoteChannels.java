@@ -35,7 +35,7 @@ public final class RemoteChannels {
             Comparator.<Claim>comparingLong(claim -> claim.channel.revision()).thenComparingLong(Claim::order);
 
     private final Map<ChannelRef, List<Claim>> claims = new ConcurrentHashMap<>();
-    private final Map<ChannelRef, Long> moving = new ConcurrentHashMap<>();
+    private final Map<ChannelRef, Move> moving = new ConcurrentHashMap<>();
     private final Map<Object, Long> claimWeights = new ConcurrentHashMap<>();
     /** Of members that channels have left, and of channels that have left this one. */
     private final Map<Object, Kept> kept = new ConcurrentHashMap<>();
@@ -44,6 +44,9 @@ public final class RemoteChannels {
     private final Consumer<ChannelRef> changed;
     /** When a channel last left its host, or came to another member. */
     private volatile long movedNanos;
+
+    private record Move(long sinceNanos, boolean wasOpen) {
+    }
 
     private record Kept(long weight, long sinceNanos) {
     }
@@ -99,7 +102,7 @@ public final class RemoteChannels {
             if (known.stream().anyMatch(claim -> claim.channel.anchors() && claim.channel.isRecorded())) {
                 keep(member, claimWeights.getOrDefault(member, 0L));
                 if (rest.isEmpty()) {
-                    moves(ref);
+                    moves(ref, known.stream().allMatch(claim -> claim.channel.open().isPresent()));
                 }
             }
             return rest.isEmpty() ? null : rest;
@@ -171,11 +174,9 @@ public final class RemoteChannels {
                 claim.order)).toList());
     }
 
-    /** Nobody hosts this channel now that may need the wallet's coins. */
-    void moves(ChannelRef ref) {
-        long now = nanoTime.getAsLong();
-        moving.values().removeIf(since -> now - since >= MOVING_AT_MOST.toNanos());
-        moving.put(ref, now);
+    /** Nobody hosts this channel now that may need the wallet's coins. {@link #between} forgets it again. */
+    void moves(ChannelRef ref, boolean wasOpen) {
+        moving.put(ref, new Move(nanoTime.getAsLong(), wasOpen));
     }
 
     /** The claim weight of a member that a channel leaves, or of one that leaves us, counts until all have a host. */
@@ -196,7 +197,7 @@ public final class RemoteChannels {
      */
     long movingWeight(Predicate<ChannelRef> here) {
         long now = nanoTime.getAsLong();
-        if (now - movedNanos >= WEIGHED_WITHIN.toNanos() && between(here) == 0) {
+        if (now - movedNanos >= WEIGHED_WITHIN.toNanos() && !isAnyBetween(here)) {
             kept.values().removeIf(old -> now - old.sinceNanos >= WEIGHED_WITHIN.toNanos());
         }
         return kept.entrySet().stream().mapToLong(entry ->
@@ -210,19 +211,38 @@ public final class RemoteChannels {
         return (int) (hosted + between(here));
     }
 
-    /** Those, and those that wait for their funding transaction; some may be here too, or come twice. */
+    /** Those, unless they have left open, and those that wait for their funding; some may be here, or come twice. */
     Stream<ChannelRef> mayBeFunding() {
         return Stream.concat(claims.entrySet().stream().filter(entry -> entry.getValue().stream()
                 .anyMatch(claim -> claim.channel.anchors() || !claim.channel.isRecorded())).map(Map.Entry::getKey),
-                moving.keySet().stream());
+                moving.entrySet().stream().filter(entry -> !entry.getValue().wasOpen).map(Map.Entry::getKey));
+    }
+
+    /** Whether nobody hosts one of them. Each forward asks, also while thousands move. */
+    boolean isAnyBetween(Predicate<ChannelRef> here) {
+        return between(here, 1) > 0;
     }
 
     /** How many of them nobody hosts. Strangers can have this asked: those that have come here are looked for once. */
     long between(Predicate<ChannelRef> here) {
+        return between(here, Long.MAX_VALUE);
+    }
+
+    private long between(Predicate<ChannelRef> here, long enough) {
+        // The map keeps the size that it once had, and would be walked through though it is empty.
+        if (moving.isEmpty()) {
+            return 0;
+        }
         long now = nanoTime.getAsLong();
-        // By entry: one that leaves again meanwhile has another time, and stays.
-        moving.entrySet().removeIf(entry -> now - entry.getValue() >= MOVING_AT_MOST.toNanos()
-                || here.test(entry.getKey()));
-        return moving.keySet().stream().filter(ref -> !claims.containsKey(ref)).count();
+        long found = 0;
+        for (Map.Entry<ChannelRef, Move> move : moving.entrySet()) {
+            if (now - move.getValue().sinceNanos >= MOVING_AT_MOST.toNanos() || here.test(move.getKey())) {
+                // By entry: one that leaves again meanwhile has another time, and stays.
+                moving.remove(move.getKey(), move.getValue());
+            } else if (!claims.containsKey(move.getKey()) && ++found == enough) {
+                break;
+            }
+        }
+        return found;
     }
 }

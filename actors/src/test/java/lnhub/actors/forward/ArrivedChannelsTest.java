@@ -17,8 +17,8 @@ class ArrivedChannelsTest {
 
     @Test
     void oneThatHasComeHereIsNotLookedForAgain() {
-        remote.moves(ARRIVED);
-        remote.moves(MISSING);
+        remote.moves(ARRIVED, true);
+        remote.moves(MISSING, true);
         assertThat(remote.between(ARRIVED::equals)).isOne();
 
         List<ChannelRef> lookedFor = new ArrayList<>();
@@ -28,9 +28,9 @@ class ArrivedChannelsTest {
 
     @Test
     void itIsMissedWhenItLeavesAgain() {
-        remote.moves(ARRIVED);
+        remote.moves(ARRIVED, true);
         assertThat(remote.between(ARRIVED::equals)).isZero();
-        remote.moves(ARRIVED);
+        remote.moves(ARRIVED, true);
         assertThat(remote.between(ref -> false)).isOne();
     }
 }
