@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.NodeAnnouncement;
@@ -16,6 +18,9 @@ import lnhub.routing.graph.Node;
 
 /** Our node as others see it: its announcement, and all that we say ourselves. */
 final class OwnNode {
+    /** All to each would be gigabytes when a process of a large node dies, and a thousand peers connect anew. */
+    static final int INTRODUCED = 100;
+
     private final GossipServices services;
     private long lastTimestamp;
     private boolean isUnderWay;
@@ -70,17 +75,27 @@ final class OwnNode {
         return again();
     }
 
-    /** What a peer that has just connected is told unasked: our own channels and ourselves, nothing of others. */
-    Iterator<GossipMessage> introduction(Supplier<Graph> graph) {
+    /**
+     * What a peer that has just connected is told unasked: some of our channels, all that we have with it, and
+     * ourselves. For more it has to ask (BOLT 7, "Rebroadcasting").
+     */
+    Iterator<GossipMessage> introduction(Supplier<Graph> graph, PublicKey peer) {
         Optional<Node> node = graph.get().node(services.nodeId());
+        List<ShortChannelId> some = node.map(Node::channels).orElse(List.of()).stream().limit(INTRODUCED).toList();
+        Stream<ShortChannelId> shared = graph.get().node(peer).map(Node::channels).orElse(List.of()).stream()
+                .filter(id -> graph.get().channel(id).filter(this::isOurs).isPresent() && !some.contains(id));
         // Not by flatMap, all of whose elements an iterator makes at once: strangers come and go faster than that.
-        Stream<GossipMessage> channels = node.map(Node::channels).orElse(List.of()).stream()
+        Stream<GossipMessage> channels = Stream.concat(some.stream(), shared)
                 .flatMap(id -> graph.get().channel(id).stream())
                 .filter(channel -> !channel.isSpent())
                 .flatMap(channel -> update(channel).stream()
                         .flatMap(update -> Stream.<GossipMessage>of(channel.announcement(), update)));
         Stream<GossipMessage> self = node.flatMap(Node::announcement).stream().map(m -> (GossipMessage) m);
         return Stream.concat(channels, self).iterator();
+    }
+
+    private boolean isOurs(Channel channel) {
+        return channel.nodeId(0).equals(services.nodeId()) || channel.nodeId(1).equals(services.nodeId());
     }
 
     private Optional<ChannelUpdate> update(Channel channel) {

@@ -35,16 +35,23 @@ class IntroductionTest {
     void whoTakesLittleOfItCostsLittle() {
         Graph ours = ours();
         Supplier<Graph> graph = () -> ours;
-        Iterator<GossipMessage> all = own.introduction(graph);
+        Iterator<GossipMessage> all = own.introduction(graph, OTHER.id());
         assertThat(all).toIterable().hasSize(2 * CHANNELS);
 
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        own.introduction(graph).next();
+        own.introduction(graph, OTHER.id()).next();
         long before = threads.getCurrentThreadAllocatedBytes();
-        own.introduction(graph).next();
+        own.introduction(graph, OTHER.id()).next();
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).as("bytes for the first message")
                 .isLessThan(20_000);
+    }
+
+    /** When a process dies thousands of peers connect anew, and none has asked for what it was told before. */
+    @Test
+    void ofChannelsWithOthersItIsToldOnlySome() {
+        Graph ours = ours();
+        assertThat(own.introduction(() -> ours, Party.of(3).id())).toIterable().hasSize(2 * OwnNode.INTRODUCED);
     }
 
     /** Nobody looks at the signatures here. */
