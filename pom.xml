@@ -180,6 +180,9 @@
             <parameters>true</parameters>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-requires-automatic,-requires-transitive-automatic,-classfile</arg>
+              <!-- A compiler in a process of its own has ended before optimising it would pay. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
           </configuration>
         </plugin>

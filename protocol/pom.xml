@@ -44,6 +44,13 @@
 
   <profiles>
     <profile>
+      <!-- For .ci/run, which runs this module's tests beside all others. -->
+      <id>protocol-apart</id>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+    <profile>
       <!-- Without JAZZER_FUZZ in the environment fuzz tests run over their seeds only, and need no instrumentation:
            it would take longer than all of them, and slow down every other test of the module. -->
       <id>seeds-only</id>
