@@ -2,7 +2,7 @@ package lnhub.actors.channel;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +39,8 @@ public final class WakingOrder {
     private final Map<ChannelRef, Runnable> peers = new LinkedHashMap<>();
     /** Whose turn it is, and which one. */
     private final Map<ChannelRef, Long> waking = new HashMap<>();
+    /** The peers that wait for no turn, by {@link ChannelRef#peerMark}. */
+    private final BitSet wantedPeers = new BitSet();
     private long turns;
     private Set<ChannelRef> busy = Set.of();
     /** Whether one has come since it was looked last, and how often it is looked again. */
@@ -62,6 +64,8 @@ public final class WakingOrder {
     public void busy(Set<ChannelRef> channels) {
         synchronized (this) {
             busy = Set.copyOf(channels);
+            wantedPeers.clear();
+            busy.forEach(ref -> wantedPeers.set(ref.peerMark()));
         }
     }
 
@@ -69,7 +73,7 @@ public final class WakingOrder {
         return busy.contains(ref);
     }
 
-    /** Meanwhile only busy channels and their peers have a turn, and channels that somebody wants something of. */
+    /** Meanwhile only those channels have a turn, and their peers, that are busy or that somebody waits for. */
     void holdOthers(boolean held) {
         synchronized (this) {
             othersHeld = held;
@@ -105,7 +109,7 @@ public final class WakingOrder {
         synchronized (this) {
             turn = ChannelRef.with(peer.toArray(),
                     Bytes32.wrap(ByteBuffer.allocate(Bytes32.SIZE).putLong(++turns).array()));
-            waits = (othersHeld || !isOver()) && busy.stream().noneMatch(turn::isOfSamePeer);
+            waits = (othersHeld || !isOver()) && !wantedPeers.get(turn.peerMark());
             if (waits) {
                 peers.put(turn, introduce);
             }
@@ -120,16 +124,21 @@ public final class WakingOrder {
 
     /** Somebody waits for what it has to say: it wakes up now. */
     void hurry(ChannelRef ref) {
-        Runnable wake;
+        List<Runnable> woken = new ArrayList<>();
         synchronized (this) {
-            wake = first.containsKey(ref) ? first.remove(ref) : others.remove(ref);
-            if (wake != null) {
-                begin(ref);
+            Runnable wake = first.containsKey(ref) ? first.remove(ref) : others.remove(ref);
+            if (wake == null) {
+                return;
+            }
+            woken.add(wake);
+            begin(ref);
+            if (othersHeld && !wantedPeers.get(ref.peerMark())) {
+                // It may have only until the next block to hand its peer a preimage.
+                wantedPeers.set(ref.peerMark());
+                peers.keySet().stream().filter(ref::isOfSamePeer).toList().forEach(it -> woken.add(peers.remove(it)));
             }
         }
-        if (wake != null) {
-            wake.run();
-        }
+        woken.forEach(Runnable::run);
     }
 
     private void begin(ChannelRef ref) {
@@ -201,7 +210,7 @@ public final class WakingOrder {
     private boolean isTurnOfNext() {
         return first.isEmpty()
                 ? !(peers.isEmpty() && others.isEmpty()) && waking.size() < AT_ONCE && !mayMoreCome()
-                        && !othersHeld && Collections.disjoint(waking.keySet(), busy)
+                        && !othersHeld && waking.keySet().stream().noneMatch(busy::contains)
                 : waking.size() < 2 * AT_ONCE;
     }
 

@@ -1,6 +1,6 @@
 package lnhub.protocol.units;
 
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 
 /**
  * Our own name for one of our channels, from before its funding exists until it is forgotten. Random but for its end,
@@ -23,8 +23,12 @@ public record ChannelRef(Bytes32 value) implements Comparable<ChannelRef> {
      * id that ends like another's has one in a moment.
      */
     public boolean isOfSamePeer(ChannelRef other) {
-        int from = Bytes32.SIZE - OF_PEER;
-        return Arrays.equals(value.unsafeArray(), from, Bytes32.SIZE, other.value.unsafeArray(), from, Bytes32.SIZE);
+        return peerMark() == other.peerMark();
+    }
+
+    /** What channels have in common that are {@link #isOfSamePeer}: 0 to 65,535. */
+    public int peerMark() {
+        return ByteBuffer.wrap(value.unsafeArray()).getChar(Bytes32.SIZE - OF_PEER);
     }
 
     @Override
