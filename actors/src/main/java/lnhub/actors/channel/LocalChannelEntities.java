@@ -25,6 +25,7 @@ public final class LocalChannelEntities {
     private final AtomicLong incarnations = new AtomicLong(NOBODY);
     private final WakingOrder waking = new WakingOrder();
     private final CoinTurns coinTurns = new CoinTurns();
+    private final Reflection reflection = new Reflection();
     private final HtlcMemory htlcs = new HtlcMemory(Runtime.getRuntime().maxMemory());
     private volatile long lastNanos = System.nanoTime();
 
@@ -35,6 +36,10 @@ public final class LocalChannelEntities {
 
     CoinTurns coinTurns() {
         return coinTurns;
+    }
+
+    Reflection reflection() {
+        return reflection;
     }
 
     HtlcMemory htlcs() {

@@ -1,9 +1,14 @@
 package lnhub.actors.channel;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.ChannelRef;
 
 /**
  * A peer can hand our open_channel back as his own, and relay between two channels of ours that are one. He has no key
@@ -12,8 +17,8 @@ import lnhub.protocol.crypto.PublicKey;
 final class Reflection {
     static final Command REFUSAL = new Command.GiveUpOpening("funding_pubkey is a key of this node");
 
-    private Reflection() {
-    }
+    /** Of those that were looked at last. Channels that close are among them for weeks, and openings cost nothing. */
+    private volatile Map<ChannelRef, PublicKey> keys = Map.of();
 
     /** Asked only of an opening that is right in all else, and takes a place: it derives keys of other channels. */
     static boolean isAcceptedBy(Decision decision, ChannelServices services) {
@@ -21,7 +26,15 @@ final class Reflection {
             return false;
         }
         PublicKey theirs = signed.params().remote().basepoints().funding();
-        return services.node().channels().mayBeFunding()
-                .anyMatch(ref -> services.identity().signers().apply(ref).basepoints().funding().equals(theirs));
+        return services.node().localEntities().reflection().isOurs(theirs, services.node().channels().mayBeFunding(),
+                ref -> services.identity().signers().apply(ref).basepoints().funding());
+    }
+
+    boolean isOurs(PublicKey key, Stream<ChannelRef> channels, Function<ChannelRef, PublicKey> derive) {
+        Map<ChannelRef, PublicKey> before = keys;
+        Map<ChannelRef, PublicKey> now = new HashMap<>();
+        channels.forEach(ref -> now.computeIfAbsent(ref, before.containsKey(ref) ? before::get : derive));
+        keys = now;
+        return now.containsValue(key);
     }
 }
