@@ -20,6 +20,7 @@ import lnhub.routing.graph.Node;
 final class OwnNode {
     /** All to each would be gigabytes when a process of a large node dies, and a thousand peers connect anew. */
     static final int INTRODUCED = 100;
+    private static final int LOOKED_AT = 1_000;
 
     private final GossipServices services;
     private long lastTimestamp;
@@ -81,7 +82,9 @@ final class OwnNode {
      */
     Iterator<GossipMessage> introduction(Supplier<Graph> graph, PublicKey peer) {
         Optional<Node> node = graph.get().node(services.nodeId());
-        List<ShortChannelId> some = node.map(Node::channels).orElse(List.of()).stream().limit(INTRODUCED).toList();
+        List<ShortChannelId> some = node.map(Node::channels).orElse(List.of()).stream().limit(LOOKED_AT)
+                .filter(id -> graph.get().channel(id).filter(channel -> !channel.isSpent()).isPresent())
+                .limit(INTRODUCED).toList();
         Stream<ShortChannelId> shared = graph.get().node(peer).map(Node::channels).orElse(List.of()).stream()
                 .filter(id -> graph.get().channel(id).filter(this::isOurs).isPresent() && !some.contains(id));
         // Not by flatMap, all of whose elements an iterator makes at once: strangers come and go faster than that.

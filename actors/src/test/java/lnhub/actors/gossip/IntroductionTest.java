@@ -54,6 +54,16 @@ class IntroductionTest {
         assertThat(own.introduction(() -> ours, Party.of(3).id())).toIterable().hasSize(2 * OwnNode.INTRODUCED);
     }
 
+    @Test
+    void spentOnesTakeNoPlaceAmongThem() {
+        Graph graph = ours();
+        for (int i = 0; i < OwnNode.INTRODUCED; i++) {
+            graph = graph.with(graph.channel(ShortChannelId.of(1, i, 0)).orElseThrow().spentAt(2));
+        }
+        Graph ours = graph;
+        assertThat(own.introduction(() -> ours, Party.of(3).id())).hasNext();
+    }
+
     /** Nobody looks at the signatures here. */
     private static Graph ours() {
         PublicKey us = US.id();
