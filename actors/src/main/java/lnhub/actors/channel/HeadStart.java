@@ -16,25 +16,28 @@ import lnhub.protocol.units.ChannelRef;
 public final class HeadStart {
     /** Fewer idle channels are read within a few seconds. */
     private static final int MANY = 500;
-    private static final long LOOK_EVERY_MS = 250;
+    private static final long LOOK_EVERY_MS = 500;
     /** Some peers stay away: when no busy channel has come further for ten seconds, the others begin. */
-    static final int LOOKS_IN_VAIN = 40;
+    static final int LOOKS_IN_VAIN = 20;
     /** Half a minute. Until its turn a channel does not watch the chain. */
-    static final int MOST_LOOKS = 120;
+    static final int MOST_LOOKS = 60;
     /** Of each busy channel: it is read, and it can be used. */
     private static final int STEPS = 2;
 
     private final WakingOrder order;
     private final NodeChannels channels;
+    private final Set<ChannelRef> open;
     private final List<ChannelRef> busy;
     private final Executor later;
     private int looks;
     private int inVain;
     private long furthest;
 
-    private HeadStart(WakingOrder order, NodeChannels channels, List<ChannelRef> busy, Executor later) {
+    private HeadStart(WakingOrder order, NodeChannels channels, Set<ChannelRef> open, List<ChannelRef> busy,
+            Executor later) {
         this.order = order;
         this.channels = channels;
+        this.open = open;
         this.busy = busy;
         this.later = later;
     }
@@ -48,7 +51,7 @@ public final class HeadStart {
         List<ChannelRef> busy = open.stream().filter(order::isBusy).toList();
         if (!busy.isEmpty() && open.size() - busy.size() >= MANY) {
             order.holdOthers(true);
-            later.execute(new HeadStart(order, channels, busy, later)::look);
+            later.execute(new HeadStart(order, channels, open, busy, later)::look);
         }
     }
 
@@ -59,6 +62,8 @@ public final class HeadStart {
         if (steps == (long) STEPS * busy.size() || inVain == LOOKS_IN_VAIN || ++looks == MOST_LOOKS) {
             order.holdOthers(false);
         } else {
+            // One that was wanted, here or elsewhere, may have only until the next block to hand its peer a preimage.
+            order.letPeersIn(open.stream().filter(channels::isHosted).toList());
             later.execute(this::look);
         }
     }

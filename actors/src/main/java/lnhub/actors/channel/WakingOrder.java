@@ -73,12 +73,24 @@ public final class WakingOrder {
         return busy.contains(ref);
     }
 
-    /** Meanwhile only those channels have a turn, and their peers, that are busy or that somebody waits for. */
+    /** Meanwhile only busy channels and their peers have a turn, and channels that somebody waits for. */
     void holdOthers(boolean held) {
         synchronized (this) {
             othersHeld = held;
+            busy(busy); // forgets who was let in meanwhile
         }
         next();
+    }
+
+    /** While the others are held, the peers of these channels are not. */
+    void letPeersIn(List<ChannelRef> channels) {
+        List<Runnable> introduced = new ArrayList<>();
+        synchronized (this) {
+            channels.forEach(ref -> wantedPeers.set(ref.peerMark()));
+            peers.keySet().stream().filter(turn -> wantedPeers.get(turn.peerMark())).toList()
+                    .forEach(turn -> introduced.add(peers.remove(turn)));
+        }
+        introduced.forEach(Runnable::run);
     }
 
     /** @param wake run once, by any thread, when its turn has come */
@@ -124,21 +136,16 @@ public final class WakingOrder {
 
     /** Somebody waits for what it has to say: it wakes up now. */
     void hurry(ChannelRef ref) {
-        List<Runnable> woken = new ArrayList<>();
+        Runnable wake;
         synchronized (this) {
-            Runnable wake = first.containsKey(ref) ? first.remove(ref) : others.remove(ref);
-            if (wake == null) {
-                return;
-            }
-            woken.add(wake);
-            begin(ref);
-            if (othersHeld && !wantedPeers.get(ref.peerMark())) {
-                // It may have only until the next block to hand its peer a preimage.
-                wantedPeers.set(ref.peerMark());
-                peers.keySet().stream().filter(ref::isOfSamePeer).toList().forEach(it -> woken.add(peers.remove(it)));
+            wake = first.containsKey(ref) ? first.remove(ref) : others.remove(ref);
+            if (wake != null) {
+                begin(ref);
             }
         }
-        woken.forEach(Runnable::run);
+        if (wake != null) {
+            wake.run();
+        }
     }
 
     private void begin(ChannelRef ref) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class HeadStartTest {
     private static final ChannelRef BUSY = TestStates.ref(1);
-    private static final ChannelRef IDLE = TestStates.ref(2);
+    private static final ChannelRef IDLE = ChannelRef.with(TestStates.key(7).toArray(), TestStates.bytes32(2));
     private final Deque<Runnable> looks = new ArrayDeque<>();
     private final WakingOrder order = new WakingOrder(never -> { }, never -> { });
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, 1_000_000));
@@ -27,7 +27,7 @@ class HeadStartTest {
 
     /** A peer connects before sharding has found any channel, and an idle one is found first. */
     private void start(int idle) {
-        Set<ChannelRef> open = new HashSet<>(Set.of(BUSY));
+        Set<ChannelRef> open = new HashSet<>(Set.of(BUSY, IDLE));
         for (int i = 0; i < idle; i++) {
             open.add(new ChannelRef(Hashes.sha256(new byte[] {(byte) i, (byte) (i >> 8)})));
         }
@@ -93,6 +93,18 @@ class HeadStartTest {
         start(1_000);
         order.hurry(IDLE);
         assertThat(woken).containsExactly("idle");
+        channels.update(IDLE, TestStates.normal(2), false, 1);
+        look(1);
+        order.connected(TestStates.key(7), () -> woken.add("peer again"));
+        assertThat(woken).as("nor its peer").containsExactly("idle", "peer", "peer again");
+    }
+
+    @Test
+    void norThePeerOfOneThatIsAwakeInAnotherProcess() {
+        start(1_000);
+        channels.remote().here("another", new HostedChannel(IDLE, Optional.empty(), true, 1));
+        look(1);
+        assertThat(woken).containsExactly("peer");
     }
 
     @Test
