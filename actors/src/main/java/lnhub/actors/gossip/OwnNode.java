@@ -23,11 +23,13 @@ final class OwnNode {
     private static final int LOOKED_AT = 1_000;
 
     private final GossipServices services;
+    private final Partners partners;
     private long lastTimestamp;
     private boolean isUnderWay;
 
     OwnNode(GossipServices services) {
         this.services = services;
+        this.partners = new Partners(services.nodeId());
     }
 
     /**
@@ -85,8 +87,8 @@ final class OwnNode {
         List<ShortChannelId> some = node.map(Node::channels).orElse(List.of()).stream().limit(LOOKED_AT)
                 .filter(id -> graph.get().channel(id).filter(channel -> !channel.isSpent()).isPresent())
                 .limit(INTRODUCED).toList();
-        Stream<ShortChannelId> shared = graph.get().node(peer).map(Node::channels).orElse(List.of()).stream()
-                .filter(id -> graph.get().channel(id).filter(this::isOurs).isPresent() && !some.contains(id));
+        Stream<ShortChannelId> shared = partners.channelsWith(peer, graph.get()).stream()
+                .filter(id -> !some.contains(id));
         // Not by flatMap, all of whose elements an iterator makes at once: strangers come and go faster than that.
         Stream<GossipMessage> channels = Stream.concat(some.stream(), shared)
                 .flatMap(id -> graph.get().channel(id).stream())
@@ -95,10 +97,6 @@ final class OwnNode {
                         .flatMap(update -> Stream.<GossipMessage>of(channel.announcement(), update)));
         Stream<GossipMessage> self = node.flatMap(Node::announcement).stream().map(m -> (GossipMessage) m);
         return Stream.concat(channels, self).iterator();
-    }
-
-    private boolean isOurs(Channel channel) {
-        return channel.nodeId(0).equals(services.nodeId()) || channel.nodeId(1).equals(services.nodeId());
     }
 
     private Optional<ChannelUpdate> update(Channel channel) {

@@ -22,7 +22,6 @@ import lnhub.routing.gossip.GossipFilter;
 import lnhub.routing.gossip.ListedChannel;
 import lnhub.routing.gossip.NetworkView;
 import lnhub.routing.gossip.SyncState;
-import lnhub.routing.graph.Graph;
 
 /** Asks peers, a few at a time, for the channels that we lack (BOLT 7, "Query Messages"). */
 final class PeerSyncs {
@@ -38,6 +37,7 @@ final class PeerSyncs {
     static final int PARTS = 24;
 
     private final GossipServices services;
+    private final Partners partners;
     private final Supplier<NetworkView> view;
     private final SequencedSet<GossipPeer> queued = new LinkedHashSet<>();
     private final Set<GossipPeer> active = new LinkedHashSet<>();
@@ -47,6 +47,7 @@ final class PeerSyncs {
 
     PeerSyncs(GossipServices services, Supplier<NetworkView> view) {
         this.services = services;
+        this.partners = new Partners(services.nodeId());
         this.view = view;
         this.resyncedMs = services.clock().millis();
     }
@@ -185,10 +186,7 @@ final class PeerSyncs {
     }
 
     private boolean isPartner(GossipPeer peer) {
-        Graph known = view.get().graph();
-        return known.node(peer.nodeId).stream().flatMap(node -> node.channels().stream())
-                .flatMap(id -> known.channel(id).stream()).anyMatch(channel ->
-                        channel.nodeId(0).equals(services.nodeId()) || channel.nodeId(1).equals(services.nodeId()));
+        return !partners.channelsWith(peer.nodeId, view.get().graph()).isEmpty();
     }
 
     private void next() {
