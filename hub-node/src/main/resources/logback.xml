@@ -15,5 +15,7 @@
   <logger name="com.zaxxer.hikari.pool.PoolBase" level="ERROR"/>
   <!-- It warns twice of each message that a process still sends which was struck off. -->
   <logger name="akka.remote.artery.compress" level="ERROR"/>
+  <!-- It warns for each of thousands of channels that end at once, and tells of their end all the same. -->
+  <logger name="akka.remote.artery.FlushBeforeDeathWatchNotification" level="ERROR"/>
   <logger name="lnhub" level="${hub.log.level:-WARN}"/>
 </configuration>
