@@ -282,7 +282,7 @@ final class Enforcement {
         ClaimPlan plan = new ClaimPlan(state, draft, context, reserved);
         Optional<List<Claim>> open = ChainClaims.of(state, context.signer())
                 .map(claims -> claims.open(draft.link().chain().rivals(), context));
-        if (context.walletScript().isEmpty() && open.filter(List::isEmpty).isEmpty()) {
+        if (context.walletScript().isEmpty() && !open.map(List::isEmpty).orElse(state.funded().awaitsFunding())) {
             draft.effect(new Effect.FindWallet());
         }
         open.ifPresentOrElse(plan::publish, () -> payForCommitment(plan));
