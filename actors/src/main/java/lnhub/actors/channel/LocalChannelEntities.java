@@ -81,7 +81,7 @@ public final class LocalChannelEntities {
         return waking.isOver() && System.nanoTime() - lastNanos >= silence.toNanos();
     }
 
-    /** Says nothing to one that lives elsewhere, or sleeps: it asks anew when it wakes up. Any thread may call it. */
+    /** Says nothing to one that lives elsewhere, or is not read yet: it asks anew then. Any thread may call it. */
     public void tell(ChannelRef ref, Command command) {
         Here here = channels.get(ref);
         if (here != null) {

@@ -15,12 +15,11 @@ import lnhub.routing.graph.Node;
  * channels with himself. For one thread at a time.
  */
 final class Partners {
-    /** Of who has no more it is quicker to look at each: after a start ours change all the time. */
-    private static final int FEW = 64;
-
     private final PublicKey us;
     private Optional<Node> indexed = Optional.empty();
     private Map<PublicKey, List<ShortChannelId>> byPartner = Map.of();
+    /** Channels of others, since the index was made. */
+    private long lookedAt;
 
     Partners(PublicKey us) {
         this.us = us;
@@ -32,11 +31,14 @@ final class Partners {
         if (we.isEmpty() || he.isEmpty()) {
             return List.of();
         }
-        if (he.get().channels().size() <= FEW) {
-            return he.get().channels().stream().filter(id -> we.get().ids().get(id).isPresent()).toList();
-        }
         // The graph keeps the same map until one of our channels comes or goes.
         if (indexed.filter(then -> then.ids() == we.get().ids()).isEmpty()) {
+            // After a start they do all the time: it is made anew only when doing without has cost as much.
+            lookedAt += he.get().channels().size();
+            if (lookedAt < we.get().channels().size()) {
+                return he.get().channels().stream().filter(id -> we.get().ids().get(id).isPresent()).toList();
+            }
+            lookedAt = 0;
             byPartner = we.get().channels().stream()
                     .collect(Collectors.groupingBy(id -> otherEnd(graph.channel(id).orElseThrow())));
             indexed = we;

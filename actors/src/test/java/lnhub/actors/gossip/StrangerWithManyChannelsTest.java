@@ -6,6 +6,8 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Clock;
+import java.util.Iterator;
+import java.util.List;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
@@ -49,6 +51,19 @@ class StrangerWithManyChannelsTest {
         ShortChannelId id = ShortChannelId.of(3, 0, 0);
         assertThat(partners.channelsWith(STRANGER, graph)).isEmpty();
         assertThat(partners.channelsWith(STRANGER, graph.with(channel(id, US.id(), STRANGER)))).containsExactly(id);
+    }
+
+    /** Here the node with many channels is ours: they enter the graph one by one, and between two others connect. */
+    @Test
+    void norAreOursForEachConnectionAfterAStart() {
+        Graph growing = graph;
+        for (int i = 0; i < 100; i++) {
+            growing = growing.with(channel(ShortChannelId.of(3, i, 0), US.id(), Party.of(3).id()));
+        }
+        Iterator<Graph> graphs =
+                List.of(growing, growing.with(channel(ShortChannelId.of(4, 0, 0), STRANGER, US.id()))).iterator();
+        Partners partners = new Partners(STRANGER);
+        assertThat(bytesFor(() -> partners.channelsWith(US.id(), graphs.next()))).isLessThan(LITTLE);
     }
 
     private static Channel channel(ShortChannelId id, PublicKey one, PublicKey other) {
