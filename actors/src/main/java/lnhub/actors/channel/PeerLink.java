@@ -31,6 +31,8 @@ final class PeerLink {
     private long received;
     /** Something of the peer's may be missing: nothing behind it is heard, though the numbers may fit again. */
     private boolean gap;
+    /** Why the connection was told to end. That has no number, and may be lost like any message. */
+    private Optional<String> hungUp = Optional.empty();
     private long sent;
     private long heardAtMs;
     private int ended;
@@ -46,6 +48,7 @@ final class PeerLink {
         connection = Optional.of(to);
         received = 0;
         gap = false;
+        hungUp = Optional.empty();
         sent = 0;
         heard();
         to.tell(new ConnectionCommand.Speaks(ref, self));
@@ -119,8 +122,8 @@ final class PeerLink {
 
     /** From the current connection. */
     void count(ChannelCommand.Count count) {
-        if (count.sent() != received) {
-            close(LOST);
+        if (hungUp.isPresent() || count.sent() != received) {
+            close(hungUp.orElse(LOST));
         } else {
             tell(new ConnectionCommand.Counted(ref, sent, received));
         }
@@ -133,6 +136,7 @@ final class PeerLink {
     }
 
     void close(String why) {
+        hungUp = Optional.of(why);
         tell(new ConnectionCommand.Close(why));
     }
 
