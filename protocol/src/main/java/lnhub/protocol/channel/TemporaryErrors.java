@@ -37,11 +37,19 @@ final class TemporaryErrors {
      * every connection, and ends each.
      *
      * @param text may have something in front, such as the channel's id
-     * @param isResuming whether the peer's channel_reestablish has come and fits, and nothing was signed since
      */
-    static boolean contain(String text, boolean isResuming) {
+    static boolean contain(String text, Link link) {
         return isOneOf(TEXTS, text) || postponeShutdown(text) || text.contains(NO_ADDRESS)
-                || isResuming && isOneOf(List.of(NO_RESUMPTION), text);
+                || mayBeResuming(link) && isOneOf(List.of(NO_RESUMPTION), text);
+    }
+
+    /**
+     * The peer's channel_reestablish has come and fits, and nothing was signed since. Errors come by way of the peer's
+     * entity, so the end of that connection may be heard first: another channel has hung up for the same words.
+     */
+    private static boolean mayBeResuming(Link link) {
+        return link.phase() == Link.Phase.RESUMED
+                || link.features().isEmpty() && link.acks().vouchForPeersWord() && !Reestablish.wasBehind(link);
     }
 
     /** Whether the chain is about to show how the channel has ended. */

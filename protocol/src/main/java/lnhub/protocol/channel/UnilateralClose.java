@@ -60,7 +60,7 @@ final class UnilateralClose {
         boolean open = state instanceof AwaitingReady || state instanceof Normal || state instanceof NegotiatingClose;
         String reason = Patience.PEERS_ERROR + text;
         Link refusing = link.toldOf(text, context.nowMs());
-        if (open && TemporaryErrors.contain(text, link.phase() == Link.Phase.RESUMED)) {
+        if (open && TemporaryErrors.contain(text, link)) {
             return peerInTrouble(state, refusing, text);
         }
         // Who has lost its data may say so only once, right after its numbers, and gets its money only from us.
