@@ -113,6 +113,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private final SpendLookups missing;
     private final SpendLookups spent;
     private final Inquiries inquiries;
+    private final RareWarning trouble = new RareWarning();
     private long abandoned;
 
     /** @param blind told why nothing of the chain will be heard any more: a node must not go on like that */
@@ -305,8 +306,10 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
             if (failure != null) {
                 // Of an outage one line tells, not one for each channel.
                 boolean away = ChainException.is(failure, ChainException.Kind.UNREACHABLE, ChainException.Kind.BUSY);
-                LOG.atLevel(away ? Level.DEBUG : Level.WARN).log("channel {}: {} outputs could not be looked up, it"
-                        + " will ask again: {}", lookUp.ref(), lookUp.outputs().size(), failure.getMessage());
+                boolean itsOwn = ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK);
+                LOG.atLevel(away ? Level.DEBUG : itsOwn ? Level.WARN : trouble.level()).log(
+                        "channel {}: {} outputs could not be looked up, it will ask again: {}", lookUp.ref(),
+                        lookUp.outputs().size(), failure.getMessage());
                 self.tell(new NotLookedUp(lookUp));
             } else {
                 self.tell(found);

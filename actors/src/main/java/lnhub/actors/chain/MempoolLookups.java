@@ -29,6 +29,7 @@ final class MempoolLookups {
     private final Chain chain;
     private final Consumer<ChainTransaction> found;
     private final Duration pause;
+    private final RareWarning trouble = new RareWarning();
     private Set<OutPoint> next = new HashSet<>();
     private CompletableFuture<Boolean> nextTold = new CompletableFuture<>();
     private boolean asking;
@@ -121,8 +122,8 @@ final class MempoolLookups {
             } else {
                 // Next time all is told again: who has asked now may not have been there when something came.
                 known.set(Set.of());
-                LOG.warn("what spends {} outputs in the mempool is not known until it is looked up again: {}",
-                        now.size(), failure.getMessage());
+                LOG.atLevel(trouble.level()).log("what spends {} outputs in the mempool is not known until it is looked"
+                        + " up again: {}", now.size(), failure.getMessage());
             }
             told.complete(failure == null);
             ask();

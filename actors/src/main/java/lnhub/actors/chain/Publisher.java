@@ -16,6 +16,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Hands transactions of channels to the chain. What cannot be handed over now is handed over again by its channel, so
@@ -29,6 +30,7 @@ public final class Publisher {
 
     private final Chain chain;
     private final Wallet wallet;
+    private final RareWarning trouble = new RareWarning();
     /** What the wallet is being told of. Missed blocks come faster than it answers, and claims must get through. */
     private final Set<Bytes32> adopting = ConcurrentHashMap.newKeySet();
     /** Claims that wait for an answer. A peer who keeps replacing one has all repeated, faster than that comes. */
@@ -138,11 +140,12 @@ public final class Publisher {
         return all;
     }
 
-    private static CompletionStage<Void> told(Bytes transaction, CompletionStage<Published> answer) {
+    private CompletionStage<Void> told(Bytes transaction, CompletionStage<Published> answer) {
         return answer.handle((result, failure) -> {
             if (failure != null) {
-                LOG.warn("transaction {} could not be published, it will be tried again: {}", txid(transaction),
-                        StageFailure.cause(failure).getMessage());
+                Throwable why = StageFailure.cause(failure);
+                LOG.atLevel(why instanceof ChainException ? trouble.level() : Level.WARN).log("transaction {} could not"
+                        + " be published, it will be tried again: {}", txid(transaction), why.getMessage());
             } else if (result instanceof Published.Rejected rejected) {
                 LOG.info("transaction {} was rejected: {} ({})", txid(transaction), rejected.reason(),
                         rejected.cause());

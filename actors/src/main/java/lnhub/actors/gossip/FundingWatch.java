@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import lnhub.actors.chain.ChainException;
+import lnhub.actors.chain.RareWarning;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Unspent;
 import lnhub.protocol.transactions.OutPoint;
@@ -36,6 +37,7 @@ final class FundingWatch {
     private final BiConsumer<FundingLookups.Lookup, Outcome> funded;
     private final FundingLookups lookups;
     private final FundingOutputs spends;
+    private final RareWarning trouble = new RareWarning();
     private Optional<Subscription> blocks = Optional.empty();
     /** Of each answer of the chain or a member that the rules have not spoken about yet, in their order. */
     private final Deque<List<ShortChannelId>> beingJudged = new ArrayDeque<>();
@@ -135,7 +137,8 @@ final class FundingWatch {
     }
 
     void failed(GossipInternal.ChainFailed m) {
-        LOG.warn("the chain does not answer, gossip waits {}: {}", services.limits().retry(), m.cause().toString());
+        LOG.atLevel(trouble.level()).log("the chain does not answer, gossip waits {}: {}", services.limits().retry(),
+                m.cause().toString());
         m.shortChannelId().ifPresent(lookups::failed);
         timers.startSingleTimer("chain", new GossipInternal.AskChain(), services.limits().retry());
     }
