@@ -18,10 +18,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Who has no room for what it must tell another process of watched actors shuns that one: see {@link ShunnedTest}. */
 @Tag("proof")
 @Timeout(300)
+@Isolated("it takes both cores, and a process of another test would be taken for dead")
 class ManyWatchesTest extends ProcessesFixture {
     private static final int WATCHED = 60_000;
     private static final String ALL = "all have ended";
