@@ -307,7 +307,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 // Of an outage one line tells, not one for each channel.
                 boolean away = ChainException.is(failure, ChainException.Kind.UNREACHABLE, ChainException.Kind.BUSY);
                 boolean itsOwn = ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK);
-                LOG.atLevel(away ? Level.DEBUG : itsOwn ? Level.WARN : trouble.level()).log(
+                LOG.atLevel(away ? Level.DEBUG : itsOwn ? Level.WARN : trouble.level(failure)).log(
                         "channel {}: {} outputs could not be looked up, it will ask again: {}", lookUp.ref(),
                         lookUp.outputs().size(), failure.getMessage());
                 self.tell(new NotLookedUp(lookUp));

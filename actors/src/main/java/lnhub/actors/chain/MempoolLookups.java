@@ -122,8 +122,8 @@ final class MempoolLookups {
             } else {
                 // Next time all is told again: who has asked now may not have been there when something came.
                 known.set(Set.of());
-                LOG.atLevel(trouble.level()).log("what spends {} outputs in the mempool is not known until it is looked"
-                        + " up again: {}", now.size(), failure.getMessage());
+                LOG.atLevel(trouble.level(failure)).log("what spends {} outputs in the mempool is not known until it is"
+                        + " looked up again: {}", now.size(), failure.getMessage());
             }
             told.complete(failure == null);
             ask();

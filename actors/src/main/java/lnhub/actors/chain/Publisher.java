@@ -16,7 +16,6 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Hands transactions of channels to the chain. What cannot be handed over now is handed over again by its channel, so
@@ -144,8 +143,8 @@ public final class Publisher {
         return answer.handle((result, failure) -> {
             if (failure != null) {
                 Throwable why = StageFailure.cause(failure);
-                LOG.atLevel(why instanceof ChainException ? trouble.level() : Level.WARN).log("transaction {} could not"
-                        + " be published, it will be tried again: {}", txid(transaction), why.getMessage());
+                LOG.atLevel(trouble.level(why)).log("transaction {} could not be published, it will be tried again: {}",
+                        txid(transaction), why.getMessage());
             } else if (result instanceof Published.Rejected rejected) {
                 LOG.info("transaction {} was rejected: {} ({})", txid(transaction), rejected.reason(),
                         rejected.cause());

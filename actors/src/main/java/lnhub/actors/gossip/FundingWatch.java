@@ -137,8 +137,8 @@ final class FundingWatch {
     }
 
     void failed(GossipInternal.ChainFailed m) {
-        LOG.atLevel(trouble.level()).log("the chain does not answer, gossip waits {}: {}", services.limits().retry(),
-                m.cause().toString());
+        LOG.atLevel(trouble.level(m.cause())).log("the chain does not answer, gossip waits {}: {}",
+                services.limits().retry(), m.cause().toString());
         m.shortChannelId().ifPresent(lookups::failed);
         timers.startSingleTimer("chain", new GossipInternal.AskChain(), services.limits().retry());
     }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** What is wrong with bitcoind is not told by each channel, nor each time that it asks. */
 @Isolated("it counts lines of the log, which all tests share")
@@ -52,6 +53,13 @@ class AbsentChainInTheLogTest extends ChainWatcherHarness {
                     .toCompletableFuture().join();
         }
         assertThat(lines.list.size()).isOne();
+    }
+
+    @Test
+    void oneReasonHidesNoOther() {
+        RareWarning trouble = new RareWarning();
+        trouble.level(new ChainException(ChainException.Kind.UNREACHABLE, "no answer"));
+        assertThat(trouble.level(new ChainException(ChainException.Kind.REFUSED, "locked"))).isEqualTo(Level.WARN);
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 @Isolated("it counts lines of the log, which all tests share")
 class AbsentChainInGossipsLogTest extends GossipFixture {
     @Test
-    void itIsOneLineAtMost() {
+    void itIsOneLine() {
         RawPeer stranger = peer(node(US), C);
         stranger.settled();
         Logger log = (Logger) LoggerFactory.getLogger(FundingWatch.class);
@@ -34,6 +34,6 @@ class AbsentChainInGossipsLogTest extends GossipFixture {
         } finally {
             log.detachAppender(lines);
         }
-        assertThat(lines.list.size()).isLessThanOrEqualTo(1);
+        assertThat(lines.list.size()).isOne();
     }
 }
