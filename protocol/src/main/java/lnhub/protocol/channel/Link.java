@@ -128,7 +128,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     Link resumed() {
         return new Link(Phase.RESUMED, features, proposed, received, signing, shutdown, acks.assured(Assurance.NUMBERS),
-                negotiation, closingFees, chain, half, patience);
+                negotiation, closingFees, chain, half, patience.afterNumbers(true));
     }
 
     /** The peer sends channel_ready first, and channel_reestablish only once it has ours. */
@@ -157,7 +157,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     /** The peer's channel_reestablish does not fit: it may hold HTLCs of which we know nothing. */
     Link contradicted() {
-        return with(acks.contradicted());
+        return with(acks.contradicted()).with(patience.afterNumbers(false));
     }
 
     /** The peer has signed what we take. */

@@ -45,10 +45,11 @@ final class TemporaryErrors {
 
     /**
      * The peer's channel_reestablish has come and fits, and nothing was signed since. Errors come by way of the peer's
-     * entity, so the end of that connection may be heard first: another channel has hung up for the same words.
+     * entity, so the end of that connection may be heard first, and the next one: another channel has hung up for the
+     * same words.
      */
     private static boolean mayBeResuming(Link link) {
-        return link.phase() == Link.Phase.RESUMED
+        return link.patience().resuming()
                 || link.features().isEmpty() && link.acks().vouchForPeersWord() && !Reestablish.wasBehind(link);
     }
 

@@ -2,8 +2,10 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,12 +33,25 @@ class CannotResumeOutOfTurnTest {
     }
 
     @Test
-    @Tag("found")
     void orWhenTheNextOneHasBegun() {
         pair.deliver(pair.bob);
         pair.disconnect();
         pair.connect();
         assertStaysOpen();
+    }
+
+    @Test
+    void notAfterNumbersThatShowALossOfData() {
+        ChannelReestablish fitting = pair.bob.sent(ChannelReestablish.class).getLast();
+        pair.deliver(pair.bob);
+        pair.disconnect();
+        pair.connect();
+        pair.alice.tell(new Command.FromPeer(new ChannelReestablish(fitting.channelId(), 1, 0, Bytes32.ZEROES,
+                fitting.myCurrentPerCommitmentPoint(), TlvStream.EMPTY)));
+
+        pair.alice.tell(new Command.PeerError("unable to resume channel, recovery required"));
+
+        assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
     }
 
     private void assertStaysOpen() {
