@@ -372,7 +372,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         services.node().localEntities().arrived(ref, context.getSelf(), !(state instanceof Unfunded));
         effects.asksAnew(incarnation);
         caughtUp = !(state instanceof Live live && live.maySignLater());
-        if (caughtUp) {
+        // Weeks of blocks may be searched for a stranger's funding: no other channel waits for that.
+        if (caughtUp || state instanceof Live begun && begun.funded().awaitsFunding()) {
             services.node().localEntities().waking().done(ref);
         }
         if (state instanceof Unfunded) {

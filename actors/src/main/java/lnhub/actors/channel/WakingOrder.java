@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,11 @@ import lnhub.protocol.units.ChannelRef;
  */
 public final class WakingOrder {
     private static final int AT_ONCE = 32;
+    /**
+     * Places that waiting channels have whoever else is there, and waiting peers too: strangers can have any number of
+     * new channels hurried, and make their own turns last.
+     */
+    private static final int AT_LEAST = 8;
     /** Whoever has not come so far by then, since the chain does not answer, say, goes on beside the next ones. */
     private static final long TURN_SECONDS = 10;
     /** Sharding finds them by and by, and busy ones may be among the last: when none has come for so long, all have. */
@@ -39,6 +45,9 @@ public final class WakingOrder {
     private final Map<ChannelRef, Runnable> peers = new LinkedHashMap<>();
     /** Whose turn it is, and which one. */
     private final Map<ChannelRef, Long> waking = new HashMap<>();
+    /** Those of them that were not hurried. */
+    private final Set<ChannelRef> channelsInTurn = new HashSet<>();
+    private final Set<ChannelRef> peersInTurn = new HashSet<>();
     /** The peers that wait for no turn, by {@link ChannelRef#peerMark}. */
     private final BitSet wantedPeers = new BitSet();
     private long turns;
@@ -203,28 +212,35 @@ public final class WakingOrder {
     private void next() {
         List<Runnable> woken = new ArrayList<>();
         synchronized (this) {
-            while (isTurnOfNext()) {
-                Map<ChannelRef, Runnable> queue = !first.isEmpty() ? first : isTurnOfPeer() ? peers : others;
+            channelsInTurn.retainAll(waking.keySet());
+            peersInTurn.retainAll(waking.keySet());
+            for (Map<ChannelRef, Runnable> queue = whoseTurn(); !queue.isEmpty(); queue = whoseTurn()) {
                 ChannelRef ref = queue.keySet().iterator().next();
                 woken.add(queue.remove(ref));
+                (queue == peers ? peersInTurn : channelsInTurn).add(ref);
                 begin(ref);
             }
         }
         woken.forEach(Runnable::run);
     }
 
-    /** Those that came before it was known who is busy take no place of theirs. */
-    private boolean isTurnOfNext() {
-        return first.isEmpty()
-                ? !(peers.isEmpty() && others.isEmpty()) && waking.size() < AT_ONCE && !mayMoreCome()
-                        && !othersHeld && waking.keySet().stream().noneMatch(busy::contains)
-                : waking.size() < 2 * AT_ONCE;
+    /** @return the queue whose first may begin now; else an empty one */
+    private Map<ChannelRef, Runnable> whoseTurn() {
+        if (!first.isEmpty()) {
+            // Those that came before it was known who is busy take no place of theirs.
+            return hasPlace(channelsInTurn, 2 * AT_ONCE) ? first : Map.of();
+        }
+        boolean peer = !peers.isEmpty() && hasPlace(peersInTurn, AT_ONCE);
+        boolean channel = !others.isEmpty() && hasPlace(channelsInTurn, AT_ONCE);
+        if (!peer && !channel || mayMoreCome() || othersHeld || waking.keySet().stream().anyMatch(busy::contains)) {
+            return Map.of();
+        }
+        peersInARow = peer && (!channel || peersInARow < PEERS_IN_A_ROW) ? peersInARow + 1 : 0;
+        return peersInARow > 0 ? peers : others;
     }
 
-    private boolean isTurnOfPeer() {
-        boolean turn = !peers.isEmpty() && (others.isEmpty() || peersInARow < PEERS_IN_A_ROW);
-        peersInARow = turn ? peersInARow + 1 : 0;
-        return turn;
+    private boolean hasPlace(Set<ChannelRef> itsLike, int places) {
+        return waking.size() < places || itsLike.size() < AT_LEAST;
     }
 
     /** Where there are many: whoever wakes up now keeps the processor from finding the others. */

@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,12 +19,10 @@ import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.Command;
-import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ErrorMessage;
-import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Message;
@@ -125,7 +122,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case ConnectionCommand.AskPeer ask -> ask(ask.channel());
             case ConnectionCommand.Introduce again -> introduce();
             case ConnectionCommand.Gone gone -> peer.close("a process of this node is gone");
-            case ConnectionCommand.Close close -> peer.close(close.why());
+            case ConnectionCommand.Close close -> close(close.why());
             case ConnectionCommand.Heartbeat beat -> heartbeat();
             case ConnectionCommand.TakeStock awake -> takeStock();
             case ConnectionCommand.AnswerAgain again -> answerAgain();
@@ -138,10 +135,15 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         return this;
     }
 
+    /** Its turn is over at once: who leaves our last words unread keeps his socket for seconds. */
+    private void close(String reason) {
+        peer.close(reason);
+        introduced.run();
+    }
+
     /** The peer's entity watches this actor, but not once it has moved: it is told, which wakes it, and dials. */
     private Behavior<ConnectionCommand> closed() {
-        peer.close(why);
-        introduced.run();
+        close(why);
         services.connections().closed(peer, traffic);
         if (initialised) {
             traffic.lastWords(early, getContext().getSelf()).forEach(entities.peer(peer.nodeId())::tell);
@@ -187,8 +189,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 InitMessages.channelFeatures(init.features(), services.features()),
                 PeerCommand.Address.of(peer.remote()), peer.incoming());
         introduced = services.turn(peer, () -> getContext().getSelf().tell(new ConnectionCommand.Introduce()));
-        boolean queries = init.features().supports(Features.GOSSIP_QUERIES)
-                && services.features().supports(Features.GOSSIP_QUERIES);
+        boolean queries = services.shareQueries(init);
         services.gossip().tell(new GossipCommand.PeerConnected(getContext().getSelf(), peer.nodeId(), queries));
     }
 
@@ -198,7 +199,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             return;
         }
         if (introductions++ == MAX_INTRODUCTIONS) {
-            peer.close("the peer's entity does not answer");
+            close("the peer's entity does not answer");
         } else {
             entities.peer(peer.nodeId()).tell(connected);
             timers.startSingleTimer("introduce", new ConnectionCommand.Introduce(), INTRODUCE_AGAIN);
@@ -392,7 +393,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void refuse(String reason) {
         log.log("closing the connection to {}: {}", peer.nodeId(), reason);
-        peer.send(new Warning(Bytes32.ZEROES, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII))));
-        peer.close(reason);
+        peer.send(Warning.ofConnection(reason));
+        close(reason);
     }
 }

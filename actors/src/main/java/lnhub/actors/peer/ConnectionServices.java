@@ -7,6 +7,7 @@ import lnhub.actors.gossip.GossipCommand;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.Init;
 
 /**
  * What a connection needs of the node around it.
@@ -19,6 +20,10 @@ import lnhub.protocol.wire.Features;
  */
 public record ConnectionServices(Features features, Bytes32 chainHash, ActorRef<GossipCommand> gossip,
         Duration heartbeat, Connections connections, BiFunction<PublicKey, Runnable, Runnable> turn) {
+
+    boolean shareQueries(Init theirs) {
+        return theirs.features().supports(Features.GOSSIP_QUERIES) && features.supports(Features.GOSSIP_QUERIES);
+    }
 
     /** When room gets scarce nobody waits: strangers would fill it who are asked to leave only when they are known. */
     Runnable turn(PeerConnection peer, Runnable introduce) {

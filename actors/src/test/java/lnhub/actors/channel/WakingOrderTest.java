@@ -139,6 +139,18 @@ class WakingOrderTest {
         assertThat(woken).containsAll(all);
     }
 
+    @Test
+    void norDoThoseWhoMakeTheirTurnsLast() {
+        letTimePass();
+        for (int i = 0; i < 100; i++) {
+            order.connected(PrivateKey.wrap(Hashes.sha256(new byte[] {1, (byte) i}).toArray()).publicKey(), () -> { });
+        }
+        for (int i = 0; i < woken.size(); i++) {
+            order.done(woken.get(i));
+        }
+        assertThat(woken).containsAll(all);
+    }
+
     /** Its shard has moved away and back, say. */
     @Test
     void whoComesBackWithinItsTurnWakesUpAgain() {
