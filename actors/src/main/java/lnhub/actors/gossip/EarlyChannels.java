@@ -23,6 +23,15 @@ final class EarlyChannels {
     static final class Room {
         private static final long MAX_BYTES = 16L << 20;
         private long free = MAX_BYTES;
+
+        boolean has(int bytes) {
+            return bytes <= free;
+        }
+
+        /** @param bytes negative to give them back */
+        void take(int bytes) {
+            free -= bytes;
+        }
     }
 
     private final Room room;
@@ -49,7 +58,7 @@ final class EarlyChannels {
                     channel.nodeId1().equals(m.nodeId()) || channel.nodeId2().equals(m.nodeId()));
             default -> false;
         };
-        boolean kept = early && !over && (partner || GossipSize.of(message) <= room.free);
+        boolean kept = early && !over && (partner || room.has(GossipSize.of(message)));
         if (kept) {
             held.add(message);
             count(GossipSize.of(message));
@@ -66,7 +75,7 @@ final class EarlyChannels {
 
     private void count(int more) {
         bytes += more;
-        room.free -= more;
+        room.take(more);
     }
 
     private Stream<ChannelAnnouncement> channels() {

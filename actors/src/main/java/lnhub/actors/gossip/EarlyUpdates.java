@@ -20,10 +20,21 @@ import lnhub.routing.graph.Graph;
  * once, and may be here before the channel's own process has told us of the channel. It says it only once.
  */
 final class EarlyUpdates {
-    /** Some 35 kB per peer. Whoever opens more channels within a moment tells the rest with the next connection. */
-    private static final int MAX = 32;
+    /** Some 35 kB, of which each peer is sure. */
+    private static final int WITHOUT_ROOM = 32;
+    /** As many channels as a peer may have: after a start of the whole node all are as unknown as new ones. */
+    private static final int MAX = 1_000;
+    /** With the longest extension that is taken. */
+    private static final int BYTES_EACH = 1_500;
 
     private final SequencedMap<ShortChannelId, ChannelUpdate> held = new LinkedHashMap<>();
+    private final EarlyChannels.Room room;
+    private int inRoom;
+    private boolean over;
+
+    EarlyUpdates(EarlyChannels.Room room) {
+        this.room = room;
+    }
 
     /** Of a channel that the graph has by now only its end is heard, and what is not for all only where it is ours. */
     static boolean mayCountLater(ChannelUpdate m, IgnoreReason reason, PublicKey sender, PublicKey us, Graph graph) {
@@ -45,15 +56,29 @@ final class EarlyUpdates {
     void hold(ChannelUpdate m) {
         ChannelUpdate before = held.remove(m.shortChannelId());
         held.put(m.shortChannelId(), before != null && before.timestamp() > m.timestamp() ? before : m);
-        if (held.size() > MAX) {
+        if (over || held.size() > (room.has(BYTES_EACH) ? MAX : WITHOUT_ROOM + inRoom)) {
             held.pollFirstEntry();
         }
+        count();
+    }
+
+    private void count() {
+        int now = Math.max(0, held.size() - WITHOUT_ROOM);
+        room.take((now - inRoom) * BYTES_EACH);
+        inRoom = now;
+    }
+
+    /** The peer is gone. Of what it has said some may still be under judgement. */
+    void end() {
+        take(any -> true);
+        over = true;
     }
 
     /** Takes out those whose channel is known by now: they are to be judged again. */
     List<ChannelUpdate> take(Predicate<ChannelUpdate> isKnown) {
         List<ChannelUpdate> due = held.values().stream().filter(isKnown).toList();
         due.forEach(m -> held.remove(m.shortChannelId()));
+        count();
         return due;
     }
 }

@@ -9,9 +9,9 @@ import akka.dispatch.MailboxType;
 import akka.dispatch.MessageQueue;
 import com.typesafe.config.Config;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Queue;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.wire.ChannelUpdate;
 import scala.Option;
@@ -48,7 +48,7 @@ public final class GossipMailbox implements MailboxType {
     }
 
     static final class Waiting implements MessageQueue {
-        private final Queue<Envelope> queue = new ArrayDeque<>();
+        private final Deque<Envelope> queue = new ArrayDeque<>();
         private final Map<Account, Long> bytes = new HashMap<>();
         private long totalBytes;
 
@@ -62,7 +62,12 @@ public final class GossipMailbox implements MailboxType {
                 }
                 count(m, size);
             }
-            queue.add(envelope);
+            if (envelope.message() instanceof GossipInternal.TurnOver) {
+                // Else strangers' queries, which are answered first, would let nothing be judged, not even our own.
+                queue.addFirst(envelope);
+            } else {
+                queue.add(envelope);
+            }
         }
 
         @Override

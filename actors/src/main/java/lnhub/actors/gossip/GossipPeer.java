@@ -24,7 +24,7 @@ final class GossipPeer {
     /** With the latest flush it began to be sent all that its filter lets through. */
     boolean backlogBegun;
     SyncState sync = new SyncState.Idle();
-    final EarlyUpdates early = new EarlyUpdates();
+    final EarlyUpdates early;
     final EarlyChannels earlyChannels;
     /** We have given up on an answer, which may still come: it is no use any more, but no wrong either. */
     boolean late;
@@ -46,6 +46,7 @@ final class GossipPeer {
         this.nodeId = nodeId;
         this.queries = queries;
         this.outbox = new GossipOutbox(connection);
+        this.early = new EarlyUpdates(room);
         this.earlyChannels = new EarlyChannels(room);
     }
 

@@ -1,7 +1,6 @@
 package lnhub.actors.gossip;
 
 import akka.actor.typed.ActorRef;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,8 +11,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import lnhub.actors.messages.ConnectionCommand;
-import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.GossipMessage;
@@ -76,6 +73,7 @@ final class GossipPeers {
             return false;
         }
         peer.closing = true;
+        peer.early.end();
         peer.earlyChannels.end();
         wantBacklog.remove(peer);
         inbox.forget(peer);
@@ -117,8 +115,7 @@ final class GossipPeers {
             return;
         }
         LOG.info("gossip of {} is wrong: {}", peer.nodeId, reason);
-        peer.connection.tell(new ConnectionCommand.Send(
-                new Warning(Bytes32.ZEROES, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII)))));
+        peer.connection.tell(new ConnectionCommand.Send(Warning.ofConnection(reason)));
         peer.wrongs++;
         if (close || peer.wrongs >= MAX_WRONGS) {
             peer.closing = true;

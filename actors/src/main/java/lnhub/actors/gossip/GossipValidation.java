@@ -91,7 +91,8 @@ final class GossipValidation {
     }
 
     private void run(List<Task> tasks, NetworkView from) {
-        context.pipeToSelf(untilOver(tasks, from, executor), (over, none) -> over);
+        // Not by pipeToSelf, whose wrapping the mailbox could not look into.
+        untilOver(tasks, from, executor).thenAccept(context.getSelf()::tell);
     }
 
     /** Everything else waits for it. Steps change nothing, so a turn that has run out of memory can be taken again. */

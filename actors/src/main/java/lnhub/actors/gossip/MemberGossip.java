@@ -99,6 +99,8 @@ final class MemberGossip {
         channel.updates().forEach(own::heardOfMember);
         if (own.isUnannounced(channel.shortChannelId())) {
             entered.accept(channel.shortChannelId());
+        } else {
+            own.publishIfUnheard(channel.shortChannelId());
         }
     }
 

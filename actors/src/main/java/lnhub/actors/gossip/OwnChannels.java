@@ -135,6 +135,12 @@ final class OwnChannels {
         }
     }
 
+    /** What we said while the graph lacked the channel, after a start of all processes, has reached nobody. */
+    void publishIfUnheard(ShortChannelId shortChannelId) {
+        Optional.ofNullable(channels.get(shortChannelId)).flatMap(OwnChannel::update).filter(this::isNewInGraph)
+                .ifPresent(publish);
+    }
+
     private boolean isNewInGraph(ChannelUpdate m) {
         return graph.get().channel(m.shortChannelId()).filter(channel -> isNewer(m,
                 channel.direction(Direction.of(m)).map(Direction::update))).isPresent();

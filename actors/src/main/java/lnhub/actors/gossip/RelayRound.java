@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import lnhub.actors.messages.ConnectionCommand;
@@ -20,6 +21,7 @@ import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.NodeAnnouncement;
+import lnhub.routing.gossip.GossipFilter;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
@@ -31,17 +33,32 @@ import lnhub.routing.graph.Node;
  * One that was replaced when its turn comes is left out, since a later round has the newer one.
  */
 final class RelayRound {
-    /** In the rounds before the last, 15 to 60 MB: hours of the network of 2026. Who lags further misses the oldest. */
+    /** In the rounds before the last, 20 to 70 MB: hours of the network of 2026. Who lags further misses the oldest. */
     private static final int MAX_OLD_ITEMS = 200_000;
+    /** A time that no filter lets through. */
+    private static final long NEVER = -1;
 
     private final PublicKey nodeId;
     private final Supplier<Graph> graph;
     private final Map<Origin, Item> items = new LinkedHashMap<>();
-    private final Deque<ArrayList<Item>> rounds = new ArrayDeque<>();
+    private final Deque<ArrayList<Flushed>> rounds = new ArrayDeque<>();
     private int itemsInRounds;
 
     /** @param from who sent it, and needs not be told; none if it is our own. A reference would keep much more */
     private record Item(Origin origin, long timestamp, Optional<ActorPath> from) {
+    }
+
+    /**
+     * With what decides who wants it, looked up once: after a start a round has the whole graph, and thousands of peers
+     * may want none of it.
+     *
+     * @param time by which filters judge it. An announcement has those of its updates
+     */
+    private record Flushed(Item item, boolean ours, long time, long otherTime) {
+        /** Our own gossip is sent whatever the filter says (BOLT 7, "The gossip_timestamp_filter Message"). */
+        boolean passes(GossipFilter filter) {
+            return ours || filter.accepts(time) || filter.accepts(otherTime);
+        }
     }
 
     /** Where in the graph a message is. */
@@ -73,9 +90,11 @@ final class RelayRound {
         if (items.isEmpty()) {
             return;
         }
-        ArrayList<Item> round = new ArrayList<>(items.values());
+        ArrayList<Flushed> round = new ArrayList<>(items.size());
+        items.values().forEach(item -> round.add(current(item).map(message -> flushed(item, message))
+                .orElseGet(() -> new Flushed(item, false, NEVER, NEVER))));
         // "MUST send the channel_announcement prior to any corresponding ... node_announcements."
-        round.sort(Comparator.comparing(item -> item.origin() instanceof Origin.OfNode));
+        round.sort(Comparator.comparing(one -> one.item().origin() instanceof Origin.OfNode));
         items.clear();
         keep(round);
         for (GossipPeer peer : peers) {
@@ -83,9 +102,21 @@ final class RelayRound {
         }
     }
 
-    private void keep(ArrayList<Item> round) {
+    private Flushed flushed(Item item, GossipMessage message) {
+        boolean ours = isOurs(message, graph.get());
+        return message instanceof ChannelAnnouncement m ? new Flushed(item, ours, updated(m, 0), updated(m, 1))
+                : new Flushed(item, ours, item.timestamp(), item.timestamp());
+    }
+
+    private long updated(ChannelAnnouncement m, int direction) {
+        return graph.get().channel(m.shortChannelId()).filter(channel -> !channel.isSpent())
+                .flatMap(channel -> channel.direction(direction)).map(known -> known.update().timestamp())
+                .orElse(NEVER);
+    }
+
+    private void keep(ArrayList<Flushed> round) {
         while (itemsInRounds > MAX_OLD_ITEMS) {
-            ArrayList<Item> oldest = rounds.remove();
+            ArrayList<Flushed> oldest = rounds.remove();
             itemsInRounds -= oldest.size();
             oldest.clear();
             oldest.trimToSize();
@@ -94,16 +125,29 @@ final class RelayRound {
         itemsInRounds += round.size();
     }
 
-    private Iterator<GossipMessage> wanted(List<Item> round, GossipPeer peer) {
+    private Iterator<GossipMessage> wanted(List<Flushed> round, GossipPeer peer) {
         // Who is being sent all that there is needs no second copy.
         boolean hasAll = peer.backlogBegun;
+        IntUnaryOperator after = at -> next(round, at + 1, hasAll ? GossipFilter.NOTHING : peer.filter);
         // By index, because the round may be emptied meanwhile.
-        return IntStream.iterate(0, at -> at < round.size(), at -> at + 1).mapToObj(round::get)
+        return IntStream.iterate(-1, at -> at < round.size(), after).skip(1).mapToObj(at -> round.get(at).item())
                 .filter(item -> item.from().filter(peer.connection.path()::equals).isEmpty())
-                .flatMap(item -> find(item.origin()).filter(known -> timestamp(known) == item.timestamp()).stream())
-                .filter(message -> isStillTrue(message, graph.get()))
-                .filter(message -> isOurs(message, graph.get()) || !hasAll && peer.filter.accepts(message, graph.get()))
+                .flatMap(item -> current(item).stream())
+                .filter(message -> isOurs(message, graph.get()) || peer.filter.accepts(message, graph.get()))
                 .iterator();
+    }
+
+    private static int next(List<Flushed> round, int from, GossipFilter filter) {
+        int at = from;
+        while (at < round.size() && !round.get(at).passes(filter)) {
+            at++;
+        }
+        return at;
+    }
+
+    private Optional<GossipMessage> current(Item item) {
+        return find(item.origin())
+                .filter(known -> timestamp(known) == item.timestamp() && isStillTrue(known, graph.get()));
     }
 
     private Optional<GossipMessage> find(Origin origin) {
@@ -121,7 +165,6 @@ final class RelayRound {
                 .filter(channel -> !channel.isSpent() || Direction.isDisabled(m)).isPresent();
     }
 
-    /** Our own gossip is sent whatever the filter says (BOLT 7, "The gossip_timestamp_filter Message"). */
     private boolean isOurs(GossipMessage message, Graph graph) {
         return switch (message) {
             case ChannelAnnouncement m -> m.nodeId1().equals(nodeId) || m.nodeId2().equals(nodeId);

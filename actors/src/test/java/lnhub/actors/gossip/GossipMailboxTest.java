@@ -13,6 +13,7 @@ import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.GossipMessage;
+import lnhub.protocol.wire.QueryChannelRange;
 import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,16 @@ class GossipMailboxTest {
         }
 
         assertThat((long) mailbox.numberOfMessages() * GossipSize.of(UPDATE) >> 20).as("megabytes").isLessThan(150);
+    }
+
+    @Test
+    void judgingDoesNotWaitForWhatStrangersAsk() {
+        for (int stranger = 0; stranger < 1_000; stranger++) {
+            says(connection(), new QueryChannelRange(Party.CHAIN, 0, 1_000, TlvStream.EMPTY), 1);
+        }
+        GossipCommand over = new GossipInternal.TurnOver(null, List.of());
+        mailbox.enqueue(null, new Envelope(over, null));
+        assertThat(taken()).hasSize(1_001).startsWith(over);
     }
 
     /** Each with a uid of its own, as real ones have: references are compared and hashed by it. */

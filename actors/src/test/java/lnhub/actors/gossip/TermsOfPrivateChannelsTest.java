@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A peer says its terms once, just when another process, which hosts the channel, first tells of that. */
@@ -52,7 +51,6 @@ class TermsOfPrivateChannelsTest extends GossipFixture {
 
     /** After a start of the whole node all channels are as unknown as new ones. */
     @Test
-    @Tag("found")
     void thoseOfAHundredChannelsCountWhenTheyOvertakeTheHostsWord() {
         List<ShortChannelId> ids = IntStream.range(0, 100)
                 .mapToObj(i -> ShortChannelId.of(ID.blockHeight(), i, 0)).toList();
