@@ -156,8 +156,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private Effect<PaymentEvent, PaymentState> pay(PaymentState state, Pay pay) {
         PaymentOrder order = pay.order();
         long nowMs = ports.clock().millis();
-        Optional<PaymentStarted> latest = asked.or(state::start);
-        if (latest.filter(pay::isOf).isPresent() || nowMs >= pay.untilMs()) {
+        if (asked.filter(pay::isOf).isPresent() || state.runs().anyMatch(pay::isOf) || nowMs >= pay.untilMs()) {
             return track(state, new Track(-1, pay.replyTo()));
         }
         boolean free = asked.isEmpty() && !state.isInFlight() && state.preimage().isEmpty();

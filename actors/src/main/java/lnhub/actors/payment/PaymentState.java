@@ -3,6 +3,7 @@ package lnhub.actors.payment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import lnhub.actors.payment.PaymentEvent.AttemptEnd;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentEvent.AttemptStarted;
@@ -17,38 +18,45 @@ import lnhub.protocol.units.Bytes32;
  * A payment so far.
  *
  * @param start of the latest run; empty: nothing was ever paid to this payment hash
+ * @param earlier the runs before it whose time was not over then: a copy of their orders may still be on its way
  * @param attempts of the latest run
  * @param lastNumber of the latest attempt of any run: a number names one offer for ever
  */
-record PaymentState(Optional<PaymentStarted> start, List<Attempt> attempts, long lastNumber,
-        Optional<Bytes32> preimage, Optional<PaymentFailure> failure) {
+record PaymentState(Optional<PaymentStarted> start, List<PaymentStarted> earlier, List<Attempt> attempts,
+        long lastNumber, Optional<Bytes32> preimage, Optional<PaymentFailure> failure) {
     static final PaymentState NONE =
-            new PaymentState(Optional.empty(), List.of(), 0, Optional.empty(), Optional.empty());
+            new PaymentState(Optional.empty(), List.of(), List.of(), 0, Optional.empty(), Optional.empty());
 
     PaymentState apply(PaymentEvent event) {
         return switch (event) {
-            case PaymentStarted started ->
-                    new PaymentState(Optional.of(started), List.of(), lastNumber, preimage, Optional.empty());
+            case PaymentStarted started -> new PaymentState(Optional.of(started),
+                    runs().filter(run -> run.untilMs() > started.atMs()).toList(),
+                    List.of(), lastNumber, preimage, Optional.empty());
             case AttemptStarted begun -> with(begun);
             case AttemptFailed failed -> ended(failed, preimage);
             case PaymentSucceeded paid -> ended(paid, Optional.of(paid.preimage()));
             case PaymentFailed failed ->
-                    new PaymentState(start, attempts, lastNumber, preimage, Optional.of(failed.reason()));
+                    new PaymentState(start, earlier, attempts, lastNumber, preimage, Optional.of(failed.reason()));
             case PaymentEvent.Resumed fence -> this;
-            case PaymentEvent.NumberUsed used -> new PaymentState(start, attempts, used.number(), preimage, failure);
+            case PaymentEvent.NumberUsed used ->
+                    new PaymentState(start, earlier, attempts, used.number(), preimage, failure);
         };
+    }
+
+    Stream<PaymentStarted> runs() {
+        return Stream.concat(earlier.stream(), start.stream());
     }
 
     private PaymentState with(AttemptStarted begun) {
         List<Attempt> all = new ArrayList<>(attempts);
         all.add(new Attempt(begun, Optional.empty()));
-        return new PaymentState(start, List.copyOf(all), begun.number(), preimage, failure);
+        return new PaymentState(start, earlier, List.copyOf(all), begun.number(), preimage, failure);
     }
 
     private PaymentState ended(AttemptEnd end, Optional<Bytes32> known) {
         List<Attempt> all = attempts.stream()
                 .map(attempt -> attempt.start().number() == end.number() ? attempt.ended(end) : attempt).toList();
-        return new PaymentState(start, all, lastNumber, known, failure);
+        return new PaymentState(start, earlier, all, lastNumber, known, failure);
     }
 
     /** Whoever has the preimage has paid, whatever was thought before. */

@@ -2,15 +2,18 @@ package lnhub.actors.payment;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.ReceiveBuilder;
+import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
+import lnhub.protocol.units.Bytes32;
 
 /**
  * Follows one payment for one listener, wherever its entity lives and whenever that moves. It asks again now and then
@@ -32,37 +35,46 @@ final class PaymentWatch extends AbstractBehavior<PaymentWatch.Message> {
     record Cancel() implements Message {
     }
 
-    private final Consumer<PaymentCommand> entity;
+    /** @param entity the way to it @param unanswered has this watch's order already, if there is one */
+    record Payment(Bytes32 hash, Consumer<PaymentCommand> entity, UnansweredOrders unanswered) {
+    }
+
+    /** How often it is looked whether the orders of others are answered. */
+    private static final Duration SOON = Duration.ofMillis(100);
+
+    private final Payment payment;
+    private final TimerScheduler<Message> timers;
     private final PaymentListener listener;
     private final long untilMs;
     private Optional<PaymentOrder> unconfirmed;
     private long revision = -1;
 
-    private PaymentWatch(ActorContext<Message> context, Consumer<PaymentCommand> entity,
+    private PaymentWatch(ActorContext<Message> context, TimerScheduler<Message> timers, Payment payment,
             Optional<PaymentOrder> order, PaymentListener listener, long nowMs) {
         super(context);
-        this.entity = entity;
+        this.payment = payment;
+        this.timers = timers;
         this.untilMs = nowMs + order.map(asked -> asked.limits().timeoutMs()).orElse(0L);
         this.unconfirmed = order;
         this.listener = listener;
         ask();
     }
 
-    /** @param entity the way to the payment. @param order to be asked for; empty: only follow */
-    static Behavior<Message> create(Consumer<PaymentCommand> entity, Optional<PaymentOrder> order,
+    /** @param order to be asked for; empty: only follow */
+    static Behavior<Message> create(Payment payment, Optional<PaymentOrder> order,
             PaymentListener listener, Duration interval, InstantSource clock) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Tick(), interval);
             order.ifPresent(asked -> timers.startSingleTimer(new TooLate(),
                     Duration.ofMillis(asked.limits().timeoutMs())));
-            return new PaymentWatch(context, entity, order, listener, clock.millis());
+            return new PaymentWatch(context, timers, payment, order, listener, clock.millis());
         }));
     }
 
     @Override
     public Receive<Message> createReceive() {
         ReceiveBuilder<Message> builder = newReceiveBuilder();
-        return builder.onAnyMessage(this::on).build();
+        return builder.onAnyMessage(this::on).onSignal(PostStop.class, stopped -> repeatNoMore()).build();
     }
 
     private Behavior<Message> on(Message message) {
@@ -71,10 +83,7 @@ final class PaymentWatch extends AbstractBehavior<PaymentWatch.Message> {
                 ask();
                 yield this;
             }
-            case TooLate late -> {
-                unconfirmed = Optional.empty();
-                yield this;
-            }
+            case TooLate late -> repeatNoMore();
             case Cancel cancel -> Behaviors.stopped();
             case PaymentAnswer.Current current -> current(current.view());
             case PaymentAnswer.AlreadyExists exists -> refuse(PaymentListener.Refusal.IN_FLIGHT);
@@ -85,12 +94,23 @@ final class PaymentWatch extends AbstractBehavior<PaymentWatch.Message> {
 
     private void ask() {
         ActorRef<PaymentAnswer> self = getContext().getSelf().narrow();
-        entity.accept(unconfirmed.<PaymentCommand>map(order -> new PaymentCommand.Pay(order, untilMs, self))
-                .orElseGet(() -> new PaymentCommand.Track(revision, self)));
+        if (unconfirmed.isPresent()) {
+            payment.entity().accept(new PaymentCommand.Pay(unconfirmed.get(), untilMs, self));
+        } else if (revision < 0 && payment.unanswered().has(payment.hash())) {
+            timers.startSingleTimer("soon", new Tick(), SOON);
+        } else {
+            payment.entity().accept(new PaymentCommand.Track(revision, self));
+        }
+    }
+
+    private Behavior<Message> repeatNoMore() {
+        unconfirmed.ifPresent(order -> payment.unanswered().remove(payment.hash()));
+        unconfirmed = Optional.empty();
+        return this;
     }
 
     private Behavior<Message> current(PaymentView view) {
-        unconfirmed = Optional.empty();
+        repeatNoMore();
         if (view.revision() <= revision) {
             return this;
         }

@@ -29,6 +29,7 @@ public final class Payments {
     private final ClusterSharding sharding;
     private final PaymentPorts ports;
     private final AtomicLong watches = new AtomicLong();
+    private final UnansweredOrders unanswered = new UnansweredOrders();
 
     private Payments(ActorSystem<?> system, PaymentPorts ports) {
         this.system = system;
@@ -60,13 +61,13 @@ public final class Payments {
      * Refuses when another payment of this hash is in flight or has succeeded.
      */
     public Runnable pay(PaymentOrder order, PaymentListener listener) {
-        return follow(entityRef(order.paymentHash())::tell, Optional.of(order), listener);
+        return follow(order.paymentHash(), entityRef(order.paymentHash())::tell, Optional.of(order), listener);
     }
 
     /** The same over a given path, and over others only as far as the order's limits allow. */
     public Runnable payOver(PaymentOrder order, RouteFinder.Path path, PaymentListener listener) {
         EntityRef<PaymentCommand> entity = entityRef(order.paymentHash());
-        return follow(command -> entity.tell(command instanceof PaymentCommand.Pay pay
+        return follow(order.paymentHash(), command -> entity.tell(command instanceof PaymentCommand.Pay pay
                 ? new PaymentCommand.PayOver(order, path.channel(), path.hops(), pay.untilMs(), pay.replyTo())
                 : command),
                 Optional.of(order), listener);
@@ -74,7 +75,7 @@ public final class Payments {
 
     /** Follows a payment from its state now; refuses with {@code NOT_FOUND}. @return cancels the following */
     public Runnable track(Bytes32 paymentHash, PaymentListener listener) {
-        return follow(entityRef(paymentHash)::tell, Optional.empty(), listener);
+        return follow(paymentHash, entityRef(paymentHash)::tell, Optional.empty(), listener);
     }
 
     /** Does no harm to one that is awake, or over. */
@@ -82,9 +83,12 @@ public final class Payments {
         entityRef(paymentHash).tell(new PaymentCommand.Wake());
     }
 
-    private Runnable follow(Consumer<PaymentCommand> entity, Optional<PaymentOrder> order, PaymentListener listener) {
+    private Runnable follow(Bytes32 paymentHash, Consumer<PaymentCommand> entity, Optional<PaymentOrder> order,
+            PaymentListener listener) {
+        order.ifPresent(asked -> unanswered.add(paymentHash));
+        PaymentWatch.Payment payment = new PaymentWatch.Payment(paymentHash, entity, unanswered);
         ActorRef<PaymentWatch.Message> watch = system.systemActorOf(
-                PaymentWatch.create(entity, order, listener, ports.settings().watch(), ports.clock()),
+                PaymentWatch.create(payment, order, listener, ports.settings().watch(), ports.clock()),
                 "payment-watch-" + watches.incrementAndGet(), Props.empty());
         return () -> watch.tell(new PaymentWatch.Cancel());
     }

@@ -38,7 +38,9 @@ class OrderThatCameTooLateTest {
             List<PaymentCommand> told = new CopyOnWriteArrayList<>();
             // Of this order the timeout is a minute.
             PaymentOrder order = TestRoute.order(Fixtures.bytes(1), Fixtures.bytes(2), 100_000, 5_000);
-            kit.spawn(PaymentWatch.create(told::add, Optional.of(order), NOBODY, INTERVAL, new Fixtures.Clock()));
+            kit.spawn(PaymentWatch.create(
+                    new PaymentWatch.Payment(order.paymentHash(), told::add, new UnansweredOrders()),
+                    Optional.of(order), NOBODY, INTERVAL, new Fixtures.Clock()));
             var probe = kit.createTestProbe();
             probe.awaitAssert(() -> assertThat(told).hasSize(1));
             for (int tick = 1; tick <= 24; tick++) {
