@@ -6,13 +6,19 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.PersistenceId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.ChannelTlvs;
+import lnhub.protocol.wire.TlvStream;
 
 /**
  * What a peer said to reestablish channels that its entity does not know, or not yet: the process before may have died
@@ -25,10 +31,14 @@ final class MissedChannels {
     private final PeerServices services;
     private final TimerScheduler<PeerCommand> timers;
     private final Instant awakeBy;
-    private final Map<Bytes32, PeerCommand.Unrouted> said = new HashMap<>();
+    private final Runnable readAnew;
+    /** By channel, and by the type of the message. */
+    private final Map<Bytes32, Map<Integer, PeerCommand.Unrouted>> said = new HashMap<>();
     private Optional<UnknownChannels> unknown = Optional.empty();
 
-    MissedChannels(PeerServices services, TimerScheduler<PeerCommand> timers) {
+    /** @param readAnew ends the entity, from any thread */
+    MissedChannels(PeerServices services, TimerScheduler<PeerCommand> timers, Runnable readAnew) {
+        this.readAnew = readAnew;
         this.services = services;
         this.timers = timers;
         this.awakeBy = services.clock().instant().plus(services.awakeWithin());
@@ -39,11 +49,24 @@ final class MissedChannels {
         Bytes32 id = unrouted.message().channelId();
         Duration wait = services.allAwake().getAsBoolean() ? Duration.between(services.clock().instant(), awakeBy)
                 : services.awakeWithin();
-        if (unrouted.message() instanceof ChannelReestablish asked && said.size() < MOST && wait.isPositive()) {
-            said.put(id, new PeerCommand.Unrouted(unrouted.connection(), asked.bare()));
+        Optional<ChannelMessage> first = firstWord(unrouted.message());
+        if (first.isPresent() && !said.containsKey(id) && said.size() < MOST && wait.isPositive()) {
+            said.put(id, new LinkedHashMap<>());
             timers.startSingleTimer(id, new PeerCommand.Unknown(id), wait);
         }
+        first.filter(word -> said.containsKey(id)).ifPresent(word ->
+                said.get(id).put(word.type(), new PeerCommand.Unrouted(unrouted.connection(), word)));
         return said.containsKey(id);
+    }
+
+    /** Without what may be long. lnd begins with channel_ready where the funding has confirmed while we were away. */
+    private static Optional<ChannelMessage> firstWord(ChannelMessage message) {
+        return switch (message) {
+            case ChannelReestablish asked -> Optional.of(asked.bare());
+            case ChannelReady ready -> Optional.of(new ChannelReady(ready.channelId(), ready.secondPerCommitmentPoint(),
+                    ChannelTlvs.alias(ready.tlvs()).map(ChannelTlvs::ofAlias).orElse(TlvStream.EMPTY)));
+            default -> Optional.empty();
+        };
     }
 
     /** It was waited for. @return whether it is unknown, and the peer is to hear that */
@@ -57,8 +80,8 @@ final class MissedChannels {
     }
 
     /** It is awake. @return what it has missed */
-    Optional<PeerCommand.Unrouted> remove(Bytes32 id) {
-        return Optional.ofNullable(said.remove(id));
+    Collection<PeerCommand.Unrouted> remove(Bytes32 id) {
+        return Optional.ofNullable(said.remove(id)).orElse(Map.of()).values();
     }
 
     /**
@@ -68,7 +91,7 @@ final class MissedChannels {
     Optional<UnknownChannels> unknown(PersistenceId peer, ActorContext<?> context,
             ActorRef<ConnectionCommand> connection) {
         unknown = unknown.filter(last -> last.isFor(connection) || !last.isRead())
-                .or(() -> Optional.of(new UnknownChannels(peer, context, connection)));
+                .or(() -> Optional.of(new UnknownChannels(peer, context, connection, readAnew)));
         return unknown.filter(last -> last.isFor(connection));
     }
 

@@ -92,7 +92,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.dialler = new Dialler(nodeId, services, context, timers);
         this.rollCall = new RollCall(entities, context.getSelf(), services.clock());
         this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef);
-        this.missed = new MissedChannels(services, timers);
+        this.missed = new MissedChannels(services, timers, () -> passivate.accept(context.getSelf()));
         this.unrecorded = new BegunChannels(services.openings(), entities, context.getSelf(), timers);
     }
 
@@ -259,7 +259,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
                         current.get().channelFeatures()));
             }
             current.get().connection().tell(new ConnectionCommand.Route(register.channelId(), register.ref()));
-            missed.remove(register.channelId()).ifPresent(said -> channel(register.ref(), said.forChannel()));
+            missed.remove(register.channelId()).forEach(said -> channel(register.ref(), said.forChannel()));
         } else {
             dialler.lost();
         }

@@ -30,12 +30,15 @@ final class UnknownChannels {
 
     private final ActorRef<ConnectionCommand> connection;
     private final CompletableFuture<Read> read = new CompletableFuture<>();
+    private final Runnable readAnew;
     private int waiting;
 
     private record Read(PeerState state, long events) {
     }
 
-    UnknownChannels(PersistenceId peer, ActorContext<?> context, ActorRef<ConnectionCommand> connection) {
+    UnknownChannels(PersistenceId peer, ActorContext<?> context, ActorRef<ConnectionCommand> connection,
+            Runnable readAnew) {
+        this.readAnew = readAnew;
         this.connection = connection;
         ActorRef<Reader.Stop> reader = context.spawnAnonymous(Behaviors.setup(own -> new Reader(peer, own, read)));
         reader.tell(new Reader.Stop());
@@ -52,10 +55,17 @@ final class UnknownChannels {
     /** @param events how many the peer's entity knows of, which does not know the channel */
     void tell(Bytes32 channelId, long events) {
         if (read.isDone() || waiting++ < MOST_WAITING) {
-            read.whenComplete((found, failed) -> connection.tell(
-                    failed != null || found.events() > events && found.state().channel(channelId).isPresent()
-                            ? new ConnectionCommand.Close("the peer's entity may have been replaced")
-                            : new ConnectionCommand.Send(new ErrorMessage(channelId, REASON))));
+            read.whenComplete((found, failed) -> {
+                boolean behind = failed == null && found.events() > events
+                        && found.state().channel(channelId).isPresent();
+                if (behind) {
+                    // It may be the successor that lacks a late record: it would end each connection like this one.
+                    readAnew.run();
+                }
+                connection.tell(failed != null || behind
+                        ? new ConnectionCommand.Close("the peer's entity may have been replaced")
+                        : new ConnectionCommand.Send(new ErrorMessage(channelId, REASON)));
+            });
         }
     }
 
