@@ -218,9 +218,11 @@ class BadMessagesIT {
     /** Another process may have the channel and still be waking up: the answer may take as long as that. */
     @Tag("proof")
     @Test
-    void aReestablishOfAnUnknownChannelIsAnsweredOnceAllAreAwake() {
+    void theFirstWordsOfAnUnknownChannelAreAnsweredOnceAllAreAwake() {
         TestPeer peer = hostile.connected();
         peer.send(new ChannelReestablish(UNKNOWN, 1, 0, Bytes32.ZEROES, POINT, TlvStream.EMPTY));
+        assertThat(peer.expect(ErrorMessage.class).channelId()).isEqualTo(UNKNOWN);
+        peer.send(new ChannelReady(UNKNOWN, POINT, TlvStream.EMPTY));
         assertThat(peer.expect(ErrorMessage.class).channelId()).isEqualTo(UNKNOWN);
         peer.expectAlive();
     }
@@ -245,7 +247,6 @@ class BadMessagesIT {
         return List.of(
                 new FundingCreated(UNKNOWN, UNKNOWN, 0, SIGNATURE, none),
                 new FundingSigned(UNKNOWN, SIGNATURE, none),
-                new ChannelReady(UNKNOWN, POINT, none),
                 new Shutdown(UNKNOWN, Bytes.fromHex("0014" + "00".repeat(20)), none),
                 new ClosingSigned(UNKNOWN, 1_000, SIGNATURE, none),
                 new UpdateAddHtlc(UNKNOWN, 0, 1_000, UNKNOWN, 500, onion, none),

@@ -3,7 +3,11 @@ package lnhub.actors.api;
 import akka.actor.typed.ActorSystem;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import lnhub.actors.StageFailure;
 import lnhub.actors.forward.NodeChannels;
@@ -20,20 +24,40 @@ import org.slf4j.LoggerFactory;
  */
 public final class MissingChannels {
     private static final Logger LOG = LoggerFactory.getLogger(MissingChannels.class);
+    /** One that cannot be read must not keep the others from being listed and counted for ever. */
+    private static final Duration AWAITED_AT_MOST = Duration.ofMinutes(10);
+    private static final String PREFIX = Entities.CHANNEL.name() + "|";
+    /** Records from before this start that are searched too: the process that would have done it may have died. */
+    private static final long LOOK_BACK = 100_000;
 
     private final ActorSystem<?> system;
     private final Tables tables;
     private final NodeChannels channels;
-    private final Consumer<ChannelRef> wake;
-    private final Duration pause;
+    /** Not heard of since this process has started: they may wait for their turn in another one. */
+    private final Queue<ChannelRef> awaited = new ConcurrentLinkedQueue<>();
+    /** Positions in the journal: up to which all channels have their rows, and where it was at the last look. */
+    private long listedUpTo;
+    private long lastPosition;
 
-    private MissingChannels(ActorSystem<?> system, Tables tables, NodeChannels channels, Consumer<ChannelRef> wake,
-            Duration pause) {
+    /** Blocks. */
+    public MissingChannels(ActorSystem<?> system, Tables tables, NodeChannels channels) throws SQLException {
         this.system = system;
         this.tables = tables;
         this.channels = channels;
-        this.wake = wake;
-        this.pause = pause;
+        lastPosition = tables.directory().journalPosition();
+        listedUpTo = lastPosition - LOOK_BACK;
+        awaited.addAll(missing());
+        system.scheduler().scheduleOnce(AWAITED_AT_MOST, awaited::clear, system.executionContext());
+    }
+
+    /** Whether each that was there at the start has had a host since, or had ended by the last look. */
+    public boolean haveAllCome() {
+        for (Iterator<ChannelRef> next = awaited.iterator(); next.hasNext(); next.remove()) {
+            if (!channels.isHosted(next.next())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -42,29 +66,38 @@ public final class MissingChannels {
      * @param wake  does no harm to a channel that is awake, or waits for its turn
      * @param pause between two looks
      */
-    public static void wake(ActorSystem<?> system, Tables tables, NodeChannels channels, Consumer<ChannelRef> wake,
-            Duration pause) {
-        new MissingChannels(system, tables, channels, wake, pause).lookLater();
-    }
-
-    private void lookLater() {
-        system.scheduler().scheduleOnce(pause, () -> tables.ask(this::look)
+    public void wake(Consumer<ChannelRef> wake, Duration pause) {
+        system.scheduler().scheduleOnce(pause, () -> tables.ask(() -> look(wake))
                 .exceptionally(failure -> {
                     LOG.debug("whether channels are missing is not known now: {}",
                             StageFailure.cause(failure).getMessage());
                     return null;
-                }).thenRun(this::lookLater), system.executionContext());
+                }).thenRun(() -> wake(wake, pause)), system.executionContext());
     }
 
     /** One whose records a failover has lost never shows itself: whoever needs all channels would wait for ever. */
-    private Void look() throws SQLException {
+    private Void look(Consumer<ChannelRef> wake) throws SQLException {
         List<ChannelRef> missing = missing();
+        awaited.retainAll(Set.copyOf(missing));
         missing.forEach(wake);
-        int lost = missing.isEmpty() ? 0 : tables.directory().removeUnrecorded(Entities.CHANNEL.name() + "|");
+        int lost = missing.isEmpty() ? 0 : tables.directory().removeUnrecorded(PREFIX);
         if (lost > 0) {
             LOG.warn("the database has lost all records of {} new channels: restore channel.backup", lost);
         }
+        wakeUnlisted(wake);
         return null;
+    }
+
+    /**
+     * A first record has no fence. A process that wakes up late may write it when sharding has forgotten the channel,
+     * and end before the row. Each stretch is searched twice, since records are committed out of order.
+     */
+    private void wakeUnlisted(Consumer<ChannelRef> wake) throws SQLException {
+        long position = tables.directory().journalPosition();
+        List<String> unlisted = tables.directory().unlisted(PREFIX, listedUpTo);
+        unlisted.forEach(id -> wake.accept(new ChannelRef(Bytes32.fromHex(id))));
+        listedUpTo = unlisted.isEmpty() ? lastPosition : listedUpTo;
+        lastPosition = position;
     }
 
     private List<ChannelRef> missing() throws SQLException {

@@ -60,7 +60,6 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
-import lnhub.actors.payment.ChannelGateway;
 import lnhub.actors.payment.InvoiceIssuer;
 import lnhub.actors.payment.Invoices;
 import lnhub.actors.payment.PaymentNews;
@@ -107,10 +106,6 @@ public final class NodeActors {
     private static final int MAX_CHANNELS_PER_PEER = 1_000;
     /** A peer may take its time to answer each of the two messages that come before the funding is published. */
     private static final Duration OPEN_WITHIN = Duration.ofMinutes(5);
-    /** How long channels may take to wake up after a restart, or where they have moved to. */
-    private static final Duration AWAKE_WITHIN = Duration.ofSeconds(20);
-    /** When none has woken up for so long, all have. */
-    private static final Duration LAST_AWAKE = Duration.ofSeconds(5);
     private static final Duration COUNT_AGAIN = Duration.ofSeconds(10);
     private static final int TICKS_UNTIL_MISSED = 12;
     private static final Duration BUSY_AGAIN = Duration.ofMinutes(5);
@@ -122,8 +117,7 @@ public final class NodeActors {
     private final NodeSettings settings;
     private final NodeSeed seed;
     private final PublicKey nodeId;
-    /** Whether {@link #AWAKE_WITHIN} is over. Not by the clock: after a boot that may be set back by hours. */
-    private volatile boolean hadTime;
+    private final Awakening awakening;
     private final ClusterSharding sharding;
     private final Entities entities;
     private final Moves moves = new Moves();
@@ -169,7 +163,6 @@ public final class NodeActors {
         this.seed = seed;
         this.outside = outside;
         this.nodeId = seed.nodeKey().publicKey();
-        system.scheduler().scheduleOnce(AWAKE_WITHIN, () -> hadTime = true, system.executionContext());
         this.sharding = ClusterSharding.get(system);
         this.entities = new Entities(sharding);
         this.secrets = SecretSource.of(outside.random());
@@ -183,22 +176,23 @@ public final class NodeActors {
         directory.onPolicy(ref -> entities.channel(ref).tell(new ChannelCommand.PolicyChanged()));
         this.portrait = new OwnPortrait(settings.portrait(), feeds.portraits());
         this.gossip = system.systemActorOf(GossipActor.create(gossipServices()), "gossip", GossipMailbox.PROPS);
-        ChannelGateway gateway = this::tell;
         this.ledger = ledger(codec);
-        this.invoices = Invoices.start(system, new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets), gateway,
-                settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
+        this.invoices = Invoices.start(system, new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets),
+                this::tell, settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
         this.experience = LearnedPairs.open(outside.database(), system.dispatchers().lookup(ASKING), settings.clock());
         Set<ChannelRef> open = tables.open();
-        this.payments = Payments.start(system, new PaymentPorts(nodeId, routeFinder(open), gateway, secrets,
+        this.payments = Payments.start(system, new PaymentPorts(nodeId, routeFinder(open), this::tell, secrets,
                 settings.clock(), ledger.paid(), PaymentPorts.Settings.DEFAULT, new PaymentNews(this::paymentChanged)));
         shareDirectory();
         this.members = AllMembers.start(system, directory, peerConnections, codec);
         this.acceptors = Acceptors.start(system, settings.channels(), outside.wallet()::scriptOf);
+        MissingChannels missing = new MissingChannels(system, tables, directory);
+        this.awakening = new Awakening(system, localEntities, members, directory, missing);
         startPeers();
         followBusyChannels(open);
         startChannels(channelServices());
         // It wakes channels, which must be known to sharding by then.
-        startDirectoryLog();
+        startDirectoryLog(missing);
         InterruptedOpenings.release(system, tables, members, outside.wallet(), OPEN_WITHIN);
         shareWallet();
     }
@@ -216,13 +210,8 @@ public final class NodeActors {
     private void shareWallet() {
         WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
                 settings.network() == InvoiceNetwork.REGTEST);
-        Runnable look = share.follow(outside.view(), outside.wallet(), this::areCounted);
+        Runnable look = share.follow(outside.view(), outside.wallet(), awakening::areCounted);
         system.scheduler().scheduleWithFixedDelay(COUNT_AGAIN, COUNT_AGAIN, look, system.executionContext());
-    }
-
-    /** Not by isAwake: strangers that open channels all the time could keep that from being true. */
-    private boolean areCounted() {
-        return hadTime && localEntities.waking().isOver();
     }
 
     private void paymentChanged(PaymentView payment) {
@@ -245,13 +234,13 @@ public final class NodeActors {
                 experience::penalties, system.executionContext()), directory, open, settings.clock());
     }
 
-    private void startDirectoryLog() {
+    private void startDirectoryLog(MissingChannels missing) {
         Consumer<ChannelRef> wake = ref -> entities.channel(ref).tell(new ChannelCommand.Tick());
         ActorRef<DirectoryLog.Message> log = system.systemActorOf(DirectoryLog.create(tables, outside.chain(),
                 outside.view(), closingListeners, this::signer, wake, DIRECTORY_RETRY), "directory-log", BLOCKING);
         directory.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
         Duration pause = settings.tick().multipliedBy(TICKS_UNTIL_MISSED);
-        MissingChannels.wake(system, tables, directory, wake, pause);
+        missing.wake(wake, pause);
         new OverduePayments(system, ledger.paid(), payments, settings.clock()).wakeEvery(pause);
     }
 
@@ -266,7 +255,7 @@ public final class NodeActors {
                 new Openings(acceptors::judge, outside.wallet()::closingScript, directory,
                         node -> graph.graph().node(node).isPresent(), settings.clock(),
                         Runtime.getRuntime().maxMemory()),
-                MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), AWAKE_WITHIN,
+                MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
                 localEntities.waking()::areAllAwake, feeds.peers()::tell);
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->
                 PeerEntity.create(PublicKey.fromHex(entity.getEntityId()), services, entities,
@@ -288,7 +277,7 @@ public final class NodeActors {
                         new Publisher(outside.chain(), outside.wallet()), outside.wallet()),
                 new ChannelServices.Surroundings(new HoldingRelay(new NotingRelay(new HubRelay(directory,
                         settings.forwardLimits(), new OwnUpdates(directory, graph, nodeId, seed.nodeKey())::find,
-                        this::isAwake), directory.forwards()),
+                        awakening::isOver), directory.forwards()),
                         () -> settings.interceptorRequired() || feeds.held().isWanted(),
                         () -> settings.interceptorRequired()
                                 || feeds.held().wasWantedWithin(HoldingRelay.BACK_WITHIN)),
@@ -309,11 +298,6 @@ public final class NodeActors {
                 LOG.debug("which channels are busy is not known anew: {}", notNow.toString());
             }
         }, system.dispatchers().lookup(BLOCKING));
-    }
-
-    private boolean isAwake() {
-        return hadTime && localEntities.areAllHere(LAST_AWAKE)
-                && members.areTheSameFor(AWAKE_WITHIN) && !directory.missesOne();
     }
 
     private void startChannels(ChannelServices services) {
@@ -353,7 +337,7 @@ public final class NodeActors {
     public NodeApi api(NodeFacts facts, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop) {
         return new HubApi(new ApiServices(system, facts, tables,
                 new ApiServices.Channels(directory, members, closingListeners, entities::channel, entities::peer,
-                        this::signer, this::isAwake, acceptors),
+                        this::signer, awakening::isOver, acceptors),
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
                 new ApiServices.Network(graph::graph, this::hasHeardOfTheNetwork, graph.fundings(), graph::peerUpdate,
                         shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), portrait),

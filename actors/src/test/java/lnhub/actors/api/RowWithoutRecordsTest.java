@@ -36,13 +36,14 @@ class RowWithoutRecordsTest {
         hub.close();
     }
 
-    private void lookForMissing() {
-        MissingChannels.wake(hub.kit.system(), hub.tables, hub.channels, hub.woken.ref()::tell, Duration.ofMillis(50));
+    private void lookForMissing() throws SQLException {
+        new MissingChannels(hub.kit.system(), hub.tables, hub.channels)
+                .wake(hub.woken.ref()::tell, Duration.ofMillis(50));
     }
 
     /** As by lists and backups after each start, and by what cannot be undone always. */
     @Test
-    void itIsNotWaitedForForEver() {
+    void itIsNotWaitedForForEver() throws SQLException {
         hub.awake = false;
         lookForMissing();
 
@@ -50,6 +51,13 @@ class RowWithoutRecordsTest {
             assertThatCode(() -> TestHub.get(hub.api.channels())).doesNotThrowAnyException();
             return null;
         });
+    }
+
+    @Test
+    void oneWithARecordAndNoRowIsWoken() throws SQLException {
+        hub.journal(2, 1);
+        lookForMissing();
+        assertThat(hub.woken.receiveSeveralMessages(3, SOON)).contains(TestStates.ref(2));
     }
 
     @Test

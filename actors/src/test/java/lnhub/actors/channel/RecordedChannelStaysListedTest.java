@@ -97,7 +97,7 @@ class RecordedChannelStaysListedTest extends ChannelEntityFixture {
         directory.left(REF);
         TestProbe<ChannelRef> woken = kit.createTestProbe();
 
-        MissingChannels.wake(kit.system(), tables, directory, woken.ref()::tell, Duration.ofMillis(50));
+        new MissingChannels(kit.system(), tables, directory).wake(woken.ref()::tell, Duration.ofMillis(50));
 
         // The third is of the second look.
         assertThat(woken.receiveSeveralMessages(3, PATIENCE)).containsExactlyInAnyOrder(REF, LOST, REF);

@@ -24,6 +24,7 @@ public final class FloodedHub implements AutoCloseable {
     private final FloodSettings settings;
     private final HubUnderTest hub;
     private final Crowd crowd;
+    private ReadyMadeChannels readyMade;
     private Planner planner;
     private Conservation conservation;
 
@@ -71,12 +72,8 @@ public final class FloodedHub implements AutoCloseable {
         crowd.open(opening, wanted.channelsEach(), wanted.capacitySat(), hub.coins());
         if (hub.cluster().isPresent()) {
             LocalCluster cluster = hub.cluster().get();
-            try {
-                new ReadyMadeChannels(crowd, seed(cluster), new JournalRows(cluster.database()))
-                        .make(idle(), wanted.channelsEach(), wanted.capacitySat(), hub.coins());
-            } catch (SQLException refused) {
-                throw new IOException("the hub's database takes no channels", refused);
-            }
+            readyMade = new ReadyMadeChannels(crowd, seed(cluster), new JournalRows(cluster.database()));
+            readyMade.make(idle(), wanted.channelsEach(), wanted.capacitySat(), hub.coins());
         }
         planner = new Planner(settings, hub.nodeId(), crowd.peers());
         planner.height(hub.coins().height());
@@ -96,6 +93,11 @@ public final class FloodedHub implements AutoCloseable {
     /** Where they are not connected yet. Returns when both sides have said of each channel where they are. */
     public void connectIdle() throws IOException, InterruptedException {
         if (hub.cluster().isPresent()) {
+            try {
+                readyMade.write();
+            } catch (SQLException refused) {
+                throw new IOException("the hub's database takes no channels", refused);
+            }
             crowd.connect(idle());
             List<SyntheticChannel> channels = idle().stream().flatMap(peer -> peer.channels().stream()).toList();
             new Await(PATIENCE_SECONDS + channels.size() / CHANNELS_A_SECOND).until("idle channels to wake up",

@@ -22,13 +22,14 @@ import lnhub.protocol.wire.OpenChannel;
 
 /**
  * Channels that a hub finds in its journal, as if it had opened them: both sides are played here, by the pure rules.
- * Ten thousand take a minute so, and a quarter of an hour if the hub opens them. It hears of them when their peers
- * connect, and must not have heard of these peers before.
+ * Ten thousand take a minute so, and a quarter of an hour if the hub opens them. It must not have heard of these
+ * peers before.
  */
 public final class ReadyMadeChannels {
     private final Crowd crowd;
     private final NodeSeed hub;
     private final JournalRows journal;
+    private final List<JournalRows.Row> unwritten = new ArrayList<>();
 
     /** @param hub its seed: its keys are in the funding outputs */
     public ReadyMadeChannels(Crowd crowd, NodeSeed hub, JournalRows journal) {
@@ -39,7 +40,7 @@ public final class ReadyMadeChannels {
 
     /** So many with each of these peers, half of each the hub's. */
     public void make(List<SyntheticPeer> peers, int channelsEach, long capacitySat, Coins coins)
-            throws InterruptedException, SQLException {
+            throws InterruptedException {
         int all = peers.size() * channelsEach;
         for (int from = 0; from < all; from += Crowd.OPENED_AT_ONCE) {
             int height = coins.height();
@@ -47,9 +48,15 @@ public final class ReadyMadeChannels {
                     .mapToObj(i -> new Pair(peers.get(i / channelsEach), i % channelsEach, capacitySat, height))
                     .toList();
             fund(pairs, coins);
-            journal.write(pairs.stream().flatMap(pair -> pair.rows().stream()).toList());
+            pairs.forEach(pair -> unwritten.addAll(pair.rows()));
             pairs.forEach(Pair::remember);
         }
+    }
+
+    /** Puts what was made into the journal. The hub finds it there within a minute, whether the peers come or not. */
+    public void write() throws SQLException {
+        journal.write(unwritten);
+        unwritten.clear();
     }
 
     private static void fund(List<Pair> pairs, Coins coins) throws InterruptedException {

@@ -23,6 +23,11 @@ public final class ChannelDirectory {
             AND NOT EXISTS (SELECT 1 FROM "event_journal" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
             AND NOT EXISTS (SELECT 1 FROM "snapshot" WHERE "persistence_id" = CAST(? AS VARCHAR) || entity_id)
             """;
+    private static final String UNLISTED = """
+            SELECT "persistence_id" FROM "event_journal"
+            WHERE "ordering" > ? AND "sequence_number" = 1 AND "persistence_id" LIKE ? AND NOT EXISTS
+            (SELECT 1 FROM channel_directory WHERE entity_id = SUBSTRING("persistence_id" FROM CAST(? AS INTEGER)))
+            """;
     private static final String LAST_RECORD = """
             (SELECT MAX("sequence_number") FROM "event_journal" WHERE "persistence_id" = ?)""";
 
@@ -69,6 +74,22 @@ public final class ChannelDirectory {
             }
             return removed;
         });
+    }
+
+    /** How far the journal has come, all entities together. */
+    public long journalPosition() throws SQLException {
+        return Sql.query(dataSource, "SELECT MAX(\"ordering\") FROM \"event_journal\"", row -> row.getLong(1))
+                .getFirst();
+    }
+
+    /**
+     * The entity ids of channels without a row whose first record was written behind a {@link #journalPosition}.
+     *
+     * @param prefix of a channel's persistence id, before its entity id
+     */
+    public List<String> unlisted(String prefix, long behind) throws SQLException {
+        return Sql.query(dataSource, UNLISTED, row -> row.getString(1).substring(prefix.length()), behind,
+                prefix + "%", prefix.length() + 1);
     }
 
     /**

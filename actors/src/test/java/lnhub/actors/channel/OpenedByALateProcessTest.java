@@ -1,0 +1,60 @@
+package lnhub.actors.channel;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import com.typesafe.config.Config;
+import com.zaxxer.hikari.HikariDataSource;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import lnhub.actors.api.MissingChannels;
+import lnhub.actors.api.Tables;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.persistence.journal.TestDatabase;
+import lnhub.persistence.tables.Dialect;
+import lnhub.persistence.tables.Schema;
+import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A process froze before a channel's first record. The successor found nothing, and had sharding forget it. The frozen
+ * one wakes up with the peer's connection, opens the channel, and ends before its row is written.
+ */
+@Timeout(300)
+class OpenedByALateProcessTest extends ChannelEntityFixture {
+    @TempDir
+    private Path folder;
+    private HikariDataSource source;
+
+    @Override
+    Config database() throws Exception {
+        TestDatabase database = TestDatabase.fresh(Dialect.POSTGRESQL, folder);
+        source = database.dataSource();
+        Schema.migrate(source);
+        return database.config();
+    }
+
+    @AfterEach
+    void closeTables() {
+        source.close();
+    }
+
+    @Test
+    void aChannelThatOnlyTheJournalHasIsWoken() throws SQLException {
+        ActorRef<ChannelCommand> successor = spawned(REF);
+        passivated.expectMessage(Duration.ofMinutes(1), successor);
+        kit.stop(successor, SOON);
+        journal(List.copyOf(TestStates.normalEvents(1).subList(0, 2)));
+        TestProbe<ChannelRef> woken = kit.createTestProbe();
+
+        new MissingChannels(kit.system(), Tables.of(source, kit.system().executionContext()), directory)
+                .wake(woken.ref()::tell, Duration.ofMillis(50));
+
+        woken.expectMessage(SOON, REF);
+    }
+}
