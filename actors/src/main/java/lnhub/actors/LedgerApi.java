@@ -30,6 +30,9 @@ public interface LedgerApi {
     /** Those that were paid, in that order. @param after the last known one's number in it @param limit as for pages */
     CompletionStage<List<Invoice>> settledInvoices(long after, int limit);
 
+    /** The last number in that order; 0 if none was paid. */
+    CompletionStage<Long> lastSettleIndex();
+
     /** The invoice with this payment secret, which lnd calls its address; refuses with NOT_FOUND. */
     CompletionStage<Invoice> invoiceAt(Bytes32 address);
 

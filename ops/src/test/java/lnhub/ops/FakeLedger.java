@@ -46,6 +46,11 @@ record FakeLedger(FakeNode node) implements LedgerApi {
     }
 
     @Override
+    public CompletionStage<Long> lastSettleIndex() {
+        return CompletableFuture.completedFuture(0L);
+    }
+
+    @Override
     public CompletionStage<Invoice> invoiceAt(Bytes32 address) {
         return address.equals(FakeNode.SECRET) ? CompletableFuture.completedFuture(FakeNode.invoice())
                 : CompletableFuture.failedFuture(new Refused(Refused.Code.NOT_FOUND, "no invoice has this address"));

@@ -171,6 +171,10 @@ final class LedgerList<T> implements OperatorList<T> {
         return ask(() -> ledger.succeeded(after, limit).stream().map(this::listed).toList());
     }
 
+    CompletionStage<Long> lastSuccess() {
+        return ask(ledger::lastSuccess);
+    }
+
     CompletionStage<Long> count() {
         return written().thenCompose(all -> ask(ledger::count));
     }

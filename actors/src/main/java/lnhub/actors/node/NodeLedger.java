@@ -127,6 +127,11 @@ record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> invoiced
     }
 
     @Override
+    public CompletionStage<Long> lastSettleIndex() {
+        return invoiced.lastSuccess();
+    }
+
+    @Override
     public CompletionStage<NodeApi.Invoice> invoiceAt(Bytes32 address) {
         return invoiced.findByAddress(address).thenApply(found -> NodeInvoices.invoice(found.orElseThrow(() ->
                 new NodeApi.Refused(NodeApi.Refused.Code.NOT_FOUND, "there is no invoice with this payment address")),

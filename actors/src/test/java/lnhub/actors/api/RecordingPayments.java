@@ -93,6 +93,11 @@ final class RecordingPayments implements PaymentApi, InvoiceApi, LedgerApi {
     }
 
     @Override
+    public CompletionStage<Long> lastSettleIndex() {
+        return CompletableFuture.completedFuture(listed.stream().mapToLong(Invoice::settleIndex).max().orElse(0));
+    }
+
+    @Override
     public CompletionStage<Invoice> invoiceAt(Bytes32 address) {
         return lookup(address);
     }

@@ -220,6 +220,7 @@ class NodeLedgerTest {
         assertThat(all).extracting(NodeApi.Invoice::settleIndex).containsExactly(0L, 1L, 0L);
         assertThat(get(ledger.settledInvoices(0, 9))).extracting(NodeApi.Invoice::addIndex).containsExactly(2L);
         assertThat(get(ledger.settledInvoices(1, 9))).isEmpty();
+        assertThat(get(ledger.lastSettleIndex())).isOne();
         assertThat(get(ledger.invoices(latest(9), true))).extracting(NodeApi.Invoice::description)
                 .containsExactly("n 3");
         assertThat(get(ledger.invoiceAt(TestStates.bytes32(52))).description()).isEqualTo("n 2");

@@ -182,6 +182,12 @@ public final class Ledger {
         }
     }
 
+    /** The number of the last that has succeeded; 0 if none has. */
+    public long lastSuccess() throws SQLException {
+        return Sql.query(dataSource, "SELECT MAX(success) FROM ledger_last WHERE kind = ?", row -> row.getLong(1), kind)
+                .getFirst();
+    }
+
     /** Those that succeeded, by their numbers in that order. @param after the page begins behind this one */
     public List<Row> succeeded(long after, int limit) throws SQLException {
         Sql.requireLimit(limit, MAX_LIMIT);
