@@ -11,6 +11,7 @@ import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,8 @@ public final class Membership implements AutoCloseable {
     /** After an outage of the database whoever is alive is heard of again within this. */
     private static final Duration DOUBT = Duration.ofSeconds(5);
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);
+    /** The same doubt for who has long been asking: a stall, or a clock that is set, makes all seem dead at once. */
+    private static final long LOOKS_IN_DOUBT = DOUBT.dividedBy(ASK_AGAIN);
     private static final Duration JOIN_WITHIN = Duration.ofSeconds(60);
     /** Heartbeats of ours during which another was taken for dead: counted, since the database's clock may jump. */
     private static final int GIVEN_UP_AFTER = 15;
@@ -66,6 +69,8 @@ public final class Membership implements AutoCloseable {
     private boolean broken;
     private Optional<ActorSystem> joined = Optional.empty();
     private Map<String, Integer> silent = Map.of();
+    /** While this one joins: at how many looks a heartbeat of another was its last. */
+    private final Map<Map.Entry<String, Instant>, Integer> looks = new HashMap<>();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
     private Supplier<Optional<Seen>> seen = Optional::empty;
     private Runnable neverLetIn = () -> { };
@@ -225,13 +230,17 @@ public final class Membership implements AutoCloseable {
         boolean recently = waited.compareTo(DOUBT) < 0;
         // Who had this address has ended. Told to ask it first, Akka would found a cluster when the others are slow.
         List<Row> members = rows.stream().filter(row -> row.isMember() && !row.address().equals(address))
-                .filter(row -> recently || row.silent().compareTo(DEAD) < 0).toList();
+                .filter(row -> lookAt(row) < LOOKS_IN_DOUBT || recently || row.silent().compareTo(DEAD) < 0).toList();
         if (!members.isEmpty()) {
             return members.stream().map(row -> parse(row.address())).toList();
         }
         Row first = rows.stream().filter(row -> row.id().equals(id) || row.silent().compareTo(DEAD) < 0)
                 .findFirst().orElseThrow(() -> new IllegalStateException("this process is not in the database"));
         return first.id().equals(id) ? List.of(self) : List.of(parse(first.address()));
+    }
+
+    private int lookAt(Row row) {
+        return looks.merge(Map.entry(row.id(), row.heardAt()), 1, Integer::sum);
     }
 
     private static Address parse(String address) {

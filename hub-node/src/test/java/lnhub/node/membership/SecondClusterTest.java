@@ -143,6 +143,28 @@ class SecondClusterTest {
         assertThat(processes.all()).extracting(Processes.Row::id).containsExactly("running", "starting");
     }
 
+    /**
+     * It has lost a partition, was started again, and has asked in vain for long. Then the database stalls, or its
+     * clock is set: for one look the member seems dead that was heard of at the look before.
+     */
+    @Test
+    void whoHasLongAskedInVainStrikesNobodyOffAtTheFirstLookAfterAStall() throws Exception {
+        foundCluster();
+        member(processes, "running", running);
+        start(before("whomToJoin", tables, () -> {
+            processes.heard("running", Processes.Stage.MEMBER);
+            // Looks are half a second apart.
+            if (looks.incrementAndGet() == 14) {
+                silenceAll(tables);
+            } else if (looks.get() == 16) {
+                // The link is mended.
+                answer(processes);
+            }
+            return null;
+        }));
+        assertThat(processes.all()).extracting(Processes.Row::id).containsExactly("running", "starting");
+    }
+
     /** Only a newcomer can go on in place of a last member that has lost its way to the database. */
     @Test
     void whoHasRefusedACopyAndLacksTheDatabaseKeepsNoSuccessorOut() throws Exception {
