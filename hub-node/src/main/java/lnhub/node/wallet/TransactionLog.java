@@ -2,7 +2,9 @@ package lnhub.node.wallet;
 
 import java.sql.SQLException;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -19,15 +21,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the transactions of a {@link SeedWallet} down for people to read. The wallet does without: what could not be
- * written comes again when it is opened the next time, if that is within some hours.
+ * written is tried again with the next block, and comes again when it is opened within some hours.
  */
 public final class TransactionLog implements WalletLedger.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionLog.class);
+    private static final int MAX_UNWRITTEN = 1_000;
 
     private final WalletTransactions table;
     private final InstantSource clock;
     private final Consumer<Bytes32> changed;
     private final Runnable requireHeld;
+    /** In their order: a later one may undo an earlier one. */
+    private final Deque<Write> unwritten = new ArrayDeque<>();
     /** The one that is being read. */
     private Optional<Block> block = Optional.empty();
 
@@ -58,6 +63,7 @@ public final class TransactionLog implements WalletLedger.Listener {
     @Override
     public void reading(Block next) {
         block = Optional.of(next);
+        catchUp();
     }
 
     @Override
@@ -113,7 +119,7 @@ public final class TransactionLog implements WalletLedger.Listener {
 
     @Override
     public void recall(int height, BiConsumer<ChainTransaction, Boolean> each) {
-        write(() -> table.page(height + 1, Integer.MAX_VALUE, true, 0, WalletTransactions.MAX_LIMIT).stream()
+        attempt(() -> table.page(height + 1, Integer.MAX_VALUE, true, 0, WalletTransactions.MAX_LIMIT).stream()
                 .filter(row -> row.raw().length() > 0).forEach(row -> {
                     ChainTransaction tx = ChainTransaction.parse(row.raw());
                     each.accept(tx, row.ourInputs().cardinality() == tx.inputs().size()
@@ -137,11 +143,28 @@ public final class TransactionLog implements WalletLedger.Listener {
     }
 
     private void write(Write write) {
+        if (unwritten.size() == MAX_UNWRITTEN) {
+            unwritten.remove();
+        }
+        unwritten.add(write);
+        catchUp();
+    }
+
+    private void catchUp() {
+        while (!unwritten.isEmpty() && attempt(unwritten.element())) {
+            unwritten.remove();
+        }
+    }
+
+    /** @return false when another attempt may help: not where the data are refused (SQL's classes 22 and 23) */
+    private boolean attempt(Write write) {
         try {
             requireHeld.run();
             write.run();
+            return true;
         } catch (SQLException | RuntimeException failed) {
             LOG.warn("the list of the wallet's transactions may be out of date: {}", new BriefFailure(failed));
+            return failed instanceof SQLException sql && String.valueOf(sql.getSQLState()).matches("2[23].*");
         }
     }
 }
