@@ -37,6 +37,7 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Unfunded;
+import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ChannelRef;
@@ -95,6 +96,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.timers = timers;
         this.passivate = passivate;
         this.backlog = backlog;
+        backlog.onlyOneFor(message -> message instanceof ChannelCommand.Tell(Command.OfferHtlc asked)
+                && asked.offer().origin() instanceof Origin.Forwarded from ? Optional.of(from) : Optional.empty());
         this.incarnation = services.node().localEntities().nextIncarnation();
         this.signer = services.identity().signers().apply(ref);
         this.peer = new PeerLink(ref, context.getSelf(), services.settings().clock());

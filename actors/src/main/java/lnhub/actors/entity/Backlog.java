@@ -10,14 +10,17 @@ import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
  * The commands that wait while an entity recovers or writes, in order. Akka would stash them, and hand them on by
  * recursion, a dozen stack frames for each that writes nothing: a peer that sends some hundred messages during one
- * slow write would overflow the stack, which ends the process. Here they are worked off in a loop. Nothing is dropped:
- * whoever sends limits what can wait (the connection's credit, a channel's slots), as with any mailbox.
+ * slow write would overflow the stack, which ends the process. Here they are worked off in a loop. Only repetitions
+ * are dropped: whoever sends limits what can wait (the connection's credit, a channel's slots), as with any mailbox.
  *
  * @param <C> commands
  * @param <E> events
@@ -27,6 +30,8 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
     private final ActorContext<C> context;
     private final C next;
     private final Deque<C> waiting = new ArrayDeque<>();
+    private final Set<Object> waitingFor = new HashSet<>();
+    private Function<C, Optional<?>> subject = command -> Optional.empty();
     /** Whether {@link #next} is on its way: what comes meanwhile waits behind what came before. */
     private boolean closed;
 
@@ -47,6 +52,15 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
         return Behaviors.intercept(() -> backlog, entity.apply(backlog));
     }
 
+    /**
+     * What is repeated until it is answered would pile up where it is repeated faster than it is worked off.
+     *
+     * @param of such a command: while one waits, others with the same subject are dropped
+     */
+    public void onlyOneFor(Function<C, Optional<?>> of) {
+        subject = of;
+    }
+
     /** @param none the effect of commands that write nothing and have nothing left to do */
     public CommandHandler<C, E, S> handler(Effect<E, S> none, CommandHandler<C, E, S> commands) {
         return (state, command) -> {
@@ -61,6 +75,7 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
     private Effect<E, S> workOff(S state, Effect<E, S> none, CommandHandler<C, E, S> commands) {
         closed = false;
         while (!waiting.isEmpty()) {
+            subject.apply(waiting.element()).ifPresent(waitingFor::remove);
             Effect<E, S> effect = commands.apply(state, waiting.remove());
             if (effect != none) {
                 return effect;
@@ -92,7 +107,9 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
     @Override
     public Behavior<C> aroundReceive(TypedActorContext<C> actor, C message, ReceiveTarget<C> target) {
         if (closed && message != next) {
-            waiting.add(message);
+            if (subject.apply(message).map(waitingFor::add).orElse(true)) {
+                waiting.add(message);
+            }
             return Behaviors.same();
         }
         return target.apply(actor, message);
