@@ -5,11 +5,13 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.PersistenceId;
+import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EffectBuilder;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import akka.persistence.typed.javadsl.SignalHandler;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -81,15 +83,6 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     /** Whether it has made sure that no former host holds a payment of which it does not know. */
     private boolean sureOfOpen;
 
-    /**
-     * The entity's place in memory.
-     *
-     * @param leave asks for {@link Stop}: memory is only for invoices that exist
-     * @param stay sends {@link Wake}, without which the shard takes the entity for idle
-     */
-    record Residence(Runnable leave, Runnable stay) {
-    }
-
     private InvoiceEntity(Bytes32 paymentHash, ChannelGateway channels, InstantSource clock,
             OperatorList<InvoiceView> list, Residence residence, Consumer<InvoiceView> news,
             TimerScheduler<InvoiceCommand> timers,
@@ -122,6 +115,11 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     @Override
     public EventHandler<InvoiceState, InvoiceEvent> eventHandler() {
         return InvoiceState::apply;
+    }
+
+    @Override
+    public SignalHandler<InvoiceState> signalHandler() {
+        return newSignalHandlerBuilder().onSignal(RecoveryCompleted.instance(), read -> residence.read().run()).build();
     }
 
     @Override

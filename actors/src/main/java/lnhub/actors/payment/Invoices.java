@@ -1,7 +1,8 @@
 package lnhub.actors.payment;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.sharding.typed.ClusterShardingSettings;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -48,20 +49,22 @@ public final class Invoices {
             InstantSource clock, OperatorList<InvoiceView> list, Consumer<InvoiceView> news) {
         ClusterSharding sharding = ClusterSharding.get(system);
         ClusterShardingSettings settings = ClusterShardingSettings.create(system);
-        sharding.init(PlacedById.place(system, Entity.of(KEY, entity ->
-                        entity(entity, sharding, channels, clock, list, news))
+        ActorRef<InvoiceTurns.Message> turns =
+                system.systemActorOf(Behaviors.setup(InvoiceTurns::new), "invoice-turns", Props.empty());
+        sharding.init(PlacedById.place(system, Entity.of(KEY, entity -> InvoiceTurns.inTurn(turns,
+                        Behaviors.setup(context -> InvoiceEntity.create(Bytes32.fromHex(entity.getEntityId()), channels,
+                                clock, list, residence(entity, context.getSelf(), sharding, turns), news))))
                 .withStopMessage(new InvoiceCommand.Stop())
                 .withSettings(settings.withPassivationStrategy(
                         settings.passivationStrategySettings().withIdleEntityPassivation(IDLE)))));
         return new Invoices(sharding, issuer, clock);
     }
 
-    private static Behavior<InvoiceCommand> entity(EntityContext<InvoiceCommand> entity, ClusterSharding sharding,
-            ChannelGateway channels, InstantSource clock, OperatorList<InvoiceView> list, Consumer<InvoiceView> news) {
-        return Behaviors.setup(context -> InvoiceEntity.create(Bytes32.fromHex(entity.getEntityId()), channels, clock,
-                list, new InvoiceEntity.Residence(
-                        () -> entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf())),
-                        () -> sharding.entityRefFor(KEY, entity.getEntityId()).tell(new InvoiceCommand.Wake())), news));
+    private static Residence residence(EntityContext<InvoiceCommand> entity, ActorRef<InvoiceCommand> self,
+            ClusterSharding sharding, ActorRef<InvoiceTurns.Message> turns) {
+        return new Residence(() -> turns.tell(new InvoiceTurns.Done(self)),
+                () -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)),
+                () -> sharding.entityRefFor(KEY, entity.getEntityId()).tell(new InvoiceCommand.Wake()));
     }
 
     /**

@@ -47,7 +47,7 @@ class InvoiceEntityTest extends InvoiceHarness {
                 : CompletableFuture.failedFuture(new SQLException("away"));
         kit.stop(entity, Duration.ofSeconds(10));
         entity = kit.spawn(InvoiceEntity.create(invoice.paymentHash(), channels, clock, list,
-                new InvoiceEntity.Residence(() -> { }, () -> { }), news::add));
+                new Residence(() -> { }, () -> { }, () -> { }), news::add));
         add();
         assertThat(receive(CHANNEL, delivery(invoice, 7, AMOUNT)).isFulfilled()).isTrue();
         answers.awaitAssert(Duration.ofSeconds(30), () -> assertThat(listed).isNotEmpty());

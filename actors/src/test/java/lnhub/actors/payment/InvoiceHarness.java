@@ -69,7 +69,7 @@ abstract class InvoiceHarness {
 
     ActorRef<InvoiceCommand> spawn() {
         return kit.spawn(InvoiceEntity.create(invoice.paymentHash(), channels, clock,
-                Fixtures.unlisted(), new InvoiceEntity.Residence(passivations::incrementAndGet, () -> { }), news::add));
+                Fixtures.unlisted(), new Residence(() -> { }, passivations::incrementAndGet, () -> { }), news::add));
     }
 
     String persistenceId() {
