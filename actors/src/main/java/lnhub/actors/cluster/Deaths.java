@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Set;
@@ -41,9 +42,19 @@ final class Deaths {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(member.getHost().orElseThrow(), member.getPort().orElseThrow()),
                     CONNECT_WITHIN_MS);
-            return false;
+            return hangsUp(socket);
         } catch (IOException failed) {
             return failed instanceof ConnectException;
+        }
+    }
+
+    /** A proxy, as of a container, accepts for a dead process too. One that lives waits for our first word. */
+    private static boolean hangsUp(Socket socket) {
+        try {
+            socket.setSoTimeout(CONNECT_WITHIN_MS);
+            return socket.getInputStream().read() < 0;
+        } catch (IOException silentOrReset) {
+            return !(silentOrReset instanceof SocketTimeoutException);
         }
     }
 }

@@ -16,6 +16,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
@@ -53,6 +54,20 @@ class DeathsTest {
     @Test
     void oneThatRefusesConnectionsAndIsSilentHasDied() throws SQLException {
         assertThat(Deaths.haveAllDied(Set.of(silent(deaf.getLocalPort())), database)).isTrue();
+    }
+
+    /** A busy machine may hang up later than is waited for: then it is asked again, as at each look. */
+    @Test
+    void soHasOneWhoseProxyHangsUp() throws Exception {
+        Set<Address> member = Set.of(silent(frozen.getLocalPort()));
+        boolean died = false;
+        for (int look = 0; look < 20 && !died; look++) {
+            FutureTask<Boolean> asked = new FutureTask<>(() -> Deaths.haveAllDied(member, database));
+            Thread.startVirtualThread(asked);
+            frozen.accept().close();
+            died = asked.get();
+        }
+        assertThat(died).isTrue();
     }
 
     @Test
