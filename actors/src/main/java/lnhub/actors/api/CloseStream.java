@@ -44,6 +44,8 @@ import lnhub.protocol.units.ChannelRef;
 final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     /** Longer than a channel takes to come back in another process. */
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(30);
+    /** A channel that has not told of its transaction by then may have moved, and know of nobody who waits. */
+    private static final Duration TOLD_WITHIN = Duration.ofSeconds(10);
 
     sealed interface Message {
     }
@@ -64,6 +66,9 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     }
 
     private record TooLate() implements Message {
+    }
+
+    private record Untold(Bytes32 txid) implements Message {
     }
 
     private record Look() implements Message {
@@ -253,6 +258,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             case Look again when !searched && !searching -> search();
             case Look early -> { }
             case Looked looked -> looked(looked.answer());
+            case Untold untold -> pending(Optional.of(untold.txid()));
             case TooLate needless when isTouchedHere() -> { }
             case TooLate late -> feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, "the channel has not begun to "
                     + "close as asked, as far as is known: it may have restarted just then, so look at it and ask "
@@ -279,6 +285,10 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         boolean inChain = state instanceof OnChain onChain && onChain.spentBy().isPresent();
         if (inChain || !asked) {
             pending(ClosingTransactions.known(state));
+        } else {
+            ClosingTransactions.known(state).filter(txid -> !published.contains(txid)).map(Untold::new)
+                    .filter(untold -> !timers.isTimerActive(untold))
+                    .ifPresent(untold -> timers.startSingleTimer(untold, TOLD_WITHIN));
         }
     }
 

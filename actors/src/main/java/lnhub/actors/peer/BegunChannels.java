@@ -3,8 +3,8 @@ package lnhub.actors.peer;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
@@ -21,12 +21,13 @@ import lnhub.protocol.units.ChannelRef;
 final class BegunChannels {
     private static final Duration ASK_AGAIN = Duration.ofSeconds(5);
     private static final String LOST = "the order to open a channel was lost inside this node";
+    private static final String INTERRUPTED = "the peer's connection has ended: a process stops, or hands it over";
 
     private final Openings openings;
     private final Entities entities;
     private final ActorRef<PeerCommand> self;
     private final TimerScheduler<PeerCommand> timers;
-    private final Set<ChannelRef> begun = new HashSet<>();
+    private final Map<ChannelRef, PeerCommand.LookAfter> begun = new HashMap<>();
 
     /** @param openings where they have a place meanwhile */
     BegunChannels(Openings openings, Entities entities, ActorRef<PeerCommand> self,
@@ -38,7 +39,7 @@ final class BegunChannels {
     }
 
     void begun(PeerCommand.LookAfter channel) {
-        begun.add(channel.ref());
+        begun.put(channel.ref(), channel);
         openings.begun(channel.ref());
         timers.startTimerWithFixedDelay(channel.ref(), channel, ASK_AGAIN);
     }
@@ -60,12 +61,15 @@ final class BegunChannels {
 
     /** The peer's entity ends, and with its connection do these. */
     void end() {
-        begun.forEach(openings::settled);
+        begun.keySet().forEach(openings::settled);
+        begun.values().forEach(channel -> channel.replyTo().ifPresent(operator ->
+                operator.tell(new Effect.Outcome.Uncertain(INTERRUPTED))));
+        begun.clear();
     }
 
     /** The question goes the way that the order went, behind it. */
     void look(PeerCommand.LookAfter channel) {
-        if (!begun.contains(channel.ref())) {
+        if (!begun.containsKey(channel.ref())) {
             // This has waited behind the channel's end.
             return;
         }

@@ -105,9 +105,13 @@ final class OwnOpenings {
     }
 
     void disconnected() {
+        refuseWaiting();
+        begun.ifPresent(this::settled);
+    }
+
+    void refuseWaiting() {
         waiting.forEach(wanted -> refuse(wanted, NOT_CONNECTED));
         waiting.clear();
-        begun.ifPresent(this::settled);
     }
 
     private static void refuse(PeerCommand.OpenFrom wanted, String reason) {

@@ -16,7 +16,6 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -241,6 +240,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private void dropConnection() {
         tell(new ConnectionCommand.Close("the peer's entity restarts"));
         unrecorded.end();
+        ownOpenings.refuseWaiting();
         dialler.end();
         current = Optional.empty();
     }
@@ -390,8 +390,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     }
 
     private void refuse(Bytes32 channelId, String reason) {
-        tell(new ConnectionCommand.Send(
-                new ErrorMessage(channelId, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII)))));
+        tell(new ConnectionCommand.Send(ErrorMessage.of(channelId, reason)));
     }
 
     private void tell(ConnectionCommand message) {

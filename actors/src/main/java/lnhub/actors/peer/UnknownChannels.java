@@ -11,10 +11,8 @@ import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.messages.ConnectionCommand;
-import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ErrorMessage;
 
@@ -26,7 +24,6 @@ import lnhub.protocol.wire.ErrorMessage;
 final class UnknownChannels {
     /** So many wait for the journal; the peer speaks of the others again over its next connection. */
     private static final int MOST_WAITING = 64;
-    private static final Bytes REASON = Bytes.wrap("unknown channel".getBytes(StandardCharsets.US_ASCII));
 
     private final ActorRef<ConnectionCommand> connection;
     private final CompletableFuture<Read> read = new CompletableFuture<>();
@@ -64,7 +61,7 @@ final class UnknownChannels {
                 }
                 connection.tell(failed != null || behind
                         ? new ConnectionCommand.Close("the peer's entity may have been replaced")
-                        : new ConnectionCommand.Send(new ErrorMessage(channelId, REASON)));
+                        : new ConnectionCommand.Send(ErrorMessage.of(channelId, "unknown channel")));
             });
         }
     }

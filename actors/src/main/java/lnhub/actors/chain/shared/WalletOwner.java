@@ -39,6 +39,7 @@ final class WalletOwner extends AbstractBehavior<OwnerMessage> {
     private ChainException why = new ChainException(ChainException.Kind.BUSY, "the wallet is being opened");
     private Duration pause;
     private int underWay;
+    private boolean ending;
 
     private enum Phase { NEW, REFUSED, OPEN, TAKEN_OVER }
 
@@ -141,6 +142,10 @@ final class WalletOwner extends AbstractBehavior<OwnerMessage> {
         if (answered.failure() instanceof WalletTakenOver) {
             getContext().getSelf().tell(new OwnerMessage.TakenOver(turn));
         }
+        if (answered.failure() != null && ending && answered.ask().request().isRepeatable()) {
+            // Closing has broken it off. As after a death, the next owner is asked once this one has ended.
+            return this;
+        }
         if (answered.failure() != null) {
             reply(answered.ask(), 0, WalletAnswer.failure(answered.failure()));
             return this;
@@ -168,6 +173,7 @@ final class WalletOwner extends AbstractBehavior<OwnerMessage> {
     }
 
     private Behavior<OwnerMessage> end() {
+        ending = true;
         getContext().pipeToSelf(turn.close(), (closed, failure) -> new OwnerMessage.Closed());
         timers.startSingleTimer(new OwnerMessage.Closed(), times.close());
         return this;
