@@ -170,8 +170,12 @@ public final class Channel {
     private static boolean arePilingUp(Live state, Link link, boolean revoked, Context context) {
         Debts debts = state.funded().debts();
         Set<Origin> paid = link.acks().paid();
-        int most = !paid.isEmpty() && context.room().isFull(state, link) ? 0
-                : Math.min(MOST_ACKNOWLEDGED, state.funded().params().local().maxAcceptedHtlcs());
+        int slots = Math.min(MOST_ACKNOWLEDGED, state.funded().params().local().maxAcceptedHtlcs());
+        // Where they come slowly the first would be old before there are so many, each time that all are asked for.
+        long ageMs = context.nowMs() - link.acks().heardMs();
+        boolean slow = debts.upstream().size() > slots
+                && ageMs >= ACKNOWLEDGED_JUST_NOW_MS / 3 && ageMs <= ACKNOWLEDGED_JUST_NOW_MS;
+        int most = slow || !paid.isEmpty() && context.room().isFull(state, link) ? 0 : slots;
         return revoked && debts.revoked().isLong()
                 || paid.size() > most && paid.stream().filter(debts.upstream()::containsKey).count() > most;
     }
