@@ -89,6 +89,8 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     /** Whoever asked may leave before the channel is found, but has asked. */
     private boolean searched;
     private boolean searching;
+    /** The transaction that its state has shown last. */
+    private Optional<Bytes32> latest = Optional.empty();
     /** Then the channel itself tells of its transaction, once the chain has it; its state has it before. */
     private boolean asked;
 
@@ -258,7 +260,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             case Look again when !searched && !searching -> search();
             case Look early -> { }
             case Looked looked -> looked(looked.answer());
-            case Untold untold -> pending(Optional.of(untold.txid()));
+            case Untold untold -> pending(latest.filter(untold.txid()::equals));
             case TooLate needless when isTouchedHere() -> { }
             case TooLate late -> feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, "the channel has not begun to "
                     + "close as asked, as far as is known: it may have restarted just then, so look at it and ask "
@@ -283,10 +285,11 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             timers.cancel(new TooLate());
         }
         boolean inChain = state instanceof OnChain onChain && onChain.spentBy().isPresent();
+        latest = ClosingTransactions.known(state);
         if (inChain || !asked) {
-            pending(ClosingTransactions.known(state));
+            pending(latest);
         } else {
-            ClosingTransactions.known(state).filter(txid -> !published.contains(txid)).map(Untold::new)
+            latest.filter(txid -> !published.contains(txid)).map(Untold::new)
                     .filter(untold -> !timers.isTimerActive(untold))
                     .ifPresent(untold -> timers.startSingleTimer(untold, TOLD_WITHIN));
         }

@@ -29,6 +29,7 @@ final class OwnOpenings {
     private final Deque<PeerCommand.OpenFrom> waiting = new ArrayDeque<>();
     /** Whether one is being prepared or agreed upon, or was a moment ago. */
     private boolean busy;
+    private Optional<PeerCommand.OpenFrom> prepared = Optional.empty();
     private Optional<ChannelRef> begun = Optional.empty();
 
     /** @param newRef for channels that nobody has named */
@@ -77,16 +78,19 @@ final class OwnOpenings {
     /** {@link PeerCommand.OpenWithScript} follows, then {@link #begun} or {@link #failed}. */
     private void prepare(PeerCommand.OpenFrom wanted, boolean unfunded) {
         busy = true;
+        prepared = Optional.of(wanted);
         context.pipeToSelf(services.wallet().closingScript(), (script, failure) ->
                 new PeerCommand.OpenWithScript(wanted, unfunded, Optional.ofNullable(script),
                         failure == null ? "" : String.valueOf(failure.getMessage())));
     }
 
     void begun(ChannelRef ref) {
+        prepared = Optional.empty();
         begun = Optional.of(ref);
     }
 
     void failed(PeerCommand.OpenFrom wanted, String reason) {
+        prepared = Optional.empty();
         refuse(wanted, reason);
         next();
     }
@@ -109,7 +113,13 @@ final class OwnOpenings {
         begun.ifPresent(this::settled);
     }
 
-    void refuseWaiting() {
+    /** The peer's entity ends. One that only restarts may still hear the wallet's answer, and go on with it. */
+    void end() {
+        refuseWaiting();
+        prepared.ifPresent(wanted -> wanted.open().replyTo().tell(new Outcome.Uncertain(NOT_CONNECTED)));
+    }
+
+    private void refuseWaiting() {
         waiting.forEach(wanted -> refuse(wanted, NOT_CONNECTED));
         waiting.clear();
     }

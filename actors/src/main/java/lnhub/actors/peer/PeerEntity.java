@@ -240,7 +240,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private void dropConnection() {
         tell(new ConnectionCommand.Close("the peer's entity restarts"));
         unrecorded.end();
-        ownOpenings.refuseWaiting();
+        ownOpenings.end();
         dialler.end();
         current = Optional.empty();
     }

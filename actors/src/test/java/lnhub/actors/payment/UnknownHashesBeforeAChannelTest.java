@@ -59,6 +59,10 @@ class UnknownHashesBeforeAChannelTest {
         forEachPlace(RecoveryPermitter.RequestRecoveryPermit$.MODULE$, others);
         for (int i = 0; i < HTLCS; i++) {
             payUnknown(i);
+            if (i % SLOTS == 0) {
+                // Keeps it in memory, however slow this machine is.
+                invoices.lookup(KNOWN).toCompletableFuture().get();
+            }
         }
         // Behind them in the shard, and awake.
         invoices.lookup(KNOWN).toCompletableFuture().get();
