@@ -6,6 +6,7 @@ import akka.actor.BootstrapSetup;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.javadsl.Adapter;
+import akka.cluster.Cluster;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import com.zaxxer.hikari.HikariDataSource;
@@ -158,7 +159,7 @@ public final class HubNode implements RunningNode {
         membership.follow(() -> Duration.between(view.heard(), Instant.now()), () -> stop(DEAF));
         membership.join(system);
         listen(config, seed, tables);
-        settle(config.cluster().enabled(), random);
+        settle(random);
     }
 
     /** Named after the node, since Akka joins only namesakes: another node may have a dead process's address now. */
@@ -169,9 +170,9 @@ public final class HubNode implements RunningNode {
                 AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest(process.id())));
     }
 
-    /** @param beside whether there may be other processes, from which channels will move here */
-    private void settle(boolean beside, SecureRandom random) {
-        if (beside) {
+    /** Only from other processes channels will move here. Who is the first has them all now, and no time to lose. */
+    private void settle(SecureRandom random) {
+        if (Cluster.get(system).state().members().size() > 1) {
             Rehearsal.begin(Adapter.toTyped(system));
             Knock.at(nodeId, lightning, random).exceptionally(failed -> {
                 LOG.info("its first connection will be slow: {}", failed.toString());
