@@ -40,7 +40,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ClusterIT {
     private static final long SEED = Long.getLong("proof.seed", System.nanoTime());
     private static final int PROCESSES = 3;
-    private static final List<String> SMALL = List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    private static final List<String> SMALL = NodeProcess.SMALL;
     private static final int IN_FLIGHT = 4;
     private static final long CAPACITY_SAT = 5_000_000;
     /** For a process that was killed to be taken for dead, and its channels to come back in others. */

@@ -12,6 +12,7 @@ import lnhub.node.sandbox.processes.HubProcess;
 
 /** A node in a process of its own, as {@code hub start --config FILE} runs it, to be killed without a word. */
 final class NodeProcess implements AutoCloseable {
+    static final List<String> SMALL = List.of(("-Xmx512m -XX:TieredStopAtLevel=1 " + HubProcess.COLLECTOR).split(" "));
     private static final int LOG_LINES = 30;
     private static final long STOP_SECONDS = 120;
 
@@ -31,8 +32,7 @@ final class NodeProcess implements AutoCloseable {
         try {
             // What a killed process left would be taken for an answer of this one.
             NodeFile.delete(folder);
-            List<String> command = HubProcess.command(Hub.class, config,
-                    List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+            List<String> command = HubProcess.command(Hub.class, config, SMALL);
             Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
             process.getOutputStream().close();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proof")
 @Timeout(600)
 class SharedAccessIT {
-    private static final List<String> SMALL = List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    private static final List<String> SMALL = NodeProcess.SMALL;
     private static final long ROOT_KEY = 7;
 
     @TempDir

@@ -3,6 +3,7 @@ package lnhub.load.drill;
 import java.util.List;
 import java.util.Optional;
 import lnhub.load.flood.FloodSettings;
+import lnhub.node.sandbox.processes.HubProcess;
 
 /**
  * What is to happen to which hub.
@@ -16,11 +17,6 @@ import lnhub.load.flood.FloodSettings;
 public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, List<Action> actions, long seed) {
     /** A hub lets no peer open more of them at once. */
     public static final int CHANNELS_EACH = 8;
-    /**
-     * The cheapest one. Whenever classes or compiled code outgrow their room it would stop everything, for up to two
-     * seconds, which the JVM's usual one does not: they have enough from the start.
-     */
-    private static final String COLLECTOR = "-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m";
     private static final int MOST = 9;
     private static final int MOST_A_SECOND = 1_000;
 
@@ -53,7 +49,7 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
                 "senders=" + (many ? 12 : 6), "receivers=" + (many ? 13 : 6), "idle=" + idlePeers,
                 "channels-each=" + (many ? CHANNELS_EACH : 1), "hub.journal=postgres", "hub.processes=" + nodes,
                 "hub.wired=" + actions.contains(Action.PARTITION),
-                "hub.jvm=\"-Xmx" + (many ? 1024 : 512) + "m " + COLLECTOR + compiler() + "\""));
+                "hub.jvm=\"-Xmx" + (many ? 1024 : 512) + "m " + HubProcess.COLLECTOR + compiler() + "\""));
     }
 
     /**

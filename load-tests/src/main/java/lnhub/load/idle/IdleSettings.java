@@ -3,6 +3,7 @@ package lnhub.load.idle;
 import java.util.List;
 import java.util.Optional;
 import lnhub.load.flood.FloodSettings;
+import lnhub.node.sandbox.processes.HubProcess;
 
 /**
  * How many channels the hub has.
@@ -42,6 +43,6 @@ public record IdleSettings(int channels, int busy, int forwards) {
                 "senders=" + payers / 2, "receivers=" + (payers - payers / 2),
                 "idle=" + (channels / CHANNELS_EACH - payers), "channels-each=" + CHANNELS_EACH,
                 "capacity-sat=10000000", "hub.journal=postgres",
-                "hub.jvm=\"-Xmx" + (HEAP_MB + channels / CHANNELS_PER_MB) + "m -XX:+UseSerialGC\""));
+                "hub.jvm=\"-Xmx" + (HEAP_MB + channels / CHANNELS_PER_MB) + "m " + HubProcess.COLLECTOR + "\""));
     }
 }

@@ -12,6 +12,11 @@ import lnhub.node.NodeFile;
 
 /** A hub in a process of its own, run as {@code hub start --config FILE} runs it: its CPU and memory are its own. */
 public final class HubProcess implements AutoCloseable {
+    /**
+     * The cheapest one. Whenever classes or compiled code outgrow their room it would stop everything, for up to two
+     * seconds, which the JVM's usual one does not: they have enough from the start.
+     */
+    public static final String COLLECTOR = "-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m";
     /** A start wants some twenty seconds of a slow CPU, which other processes may leave it a tenth of. */
     private static final long START_SECONDS = 300;
     private static final long STOP_SECONDS = 60;
