@@ -159,7 +159,7 @@ public final class HubNode implements RunningNode {
         membership.follow(() -> Duration.between(view.heard(), Instant.now()), () -> stop(DEAF));
         membership.join(system);
         listen(config, seed, tables);
-        settle(random);
+        settle(view, random);
     }
 
     /** Named after the node, since Akka joins only namesakes: another node may have a dead process's address now. */
@@ -171,7 +171,7 @@ public final class HubNode implements RunningNode {
     }
 
     /** Only from other processes channels will move here. Who is the first has them all now, and no time to lose. */
-    private void settle(SecureRandom random) {
+    private void settle(ChainView view, SecureRandom random) {
         if (Cluster.get(system).state().members().size() > 1) {
             Rehearsal.begin(Adapter.toTyped(system));
             Knock.at(nodeId, lightning, random).exceptionally(failed -> {
@@ -179,7 +179,8 @@ public final class HubNode implements RunningNode {
                 return null;
             });
         }
-        Settled.in(Adapter.toTyped(system)).after(SETTLING);
+        // Who has ended for a bitcoind that is stuck would else take its channels back, and miss their deadlines.
+        Settled.in(Adapter.toTyped(system)).after(SETTLING, () -> view.heard().isAfter(Instant.EPOCH));
     }
 
     private void keepReserve(Wallet wallet, NodeConfig.Chain config, boolean mainnet, ChainView view, int slots) {

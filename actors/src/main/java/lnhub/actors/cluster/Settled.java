@@ -14,6 +14,8 @@ import akka.cluster.typed.Cluster;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +26,7 @@ public final class Settled implements Extension {
     private static final ServiceKey<Void> KEY = ServiceKeys.named("settled");
     /** A process that has ended is usually started again by then. */
     private static final Duration BACK_WITHIN = Duration.ofMinutes(5);
+    private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
 
     private final ActorSystem<?> system;
     private volatile Set<Address> addresses = Set.of();
@@ -71,12 +74,16 @@ public final class Settled implements Extension {
         return address.hasLocalScope() ? Cluster.get(system).selfMember().address() : address;
     }
 
-    /** To be called when this process has started. */
-    public void after(Duration time) {
+    /** To be called when this process has started. @param able to protect channels: that is waited for too */
+    public void after(Duration time, BooleanSupplier able) {
         // It says nothing: that it is there is the message.
         ActorRef<Void> here = system.systemActorOf(Behaviors.empty(), "settled", Props.empty());
-        system.scheduler().scheduleOnce(time, () -> system.receptionist().tell(Receptionist.register(KEY, here)),
-                system.executionContext());
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        done.thenRun(system.scheduler().scheduleWithFixedDelay(time, ASK_AGAIN, () -> {
+            if (able.getAsBoolean() && done.complete(null)) {
+                system.receptionist().tell(Receptionist.register(KEY, here));
+            }
+        }, system.executionContext())::cancel);
     }
 
     public Set<Address> addresses() {

@@ -158,12 +158,12 @@ class FailedMoveTest extends ProcessesFixture {
         ActorSystem<Void> stays = both.values().iterator().next();
         NodeActors node = withChannel(stays);
         started(newcomer, stays);
-        Settled.in(newcomer).after(Duration.ofSeconds(3));
+        Settled.in(newcomer).after(Duration.ofSeconds(3), () -> true);
         TestClusters.await(() -> Settled.in(stays).addresses().size() == 1);
         CompletableFuture<Void> again = recovery(node);
 
         link(stays, newcomer, Blackhole.getInstance());
-        Settled.in(stays).after(Duration.ZERO);
+        Settled.in(stays).after(Duration.ZERO, () -> true);
         stays.scheduler().scheduleOnce(GIVEN_UP_AFTER,
                 () -> Cluster.get(stays).manager().tell(new Down(address(newcomer))), stays.executionContext());
 

@@ -74,7 +74,7 @@ class PlacementStrategyTest {
             ClusterSharding.get(system).init(PlacedById.place(system, entity, moves));
         }
         Cluster.get(system).manager().tell(Join.create(Cluster.get(systems.getFirst()).selfMember().address()));
-        Settled.in(system).after(Duration.ZERO);
+        Settled.in(system).after(Duration.ZERO, () -> true);
         return system;
     }
 
