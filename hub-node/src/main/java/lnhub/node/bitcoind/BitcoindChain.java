@@ -1,6 +1,7 @@
 package lnhub.node.bitcoind;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,8 @@ public final class BitcoindChain implements Chain {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore calls = new Semaphore(MAX_CALLS, true);
     private final AtomicInteger waiting = new AtomicInteger();
+    /** The answers to repeated questions that still wait for their turn. */
+    private final Map<List<?>, CompletableFuture<?>> unasked = new ConcurrentHashMap<>();
     private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
 
     private interface Question<T> {
@@ -78,6 +81,31 @@ public final class BitcoindChain implements Chain {
             answer.completeExceptionally(ended());
         }
         return answer;
+    }
+
+    /**
+     * For what is asked every few seconds, answered or not: with a slow bitcoind copies would fill the line, before new
+     * claims. They share the answer of one that has not had its turn yet, so nobody hears what was so before he asked.
+     *
+     * @param what is equal for the same question
+     */
+    @SuppressWarnings("unchecked")
+    private <T> CompletionStage<T> shared(List<?> what, Question<T> question) {
+        CompletableFuture<T> own = new CompletableFuture<>();
+        CompletionStage<T> first = (CompletionStage<T>) unasked.putIfAbsent(what, own);
+        CompletionStage<T> asked = first != null ? first : answer(() -> {
+            unasked.remove(what, own);
+            return question.ask();
+        });
+        asked.whenComplete((value, failure) -> {
+            unasked.remove(what, own);
+            if (failure == null) {
+                own.complete(value);
+            } else {
+                own.completeExceptionally(failure);
+            }
+        });
+        return own;
     }
 
     private <T> void complete(CompletableFuture<T> answer, Question<T> question) {
@@ -139,7 +167,7 @@ public final class BitcoindChain implements Chain {
 
     @Override
     public CompletionStage<Published> publish(Bytes rawTransaction) {
-        return answer(() -> node.publish(rawTransaction));
+        return shared(List.of("publish", rawTransaction), () -> node.publish(rawTransaction));
     }
 
     @Override
@@ -148,7 +176,8 @@ public final class BitcoindChain implements Chain {
             return CompletableFuture.failedFuture(new IllegalArgumentException(
                     "a package of " + parentThenChild.size() + " transactions, not a parent and its child"));
         }
-        return answer(() -> node.publishPackage(parentThenChild.getFirst(), parentThenChild.getLast()));
+        return shared(List.of("package", parentThenChild),
+                () -> node.publishPackage(parentThenChild.getFirst(), parentThenChild.getLast()));
     }
 
     @Override
@@ -158,7 +187,7 @@ public final class BitcoindChain implements Chain {
 
     @Override
     public CompletionStage<FeeRates> feeRates() {
-        return answer(() -> {
+        return shared(List.of("fee rates"), () -> {
             FeeRates rates = node.feeRates();
             feeRates.accept(rates);
             return rates;
@@ -172,7 +201,7 @@ public final class BitcoindChain implements Chain {
 
     @Override
     public CompletionStage<List<ChainTransaction>> unconfirmedSpends(Set<OutPoint> outputs) {
-        return answer(() -> node.unconfirmedSpends(outputs));
+        return shared(List.of("spends", Set.copyOf(outputs)), () -> node.unconfirmedSpends(outputs));
     }
 
     @Override
@@ -187,7 +216,7 @@ public final class BitcoindChain implements Chain {
 
     @Override
     public CompletionStage<Optional<Unspent>> spendableOutput(OutPoint outPoint) {
-        return answer(() -> node.unspent(outPoint, true));
+        return shared(List.of("spendable", outPoint), () -> node.unspent(outPoint, true));
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ public final class BitcoindStartup {
     }
 
     /** @throws ChainException when the chain cannot be used, or nobody answers for too long */
-    public <T> T await(Supplier<CompletionStage<T>> question) throws InterruptedException, TimeoutException {
+    public <T> T await(Supplier<CompletionStage<T>> question) throws InterruptedException {
         return await(question, Optional::empty);
     }
 
@@ -38,13 +39,12 @@ public final class BitcoindStartup {
      *
      * @throws ChainException when the chain cannot be used, or nobody answers for too long
      */
-    public <T> T await(Supplier<CompletionStage<T>> question, Supplier<Optional<T>> before)
-            throws InterruptedException, TimeoutException {
+    public <T> T await(Supplier<CompletionStage<T>> question, Supplier<Optional<T>> before) throws InterruptedException {
         long began = System.nanoTime();
         long unreachableSince = began;
         while (true) {
             try {
-                return question.get().toCompletableFuture().get(unreachableAtMost.toNanos(), TimeUnit.NANOSECONDS);
+                return answer(question.get().toCompletableFuture());
             } catch (ExecutionException failed) {
                 if (!(failed.getCause() instanceof ChainException refused)) {
                     throw new IllegalStateException("the chain could not be asked", failed.getCause());
@@ -70,6 +70,16 @@ public final class BitcoindStartup {
                 say(refused.getMessage());
                 Thread.sleep(pause);
             }
+        }
+    }
+
+    /** A question may take thirty calls, and each of them has a timeout of its own. */
+    private <T> T answer(Future<T> asked) throws InterruptedException, ExecutionException {
+        try {
+            return asked.get(unreachableAtMost.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException slow) {
+            say("bitcoind answers slowly");
+            return asked.get();
         }
     }
 

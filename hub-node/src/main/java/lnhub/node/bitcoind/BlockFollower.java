@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
 final class BlockFollower implements Subscription {
     private static final Logger LOG = LoggerFactory.getLogger(BlockFollower.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    /** Thousands of transactions take a slow bitcoind an hour: blocks come in between. */
+    private static final Duration MEMPOOL_AT_A_TIME = Duration.ofSeconds(5);
 
     private final BitcoindNode node;
     private final ZmqNews news;
@@ -48,6 +50,7 @@ final class BlockFollower implements Subscription {
     private long mempoolAskedNanos = System.nanoTime();
     /** The height of bitcoind's best header when it was asked last: not for each block of a long way. */
     private int headers;
+    private boolean mempoolHalfTold;
     private boolean waitedInVain;
     private boolean saidOutdated;
     private boolean closed;
@@ -194,11 +197,14 @@ final class BlockFollower implements Subscription {
     /** Tells of the mempool meanwhile. Returns too when there is nothing new after a while. */
     private void awaitNews(int height) throws InterruptedException {
         boolean stale = System.nanoTime() - mempoolAskedNanos > news.silence().toNanos();
-        if (inbox.takeMissed() || !news.tellsTransactions() || stale) {
+        if (inbox.takeMissed() || !news.tellsTransactions() || stale || mempoolHalfTold) {
             mempoolAskedNanos = System.nanoTime();
             tellMempool();
         }
         tellTransactions();
+        if (mempoolHalfTold) {
+            return;
+        }
         if (!news.tellsBlocks()) {
             node.awaitHeight(height);
         } else if (news.tellsTransactions()) {
@@ -219,9 +225,15 @@ final class BlockFollower implements Subscription {
 
     private void tellMempool() throws InterruptedException {
         List<Bytes32> current = node.mempool();
+        long began = System.nanoTime();
+        mempoolHalfTold = false;
         Set<Bytes32> told = new HashSet<>();
         for (Bytes32 txid : current) {
             if (!mempool.contains(txid)) {
+                if (System.nanoTime() - began > MEMPOOL_AT_A_TIME.toNanos()) {
+                    mempoolHalfTold = true;
+                    continue;
+                }
                 Optional<ChainTransaction> fetched = node.unconfirmed(txid);
                 if (fetched.isEmpty()) {
                     continue; // still news: ZMQ may have a copy, or it may come back
