@@ -37,7 +37,6 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Unfunded;
-import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ChannelRef;
@@ -96,8 +95,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.timers = timers;
         this.passivate = passivate;
         this.backlog = backlog;
-        backlog.onlyOneFor(message -> message instanceof ChannelCommand.Tell(Command.OfferHtlc asked)
-                && asked.offer().origin() instanceof Origin.Forwarded from ? Optional.of(from) : Optional.empty());
+        backlog.onlyOneFor(ChannelCommand::repeated);
         this.incarnation = services.node().localEntities().nextIncarnation();
         this.signer = services.identity().signers().apply(ref);
         this.peer = new PeerLink(ref, context.getSelf(), services.settings().clock());

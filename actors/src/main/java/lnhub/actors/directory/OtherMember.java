@@ -73,6 +73,7 @@ final class OtherMember {
         }
         gathered.addAll(everything.channels());
         nextPart++;
+        askedNanos = heardNanos; // over a slow link all parts may take longer than one is waited for
         if (nextPart < everything.parts()) {
             return false;
         }

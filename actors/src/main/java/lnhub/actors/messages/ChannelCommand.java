@@ -1,9 +1,11 @@
 package lnhub.actors.messages;
 
 import akka.actor.typed.ActorRef;
+import java.util.Optional;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.commitment.Origin;
 
 /** What a channel entity receives. */
 public sealed interface ChannelCommand {
@@ -83,5 +85,15 @@ public sealed interface ChannelCommand {
 
     /** Nothing was ever recorded of this channel and nothing will be. */
     record Vanish() implements ChannelCommand {
+    }
+
+    /** What it is about, where another channel says it again and again, and each time may cost a write. */
+    static Optional<?> repeated(ChannelCommand message) {
+        return switch (message) {
+            case Tell(Command.OfferHtlc asked) when asked.offer().origin() instanceof Origin.Forwarded from ->
+                    Optional.of(from);
+            case Tell(Command.Settle outcome) -> Optional.of(outcome);
+            default -> Optional.empty();
+        };
     }
 }
