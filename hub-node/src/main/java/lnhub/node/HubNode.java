@@ -159,7 +159,7 @@ public final class HubNode implements RunningNode {
         membership.follow(() -> Duration.between(view.heard(), Instant.now()), () -> stop(DEAF));
         membership.join(system);
         listen(config, seed, tables);
-        settle(view, random);
+        settle(chain, view, random);
     }
 
     /** Named after the node, since Akka joins only namesakes: another node may have a dead process's address now. */
@@ -171,16 +171,19 @@ public final class HubNode implements RunningNode {
     }
 
     /** Only from other processes channels will move here. Who is the first has them all now, and no time to lose. */
-    private void settle(ChainView view, SecureRandom random) {
-        if (Cluster.get(system).state().members().size() > 1) {
+    private void settle(Chain chain, ChainView view, SecureRandom random) {
+        Cluster cluster = Cluster.get(system);
+        boolean beside = cluster.state().members().exists(other -> other.isOlderThan(cluster.selfMember()));
+        if (beside) {
             Rehearsal.begin(Adapter.toTyped(system));
             Knock.at(nodeId, lightning, random).exceptionally(failed -> {
                 LOG.info("its first connection will be slow: {}", failed.toString());
                 return null;
             });
         }
-        // Who has ended for a bitcoind that is stuck would else take its channels back, and miss their deadlines.
-        Settled.in(Adapter.toTyped(system)).after(SETTLING, () -> view.heard().isAfter(Instant.EPOCH));
+        // Nothing would move away from the first until it has settled.
+        Settled.in(Adapter.toTyped(system))
+                .after(SETTLING, beside ? new ChainTrial(chain, view)::isPassed : () -> true);
     }
 
     private void keepReserve(Wallet wallet, NodeConfig.Chain config, boolean mainnet, ChainView view, int slots) {

@@ -39,7 +39,8 @@ public final class BitcoindStartup {
      *
      * @throws ChainException when the chain cannot be used, or nobody answers for too long
      */
-    public <T> T await(Supplier<CompletionStage<T>> question, Supplier<Optional<T>> before) throws InterruptedException {
+    public <T> T await(Supplier<CompletionStage<T>> question, Supplier<Optional<T>> before)
+            throws InterruptedException {
         long began = System.nanoTime();
         long unreachableSince = began;
         while (true) {
