@@ -1,5 +1,6 @@
 package lnhub.actors.cluster;
 
+import akka.actor.ActorIdentity;
 import akka.actor.ActorSystem;
 import akka.actor.Address;
 import akka.actor.CoordinatedShutdown;
@@ -90,6 +91,7 @@ public final class Survivors extends DowningProvider {
 
     private static final class Decider extends AbstractBehavior<Object> {
         private final Cluster cluster;
+        private final Echoes echoes;
         private Set<Address> lost = Set.of();
         /** When each was lost. */
         private final Map<Address, List<Long>> losses = new ConcurrentHashMap<>();
@@ -104,6 +106,7 @@ public final class Survivors extends DowningProvider {
         Decider(ActorContext<Object> context, Cluster cluster) {
             super(context);
             this.cluster = cluster;
+            this.echoes = new Echoes(cluster.system(), Adapter.toClassic(context.getSelf()));
             cluster.system().eventStream().subscribe(Adapter.toClassic(context.getSelf()),
                     ThisActorSystemQuarantinedEvent.class);
         }
@@ -113,6 +116,7 @@ public final class Survivors extends DowningProvider {
             return newReceiveBuilder()
                     .onMessageEquals(Look.NOW, this::look)
                     .onMessage(Answer.class, this::answered)
+                    .onMessage(ActorIdentity.class, this::echoed)
                     .onMessage(Dead.class, this::died)
                     .onMessage(ThisActorSystemQuarantinedEvent.class, this::shunned)
                     .onMessage(Throwable.class, this::unanswered)
@@ -121,8 +125,12 @@ public final class Survivors extends DowningProvider {
 
         private Behavior<Object> look() {
             Set<Address> now = lost(members());
+            Duration passed = Duration.ofNanos(System.nanoTime() - lookedNanos);
             boolean wasAway = wasAway();
             lookedNanos = System.nanoTime();
+            Set<Address> others = members();
+            others.remove(cluster.selfAddress());
+            echoes.call(others, cluster.failureDetector()::isAvailable, wasAway ? Duration.ZERO : passed);
             if (!wasAway) {
                 giveUpThoseThatLeft();
             }
@@ -144,6 +152,11 @@ public final class Survivors extends DowningProvider {
             } else if (!probed && !asked && !wasAway) {
                 probe();
             }
+            return this;
+        }
+
+        private Behavior<Object> echoed(ActorIdentity echo) {
+            echoes.heard(echo);
             return this;
         }
 
@@ -201,8 +214,8 @@ public final class Survivors extends DowningProvider {
         }
 
         private Set<Address> lost(Set<Address> members) {
-            return members.stream().filter(member -> !cluster.failureDetector().isAvailable(member) || isSick(member))
-                    .collect(Collectors.toSet());
+            return members.stream().filter(member -> !cluster.failureDetector().isAvailable(member) || isSick(member)
+                    || echoes.isSilent(member)).collect(Collectors.toSet());
         }
 
         private void count(Set<Address> now) {
