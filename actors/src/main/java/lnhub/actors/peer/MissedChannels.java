@@ -31,24 +31,30 @@ final class MissedChannels {
     private final PeerServices services;
     private final TimerScheduler<PeerCommand> timers;
     private final Instant awakeBy;
+    /** They have not said their ids yet: that word may be lost between processes, and is repeated. */
+    private final BegunChannels begun;
     private final Runnable readAnew;
     /** By channel, and by the type of the message. */
     private final Map<Bytes32, Map<Integer, PeerCommand.Unrouted>> said = new HashMap<>();
     private Optional<UnknownChannels> unknown = Optional.empty();
 
     /** @param readAnew ends the entity, from any thread */
-    MissedChannels(PeerServices services, TimerScheduler<PeerCommand> timers, Runnable readAnew) {
+    MissedChannels(PeerServices services, TimerScheduler<PeerCommand> timers, BegunChannels begun, Runnable readAnew) {
+        this.begun = begun;
         this.readAnew = readAnew;
         this.services = services;
         this.timers = timers;
         this.awakeBy = services.clock().instant().plus(services.awakeWithin());
     }
 
+    private boolean mayMoreCome() {
+        return !services.allAwake().getAsBoolean() || !begun.isEmpty();
+    }
+
     /** @return whether the channel may still wake up; else it is unknown */
     boolean mayCome(PeerCommand.Unrouted unrouted) {
         Bytes32 id = unrouted.message().channelId();
-        Duration wait = services.allAwake().getAsBoolean() ? Duration.between(services.clock().instant(), awakeBy)
-                : services.awakeWithin();
+        Duration wait = mayMoreCome() ? services.awakeWithin() : Duration.between(services.clock().instant(), awakeBy);
         Optional<ChannelMessage> first = firstWord(unrouted.message());
         if (first.isPresent() && !said.containsKey(id) && said.size() < MOST && wait.isPositive()) {
             said.put(id, new LinkedHashMap<>());
@@ -71,7 +77,7 @@ final class MissedChannels {
 
     /** It was waited for. @return whether it is unknown, and the peer is to hear that */
     boolean isUnknown(Bytes32 id) {
-        if (said.containsKey(id) && !services.allAwake().getAsBoolean()) {
+        if (said.containsKey(id) && mayMoreCome()) {
             // With thousands of channels some have their turn later.
             timers.startSingleTimer(id, new PeerCommand.Unknown(id), services.awakeWithin());
             return false;

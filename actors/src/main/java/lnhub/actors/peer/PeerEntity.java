@@ -91,8 +91,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.dialler = new Dialler(nodeId, services, context, timers);
         this.rollCall = new RollCall(entities, context.getSelf(), services.clock());
         this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef);
-        this.missed = new MissedChannels(services, timers, () -> passivate.accept(context.getSelf()));
         this.unrecorded = new BegunChannels(services.openings(), entities, context.getSelf(), timers);
+        this.missed = new MissedChannels(services, timers, unrecorded, () -> passivate.accept(context.getSelf()));
     }
 
     @Override
