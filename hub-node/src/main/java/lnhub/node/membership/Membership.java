@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -126,12 +127,23 @@ public final class Membership implements AutoCloseable {
 
     private List<Row> begin(String ownAddress) throws SQLException {
         address = ownAddress;
+        awaitSilent();
         begun = true;
         List<Row> others = processes.start(id, past, ownAddress, DEAD).stream().filter(row -> !row.id().equals(id))
                 .toList();
         listedNanos = System.nanoTime();
         timer.scheduleWithFixedDelay(this::beat, HEARTBEAT.toMillis(), HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS);
         return others;
+    }
+
+    /** Those whom this start would strike off may have been kept from the database until now, as it was itself. */
+    private void awaitSilent() throws SQLException {
+        Predicate<Row> inDoubt = row -> !row.id().equals(past) && (address.isEmpty() || row.address().isEmpty())
+                && row.silent().compareTo(DEAD) >= 0;
+        // After a long outage their pools try only every five seconds.
+        for (int look = 0; look < DEAD.dividedBy(ASK_AGAIN) && processes.all().stream().anyMatch(inDoubt); look++) {
+            awaitShortly(new CompletableFuture<>());
+        }
     }
 
     private static void refuse(Stream<Row> others, String why) {
