@@ -394,6 +394,6 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private void refuse(String reason) {
         log.log("closing the connection to {}: {}", peer.nodeId(), reason);
         peer.send(Warning.ofConnection(reason));
-        close(reason);
+        peer.close(reason);
     }
 }
