@@ -3,22 +3,14 @@ package lnhub.load.drill;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import lnhub.ops.hubrpc.Member;
 
 /** Whether every channel has a process that hosts it, as the hub says. While a process is silent it takes seconds. */
 final class Hosting {
-    private static final long PAUSE_MS = 250;
-
-    private final Executor later = CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS,
-            Thread::startVirtualThread);
     private final Supplier<List<Member>> members;
     private final int channels;
-    private CompletableFuture<Boolean> answer = CompletableFuture.completedFuture(true);
-    private boolean complete = true;
+    private final LastAnswer complete = new LastAnswer(true, this::ask);
 
     /** @param members asks the hub. @param channels that it has */
     Hosting(Supplier<List<Member>> members, int channels) {
@@ -28,11 +20,7 @@ final class Hosting {
 
     /** As the last answer had it: nobody waits for the next one. */
     boolean isComplete() {
-        if (answer.isDone()) {
-            complete = answer.join();
-            answer = CompletableFuture.supplyAsync(this::ask, later);
-        }
-        return complete;
+        return complete.isYes();
     }
 
     private boolean ask() {

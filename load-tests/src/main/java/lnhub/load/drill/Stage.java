@@ -163,7 +163,8 @@ final class Stage {
     /** As an operator does who goes on to the next process. */
     void awaitSettled() throws IOException, InterruptedException {
         awaitRecovery();
-        until("all processes to have settled", () -> hub.isSettled() && goOn.getAsBoolean());
+        LastAnswer settled = new LastAnswer(false, hub::isSettled);
+        until("all processes to have settled", () -> settled.isYes() && goOn.getAsBoolean());
         note("all processes have settled");
     }
 
