@@ -173,17 +173,18 @@ public final class HubNode implements RunningNode {
     /** Only from other processes channels will move here. Who is the first has them all now, and no time to lose. */
     private void settle(Chain chain, ChainView view, SecureRandom random) {
         Cluster cluster = Cluster.get(system);
-        boolean beside = cluster.state().members().exists(other -> other.isOlderThan(cluster.selfMember()));
-        if (beside) {
-            Rehearsal.begin(Adapter.toTyped(system));
-            Knock.at(nodeId, lightning, random).exceptionally(failed -> {
-                LOG.info("its first connection will be slow: {}", failed.toString());
-                return null;
-            });
+        Settled settled = Settled.in(Adapter.toTyped(system));
+        if (!cluster.state().members().exists(other -> other.isOlderThan(cluster.selfMember()))) {
+            settled.after(SETTLING, () -> true); // until then nothing moves away from it either
+            return;
         }
-        // Nothing would move away from the first until it has settled.
-        Settled.in(Adapter.toTyped(system))
-                .after(SETTLING, beside ? new ChainTrial(chain, view)::isPassed : () -> true);
+        Thread rehearsal = Rehearsal.begin(Adapter.toTyped(system));
+        Knock.at(nodeId, lightning, random).exceptionally(failed -> {
+            LOG.info("its first connection will be slow: {}", failed.toString());
+            return null;
+        });
+        ChainTrial trial = new ChainTrial(chain, view);
+        settled.after(SETTLING, () -> trial.isPassed() && !rehearsal.isAlive());
     }
 
     private void keepReserve(Wallet wallet, NodeConfig.Chain config, boolean mainnet, ChainView view, int slots) {

@@ -78,10 +78,10 @@ public final class Rehearsal {
         this.codec = codec;
     }
 
-    /** Does not wait for its end. */
-    public static void begin(ActorSystem<?> system) {
+    /** @return the thread that plays: on busy cores that may take longer than the process is given to settle */
+    public static Thread begin(ActorSystem<?> system) {
         system.systemActorOf(new EmptyEntity(), "rehearsal", Props.empty());
-        Thread.ofPlatform().name("rehearsal").daemon()
+        return Thread.ofPlatform().name("rehearsal").daemon()
                 .uncaughtExceptionHandler((thread, failure) -> LOG.warn("its first channels will be slow", failure))
                 .start(() -> play(new KryoCodec(NodeRegistry.create())));
     }
