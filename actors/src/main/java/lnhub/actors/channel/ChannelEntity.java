@@ -10,7 +10,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.PersistenceId;
-import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventHandler;
@@ -356,8 +355,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     @Override
     public SignalHandler<ChannelState> signalHandler() {
-        return newSignalHandlerBuilder()
-                .onSignal(RecoveryCompleted.instance(), this::recovered)
+        return backlog.signals(newSignalHandlerBuilder(), this::recovered)
                 .onSignal(PreRestart.class, (state, signal) -> {
                     dropConnection();
                     services.node().channels().restarting(ref).ifPresent(effects::tellGossip);
@@ -368,7 +366,6 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     /** Nothing was sent since the process died: say who we are, and repeat what is owed. */
     private void recovered(ChannelState state) {
-        backlog.recovered();
         linked(Link.DOWN, state);
         services.node().localEntities().arrived(ref, context.getSelf(), !(state instanceof Unfunded));
         effects.asksAnew(incarnation);

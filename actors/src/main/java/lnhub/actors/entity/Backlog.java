@@ -5,15 +5,19 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.typed.EventSourcedSignal;
+import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import akka.persistence.typed.javadsl.SignalHandlerBuilder;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -27,6 +31,9 @@ import java.util.function.Function;
  * @param <S> the entity's state
  */
 public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
+    /** Answers to a former incarnation are among the first. Further {@link #next}s could pile up in Akka's stash. */
+    private static final int FIRST_SIGNALS = 8;
+
     private final ActorContext<C> context;
     private final C next;
     private final Deque<C> waiting = new ArrayDeque<>();
@@ -34,6 +41,7 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
     private Function<C, Optional<?>> subject = command -> Optional.empty();
     /** Whether {@link #next} is on its way: what comes meanwhile waits behind what came before. */
     private boolean closed;
+    private int signals;
 
     private Backlog(Class<C> commands, ActorContext<C> context, C next) {
         super(commands);
@@ -92,10 +100,20 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
 
     /**
      * For an entity that is restarted. What the journal has answered to its former incarnation may lie in Akka's stash
-     * before {@link #next}: Akka hands on nothing behind that until another command comes.
+     * before {@link #next}. That becomes a signal, and Akka hands on nothing behind it until another command comes.
+     *
+     * @param recovered what the entity does when it has been read
      */
-    public void recovered() {
-        close();
+    public SignalHandlerBuilder<S> signals(SignalHandlerBuilder<S> handlers, Consumer<S> recovered) {
+        return handlers.onSignal(EventSourcedSignal.class, (state, signal) -> {
+            if (signals < FIRST_SIGNALS) {
+                signals++;
+                close();
+            }
+            if (signal instanceof RecoveryCompleted) {
+                recovered.accept(state);
+            }
+        });
     }
 
     /** Akka keeps {@link #next}, and only it, until the write is done or the recovery is over. */

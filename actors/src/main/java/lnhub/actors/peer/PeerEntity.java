@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.PersistenceId;
-import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventHandler;
@@ -112,10 +111,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
 
     @Override
     public SignalHandler<PeerState> signalHandler() {
-        return newSignalHandlerBuilder().onSignal(RecoveryCompleted.instance(), state -> {
-            backlog.recovered();
-            dialler.lost();
-        }).onSignal(PreRestart.class, (state, signal) -> dropConnection())
+        return backlog.signals(newSignalHandlerBuilder(), state -> dialler.lost())
+                .onSignal(PreRestart.class, (state, signal) -> dropConnection())
                 .onSignal(PostStop.class, (state, signal) -> dropConnection()).build();
     }
 
