@@ -30,9 +30,9 @@ class EchoesTest {
         echoes.call(Set.of(ONE), any -> true, Duration.ofSeconds(29));
         assertThat(echoes.isSilent(ONE)).isFalse();
         echoes.call(Set.of(ONE), any -> true, Duration.ofSeconds(1));
-        echoes.heard(new ActorIdentity(ONE.toString(), Option.empty()));
+        echoes.heard(new ActorIdentity(ONE + " PT30S", Option.empty()));
         assertThat(echoes.isSilent(ONE)).isTrue();
-        echoes.heard(new ActorIdentity(ONE.toString(), Option.apply(SYSTEM.deadLetters())));
+        echoes.heard(new ActorIdentity(ONE + " PT30S", Option.apply(SYSTEM.deadLetters())));
         assertThat(echoes.isSilent(ONE)).isFalse();
     }
 
