@@ -46,6 +46,7 @@ final class BitcoindNode implements AutoCloseable {
     private final BitcoindConfig config;
     private final BitcoindRpc rpc;
     private final FeeEstimates estimates;
+    private final RpcWhitelist whitelist;
     private volatile boolean verified;
     private volatile Tip lastBest;
     private volatile int version;
@@ -64,6 +65,7 @@ final class BitcoindNode implements AutoCloseable {
         this.config = config;
         this.rpc = new BitcoindRpc(config);
         this.estimates = new FeeEstimates(config, rpc);
+        this.whitelist = new RpcWhitelist(rpc);
     }
 
     private JsonNode ask(String method, Object... params) throws InterruptedException {
@@ -79,6 +81,7 @@ final class BitcoindNode implements AutoCloseable {
             return rpc.call(longer, method, params);
         } catch (ChainException failed) {
             verified = false;
+            whitelist.doubt();
             throw failed;
         }
     }
@@ -105,6 +108,10 @@ final class BitcoindNode implements AutoCloseable {
         }
         JsonNode info = ask("getblockchaininfo");
         return info.path("headers").asInt() <= info.path("blocks").asInt() + 1;
+    }
+
+    boolean allowsClaims() throws InterruptedException {
+        return whitelist.allowsClaims();
     }
 
     /** The height of the best block of which it knows, whether or not it has it yet. */

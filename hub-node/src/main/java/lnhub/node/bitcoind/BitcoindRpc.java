@@ -136,7 +136,7 @@ public final class BitcoindRpc implements AutoCloseable {
         switch (response.statusCode()) {
             case 401, 403 -> throw new ChainException(Kind.UNAUTHORIZED, "bitcoind at " + config.uri()
                     + " refuses us (HTTP " + response.statusCode() + "): check the RPC user and password or the cookie,"
-                    + " and rpcallowip");
+                    + " and rpcallowip, and that an rpcwhitelist has " + method);
             case 503 -> throw new ChainException(Kind.BUSY, "bitcoind at " + config.uri()
                     + " has too many calls queued (rpcworkqueue), or is stopping");
             default -> { }

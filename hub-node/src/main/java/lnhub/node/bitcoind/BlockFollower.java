@@ -163,7 +163,8 @@ final class BlockFollower implements Subscription {
                     + "a newer one no HTLC is taken for in time", header.time());
         }
         saidOutdated = !recent;
-        unlessClosed(() -> listener.upToDate(recent));
+        boolean reliable = recent && node.allowsClaims();
+        unlessClosed(() -> listener.upToDate(reliable));
     }
 
     private void begin() throws InterruptedException, ExecutionException {

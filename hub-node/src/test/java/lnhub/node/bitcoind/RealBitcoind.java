@@ -62,9 +62,10 @@ public final class RealBitcoind implements AutoCloseable {
         process.kill();
     }
 
-    /** At the same port. */
-    void startWhereItWas() throws IOException {
-        process = BitcoindProcess.start(binary, folder, options, process.rpcUrl().getPort());
+    /** At the same port. @param more options, for this time */
+    void startWhereItWas(String... more) throws IOException {
+        process = BitcoindProcess.start(binary, folder, Stream.concat(options.stream(), Stream.of(more)).toList(),
+                process.rpcUrl().getPort());
     }
 
     /** It answers nothing, and accepts connections all the same. */

@@ -2,6 +2,7 @@ package lnhub.node.bitcoind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -64,7 +65,9 @@ class SlowBitcoindTest {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] request = exchange.getRequestBody().readAllBytes();
-            String method = new ObjectMapper().readTree(request).path("method").asText();
+            JsonNode call = new ObjectMapper().readTree(request);
+            // Without parameters it is only asked whether a call is allowed.
+            String method = call.path("params").isEmpty() ? "" : call.path("method").asText();
             answers.join();
             published.addAndGet(method.equals("sendrawtransaction") ? 1 : 0);
             if (method.equals("getrawtransaction") && fetched.incrementAndGet() == 1) {

@@ -69,7 +69,7 @@ class PaymentHandedOverTwiceTest extends SeedWalletFixture {
         int status = behind.getResponseCode();
         byte[] answer = (status == 200 ? behind.getInputStream() : behind.getErrorStream()).readAllBytes();
         boolean taken = new String(question, StandardCharsets.UTF_8).contains("sendrawtransaction")
-                && first.getAndSet(false);
+                && status == 200 && first.getAndSet(false);
         if (taken) {
             relayed = TestMoney.raw(regtest.unconfirmed().getFirst().tx());
             regtest.mempoolMinimum(2_000);

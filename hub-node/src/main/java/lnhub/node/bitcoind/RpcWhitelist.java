@@ -1,0 +1,65 @@
+package lnhub.node.bitcoind;
+
+import java.util.List;
+import lnhub.actors.chain.ChainException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Whether bitcoind lets us make the calls that enforce a channel. With an {@code rpcwhitelist} that lacks one of them
+ * blocks come as ever, and it would show only when an HTLC is about to be lost. Any thread may ask.
+ */
+final class RpcWhitelist {
+    private static final Logger LOG = LoggerFactory.getLogger(RpcWhitelist.class);
+    private static final List<String> NEEDED = List.of("sendrawtransaction", "submitpackage", "gettxout",
+            "gettxspendingprevout", "getrawtransaction", "getblock");
+
+    private final BitcoindRpc rpc;
+    private volatile boolean doubted = true;
+    private boolean allows;
+    private String said = "";
+
+    RpcWhitelist(BitcoindRpc rpc) {
+        this.rpc = rpc;
+    }
+
+    /** A call has failed: bitcoind may have been started with other settings. */
+    void doubt() {
+        doubted = true;
+    }
+
+    synchronized boolean allowsClaims() throws InterruptedException {
+        if (doubted || !allows) {
+            doubted = false;
+            allows = false;
+            for (String method : NEEDED) {
+                if (isForbidden(method)) {
+                    return false;
+                }
+            }
+            allows = true;
+            said = "";
+        }
+        return true;
+    }
+
+    /** Without its parameters a call does nothing, and is answered with how to use it. */
+    private boolean isForbidden(String method) throws InterruptedException {
+        try {
+            rpc.call(method);
+            return false;
+        } catch (RpcError usage) {
+            return false;
+        } catch (ChainException failed) {
+            if (failed.kind() != ChainException.Kind.UNAUTHORIZED) {
+                throw failed;
+            }
+            if (!method.equals(said)) {
+                LOG.error("bitcoind forbids {}, without which no channel can be enforced: this process takes on no "
+                        + "HTLCs until that is in its rpcwhitelist", method);
+            }
+            said = method;
+            return true;
+        }
+    }
+}
