@@ -35,6 +35,11 @@ public final class Moves {
         this.nanos = nanos;
     }
 
+    /** In nanoseconds, by the clock that times the rounds. */
+    long now() {
+        return nanos.getAsLong();
+    }
+
     /** Shards of some kind are on their way. */
     synchronized void underWay() {
         movedAt = nanos.getAsLong();

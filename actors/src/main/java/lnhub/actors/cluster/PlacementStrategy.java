@@ -7,9 +7,12 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.sharding.ShardCoordinator;
 import akka.cluster.typed.Cluster;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
@@ -24,15 +27,20 @@ import scala.jdk.javaapi.CollectionConverters;
 /**
  * Puts shards where {@link Placement} says, those of all kinds of entities alike: so a peer and its channels live in
  * one process, and a message crosses the cluster once at most on its way in. Moves a few at a time, since a channel
- * that moves is away for a moment, and none while a process starts or is missed, see {@link Settled}.
+ * that moves is away for a moment, and none while a process starts or is missed, see {@link Settled}. One
+ * that does not settle at all cannot protect channels: what it got while nobody else was there moves to the others.
  */
 final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationStrategy {
+    /** A process that is well has settled long before. */
+    static final Duration SETTLES_WITHIN = Duration.ofMinutes(1);
+
     private final Cluster cluster;
     private final int shards;
     private final Moves moves;
     private final Supplier<Set<Address>> settled;
     private final BooleanSupplier missesOne;
     private Map<Set<String>, Placement> placed = Map.of();
+    private final Map<ActorRef, Long> unsettledSince = new HashMap<>();
     private Set<ActorRef> known = Set.of();
     /** Akka offers no shards to a process that hands over its own, but asks where they belong as if it stayed. */
     private Set<ActorRef> handingOver = Set.of();
@@ -79,19 +87,33 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
         // A process that has just died never says that it has let a shard go. Akka waits a minute for that, and until
         // then the shard is nowhere. What a dead one has hosted is placed anew without being moved.
         boolean allThere = regions.size() == current.size() && cluster.state().getUnreachable().isEmpty();
-        SortedSet<Integer> misplaced = allThere && inProgress.isEmpty() ? misplaced(regions, current)
-                : Collections.emptySortedSet();
-        return Future.successful(moves.next(misplaced, most(current)).stream().map(String::valueOf)
+        regions.values().removeAll(stuck());
+        SortedSet<Integer> misplaced = allThere && inProgress.isEmpty() && !regions.isEmpty()
+                ? misplaced(regions, current) : Collections.emptySortedSet();
+        return Future.successful(moves.next(misplaced, most(regions.values(), current)).stream().map(String::valueOf)
                 .collect(Collectors.toSet()));
     }
 
-    private int most(Map<ActorRef, IndexedSeq<String>> current) {
+    /** Time counts only beside one that has settled: where all wait for one bitcoind, all settle within seconds. */
+    private Set<ActorRef> stuck() {
+        Set<Address> able = settled.get();
+        List<ActorRef> unsettled = able.isEmpty() ? List.of()
+                : known.stream().filter(region -> !able.contains(address(region))).toList();
+        long now = moves.now();
+        unsettledSince.keySet().retainAll(unsettled);
+        unsettled.forEach(region -> unsettledSince.putIfAbsent(region, now));
+        return unsettled.stream().filter(region -> now - unsettledSince.get(region) >= SETTLES_WITHIN.toNanos())
+                .collect(Collectors.toSet());
+    }
+
+    /** @param takers the regions that are to have shards */
+    private int most(Collection<ActorRef> takers, Map<ActorRef, IndexedSeq<String>> current) {
         // One that has settled and has no region is about to go.
-        Set<Address> hosts = current.keySet().stream().map(this::address).collect(Collectors.toSet());
+        Set<Address> hosts = takers.stream().map(this::address).collect(Collectors.toSet());
         if (!hosts.equals(settled.get()) || missesOne.getAsBoolean()) {
             return 0;
         }
-        return current.values().stream().anyMatch(IndexedSeq::isEmpty) ? Moves.FIRST : Moves.AT_ONCE;
+        return takers.stream().map(current::get).anyMatch(IndexedSeq::isEmpty) ? Moves.FIRST : Moves.AT_ONCE;
     }
 
     private SortedSet<Integer> misplaced(Map<String, ActorRef> regions, Map<ActorRef, IndexedSeq<String>> current) {

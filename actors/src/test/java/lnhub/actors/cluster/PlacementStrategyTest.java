@@ -208,6 +208,36 @@ class PlacementStrategyTest {
         }
     }
 
+    /** Its bitcoind is stuck. It got all while the other one was started again. */
+    @Test
+    void whatAProcessHasThatNeverSettlesMovesToOneThatHas() {
+        List<TestMember> members = TestMember.start(2);
+        try {
+            ActorSystem<Void> system = members.getFirst().system();
+            Address hearing = Cluster.get(members.getLast().system()).selfMember().address();
+            akka.actor.ActorRef deaf = region(system, "akka://hub");
+            akka.actor.ActorRef other = region(system, hearing.toString());
+            Set<Address> settled = new HashSet<>();
+            AtomicLong now = new AtomicLong();
+            PlacementStrategy strategy =
+                    new PlacementStrategy(system, 64, new Moves(now::get), () -> settled, () -> false);
+            var inherited = Map.of(deaf, shardsBelow(64), other, shards());
+            assertThat(moves(strategy, inherited)).isEmpty();
+            now.addAndGet(PlacementStrategy.SETTLES_WITHIN.toNanos());
+            settled.add(hearing);
+            assertThat(moves(strategy, inherited)).as("it may be about to settle too").isEmpty();
+            now.addAndGet(PlacementStrategy.SETTLES_WITHIN.toNanos());
+            for (String shard : IntStream.range(0, 64).mapToObj(String::valueOf).toList()) {
+                assertThat(moves(strategy, Map.of(deaf, shards(shard), other, shards()))).containsExactly(shard);
+                now.addAndGet(Moves.ROUND.toNanos());
+            }
+            assertThat(allocated(strategy, inherited)).containsOnly(other);
+            assertThat(moves(strategy, Map.of(deaf, shards(), other, shardsBelow(64)))).isEmpty();
+        } finally {
+            members.forEach(TestMember::close);
+        }
+    }
+
     private static akka.actor.ActorRef allocate(PlacementStrategy strategy,
             Map<akka.actor.ActorRef, IndexedSeq<String>> current) {
         return strategy.allocateShard(current.keySet().iterator().next(), "1", current).value().get().get();
