@@ -30,6 +30,8 @@ public final class GossipMailbox implements MailboxType {
     private static final long SURE_BYTES = 4L << 10;
     /** For that too: what a connection has said stays when it ends, and strangers come and go. */
     private static final long MAX_WITH_SURE_BYTES = 2 * MAX_TOTAL_BYTES;
+    /** Another member waits for no more: one that joins needs hundreds of answers, each after the last. */
+    private static final int MOST_AHEAD = 6;
 
     /** As Akka calls it. */
     public GossipMailbox(ActorSystem.Settings settings, Config config) {
@@ -47,10 +49,16 @@ public final class GossipMailbox implements MailboxType {
         }
     }
 
+    /** What another member says. @param after so many of the other messages have been taken */
+    private record Overtaking(Envelope envelope, long after) {
+    }
+
     static final class Waiting implements MessageQueue {
         private final Deque<Envelope> queue = new ArrayDeque<>();
+        private final Deque<Overtaking> members = new ArrayDeque<>();
         private final Map<Account, Long> bytes = new HashMap<>();
         private long totalBytes;
+        private long taken;
 
         @Override
         public synchronized void enqueue(ActorRef receiver, Envelope envelope) {
@@ -65,6 +73,8 @@ public final class GossipMailbox implements MailboxType {
             if (envelope.message() instanceof GossipInternal.TurnOver) {
                 // Else strangers' queries, which are answered first, would let nothing be judged, not even our own.
                 queue.addFirst(envelope);
+            } else if (envelope.message() instanceof MemberMessage) {
+                members.add(new Overtaking(envelope, taken + Math.min(queue.size(), MOST_AHEAD)));
             } else {
                 queue.add(envelope);
             }
@@ -72,7 +82,11 @@ public final class GossipMailbox implements MailboxType {
 
         @Override
         public synchronized Envelope dequeue() {
+            if (!members.isEmpty() && members.element().after() <= taken) {
+                return members.remove().envelope();
+            }
             Envelope envelope = queue.poll();
+            taken++;
             if (envelope != null && envelope.message() instanceof GossipCommand.FromPeer m) {
                 count(m, -GossipSize.of(m.message()));
             }
@@ -86,12 +100,12 @@ public final class GossipMailbox implements MailboxType {
 
         @Override
         public synchronized int numberOfMessages() {
-            return queue.size();
+            return queue.size() + members.size();
         }
 
         @Override
         public synchronized boolean hasMessages() {
-            return !queue.isEmpty();
+            return numberOfMessages() > 0;
         }
 
         @Override
