@@ -82,6 +82,9 @@ public final class HubProcess implements AutoCloseable {
     public static List<String> command(Class<?> main, Path config, List<String> options) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        if (Files.isDirectory(Path.of("/sys/kernel/mm/transparent_hugepage"))) {
+            command.add("-XX:+UseTransparentHugePages"); // as bin/hub has it
+        }
         command.addAll(options);
         classArchive().ifPresent(archive -> command.addAll(List.of(
                 "-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive, "-Xlog:disable",
