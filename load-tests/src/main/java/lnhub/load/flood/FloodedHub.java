@@ -108,7 +108,9 @@ public final class FloodedHub implements AutoCloseable {
     /** As a hub that has been stopped before, after it had done all that it does: it starts in half the time then. */
     public void settleIn() throws IOException, InterruptedException {
         crowd.expectBreaks();
-        hub.cluster().orElseThrow().archiveClasses();
+        LocalCluster cluster = hub.cluster().orElseThrow();
+        crowd.dialOnlyWhile(() -> !cluster.running().isEmpty());
+        cluster.archiveClasses();
         List<SyntheticChannel> busy = payers().stream().flatMap(peer -> peer.channels().stream()).toList();
         new Await(SETTLED_IN_SECONDS).until("the hub to settle, and the busy channels",
                 () -> hub.isSettled() && busy.stream().allMatch(SyntheticChannel::isUp));

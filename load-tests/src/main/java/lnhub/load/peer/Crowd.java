@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import lnhub.actors.node.OnionKey;
 import lnhub.node.config.Networks;
 import lnhub.node.transport.LightningTransport;
@@ -72,6 +73,7 @@ public final class Crowd implements AutoCloseable {
     private final List<SyntheticPeer> peers = new ArrayList<>();
     private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
     private volatile boolean mayBreakOff;
+    private volatile BooleanSupplier hubRuns = () -> true;
     private volatile boolean leaving;
 
     /**
@@ -147,6 +149,18 @@ public final class Crowd implements AutoCloseable {
         mayBreakOff = true;
         threads.scheduleAtFixedRate(() -> peers.forEach(SyntheticPeer::lookAfterConnection), LOOK_AFTER_SECONDS,
                 LOOK_AFTER_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /**
+     * While no process runs the peers let their attempts pass, at the same times. Those would end at the load balancer,
+     * and a thousand a second take a processor from the hub that starts beside them.
+     */
+    public void dialOnlyWhile(BooleanSupplier runs) {
+        hubRuns = runs;
+    }
+
+    boolean hubRuns() {
+        return hubRuns.getAsBoolean();
     }
 
     /** What the hub has done wrong in the eyes of its peers. */

@@ -128,6 +128,10 @@ public final class SyntheticPeer {
 
     /** As often as it takes. */
     public void comeBack() {
+        if (!crowd.hubRuns()) {
+            comeBackSoon();
+            return;
+        }
         connect().whenComplete((done, failed) -> {
             if (failed != null) {
                 crowd.broken(this + " cannot connect again: " + failed.getMessage());
