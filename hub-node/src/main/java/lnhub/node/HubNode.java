@@ -81,8 +81,8 @@ public final class HubNode implements RunningNode {
             "the other processes of this node could not reach this one, and go on without it: start it again";
     private static final String NO_DATABASE = "it does not reach the database, and cannot stay one of this node's "
             + "processes without it: start it again once the database answers on this machine";
-    private static final String DEAF = "its bitcoind has been silent for ten minutes, and that of another process of "
-            + "this node has not: the others take its channels; start it again once its bitcoind answers";
+    private static final String DEAF = "its bitcoind has been silent for ten minutes, or forbids claims, unlike that "
+            + "of another process: the others take its channels; start it again once its bitcoind answers";
     private static final String REPLACED = "another process runs this node in place of this one: stop that one before "
             + "you start this one again, or set hub.cluster.enabled = true in both";
     private static final String ACTORS_ENDED =
@@ -156,7 +156,7 @@ public final class HubNode implements RunningNode {
                 tables, acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT,
                         random).yielding(membership::mayBeReplaced)), epoch::isLost, this::blind);
         keepReserve(wallet, config.chain(), network.isMainnet(), view, settings.channels().maxAcceptedHtlcs());
-        membership.follow(() -> Duration.between(view.heard(), Instant.now()), () -> stop(DEAF));
+        membership.follow(() -> Duration.between(ChainTrial.reliableAt(chain, view), Instant.now()), () -> stop(DEAF));
         membership.join(system);
         listen(config, seed, tables);
         settle(chain, view, random);

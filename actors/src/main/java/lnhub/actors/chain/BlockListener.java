@@ -26,8 +26,7 @@ public interface BlockListener {
     /**
      * The chain has been asked just now and has no block that this listener was not told of. Comes again and again.
      *
-     * @param recent whether its last block is: else bitcoind lacks those of an outage, or our clock is wrong. Never
-     *               where it forbids claims: no deadline could be kept there either
+     * @param recent whether its last block is: else bitcoind lacks those of an outage, or our clock is wrong
      */
     default void upToDate(boolean recent) {
     }

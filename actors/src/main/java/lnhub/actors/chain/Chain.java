@@ -18,6 +18,11 @@ public interface Chain extends AutoCloseable {
 
     CompletionStage<Tip> tip();
 
+    /** Whether something that claims need was not allowed when a listener was last up to date. Does not block. */
+    default boolean forbidsClaims() {
+        return false;
+    }
+
     /**
      * Every block from {@code fromHeight} (inclusive) on, and what follows for ever. A height that is not reached yet
      * is waited for.

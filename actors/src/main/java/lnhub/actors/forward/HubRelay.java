@@ -30,6 +30,7 @@ public final class HubRelay implements Relay {
     private final ForwardLimits limits;
     private final Function<ShortChannelId, Optional<ChannelUpdate>> updates;
     private final BooleanSupplier awake;
+    private final BooleanSupplier defenceless;
     /** By which it comes what is to go on; empty: it is not known. */
     private final Optional<ChannelRef> incoming;
 
@@ -39,22 +40,28 @@ public final class HubRelay implements Relay {
      */
     public HubRelay(NodeChannels channels, ForwardLimits limits,
             Function<ShortChannelId, Optional<ChannelUpdate>> updates, BooleanSupplier awake) {
-        this(channels, limits, updates, awake, Optional.empty());
+        this(channels, limits, updates, awake, () -> false, Optional.empty());
     }
 
     private HubRelay(NodeChannels channels, ForwardLimits limits,
             Function<ShortChannelId, Optional<ChannelUpdate>> updates, BooleanSupplier awake,
-            Optional<ChannelRef> incoming) {
+            BooleanSupplier defenceless, Optional<ChannelRef> incoming) {
         this.channels = channels;
         this.limits = limits;
         this.updates = updates;
         this.awake = awake;
+        this.defenceless = defenceless;
         this.incoming = incoming;
+    }
+
+    /** @param defenceless whether the incoming HTLC could not be claimed on chain: nothing is forwarded then */
+    public HubRelay unless(BooleanSupplier defenceless) {
+        return new HubRelay(channels, limits, updates, awake, defenceless, incoming);
     }
 
     @Override
     public Relay from(ChannelRef incoming) {
-        return new HubRelay(channels, limits, updates, awake, Optional.of(incoming));
+        return new HubRelay(channels, limits, updates, awake, defenceless, Optional.of(incoming));
     }
 
     @Override
@@ -69,7 +76,7 @@ public final class HubRelay implements Relay {
         able.sort(Comparator.comparing(channel -> !channel.ref().equals(named.get().ref())));
         List<Candidate> candidates = able.stream().filter(channel -> !refused.contains(channel.ref()))
                 .map(this::candidate).toList();
-        if (candidates.isEmpty()) {
+        if (candidates.isEmpty() || defenceless.getAsBoolean()) {
             return new Choice.Decline(busy(payload.shortChannelId()));
         }
         ForwardRequest request = new ForwardRequest(incoming.amountMsat(), incoming.cltvExpiry(),

@@ -277,7 +277,7 @@ public final class NodeActors {
                         new Publisher(outside.chain(), outside.wallet()), outside.wallet()),
                 new ChannelServices.Surroundings(new HoldingRelay(new NotingRelay(new HubRelay(directory,
                         settings.forwardLimits(), new OwnUpdates(directory, graph, nodeId, seed.nodeKey())::find,
-                        awakening::isOver), directory.forwards()),
+                        awakening::isOver).unless(outside.chain()::forbidsClaims), directory.forwards()),
                         () -> settings.interceptorRequired() || feeds.held().isWanted(),
                         () -> settings.interceptorRequired()
                                 || feeds.held().wasWantedWithin(HoldingRelay.BACK_WITHIN)),

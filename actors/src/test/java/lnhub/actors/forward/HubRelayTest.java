@@ -90,6 +90,13 @@ class HubRelayTest {
         assertThat(choose(fromSecond, 1_500)).isInstanceOf(Choice.Decline.class);
     }
 
+    @Test
+    void nothingGoesOnThatCouldNotBeClaimed() {
+        assertThat(choose(relay.unless(() -> false).from(TestStates.ref(2)), 0)).isInstanceOf(Choice.Via.class);
+        assertThat(choose(relay.unless(() -> true).from(TestStates.ref(2)), 0))
+                .isEqualTo(new Choice.Decline(relay.busy(TestStates.id(1))));
+    }
+
     private static Choice choose(Relay from, long feeMsat) {
         Htlc.Received incoming = new Htlc.Received(0, OUT_MSAT + feeMsat, TestStates.bytes32(7), HEIGHT + 140,
                 Bytes.EMPTY, Stage.IRREVOCABLE, Optional.empty(), Optional.empty(), Optional.empty(), 0,

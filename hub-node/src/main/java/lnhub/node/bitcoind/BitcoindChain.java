@@ -137,6 +137,11 @@ public final class BitcoindChain implements Chain {
     }
 
     @Override
+    public boolean forbidsClaims() {
+        return node.whitelist().forbidsClaims();
+    }
+
+    @Override
     public CompletionStage<Tip> tip() {
         return answer(node::tip);
     }

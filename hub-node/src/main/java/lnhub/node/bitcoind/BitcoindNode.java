@@ -110,8 +110,8 @@ final class BitcoindNode implements AutoCloseable {
         return info.path("headers").asInt() <= info.path("blocks").asInt() + 1;
     }
 
-    boolean allowsClaims() throws InterruptedException {
-        return whitelist.allowsClaims();
+    RpcWhitelist whitelist() {
+        return whitelist;
     }
 
     /** The height of the best block of which it knows, whether or not it has it yet. */

@@ -163,8 +163,8 @@ final class BlockFollower implements Subscription {
                     + "a newer one no HTLC is taken for in time", header.time());
         }
         saidOutdated = !recent;
-        boolean reliable = recent && node.allowsClaims();
-        unlessClosed(() -> listener.upToDate(reliable));
+        node.whitelist().look();
+        unlessClosed(() -> listener.upToDate(recent));
     }
 
     private void begin() throws InterruptedException, ExecutionException {

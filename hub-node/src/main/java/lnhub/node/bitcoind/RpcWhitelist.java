@@ -12,11 +12,12 @@ import org.slf4j.LoggerFactory;
 final class RpcWhitelist {
     private static final Logger LOG = LoggerFactory.getLogger(RpcWhitelist.class);
     private static final List<String> NEEDED = List.of("sendrawtransaction", "submitpackage", "gettxout",
-            "gettxspendingprevout", "getrawtransaction", "getblock");
+            "gettxspendingprevout", "getrawtransaction", "getblock", "getmempoolinfo", "getmempoolentry",
+            "estimatesmartfee");
 
     private final BitcoindRpc rpc;
     private volatile boolean doubted = true;
-    private boolean allows;
+    private volatile boolean forbids;
     private String said = "";
 
     RpcWhitelist(BitcoindRpc rpc) {
@@ -28,19 +29,24 @@ final class RpcWhitelist {
         doubted = true;
     }
 
-    synchronized boolean allowsClaims() throws InterruptedException {
-        if (doubted || !allows) {
+    /** As it was when it was looked last. */
+    boolean forbidsClaims() {
+        return forbids;
+    }
+
+    /** Asks bitcoind only where there is a reason to. */
+    synchronized void look() throws InterruptedException {
+        if (doubted || forbids) {
             doubted = false;
-            allows = false;
             for (String method : NEEDED) {
                 if (isForbidden(method)) {
-                    return false;
+                    forbids = true;
+                    return;
                 }
             }
-            allows = true;
+            forbids = false;
             said = "";
         }
-        return true;
     }
 
     /** Without its parameters a call does nothing, and is answered with how to use it. */
@@ -51,12 +57,13 @@ final class RpcWhitelist {
         } catch (RpcError usage) {
             return false;
         } catch (ChainException failed) {
-            if (failed.kind() != ChainException.Kind.UNAUTHORIZED) {
+            if (failed.kind() == ChainException.Kind.UNREACHABLE || failed.kind() == ChainException.Kind.BUSY) {
+                doubt();
                 throw failed;
             }
             if (!method.equals(said)) {
-                LOG.error("bitcoind forbids {}, without which no channel can be enforced: this process takes on no "
-                        + "HTLCs until that is in its rpcwhitelist", method);
+                LOG.error("bitcoind forbids {}, without which no channel can be enforced: this process forwards "
+                        + "nothing new until that is allowed: {}", method, failed.getMessage());
             }
             said = method;
             return true;
