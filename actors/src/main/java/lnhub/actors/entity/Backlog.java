@@ -5,6 +5,8 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.typed.DeleteEventsFailed;
+import akka.persistence.typed.DeleteSnapshotsFailed;
 import akka.persistence.typed.EventSourcedSignal;
 import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.javadsl.CommandHandler;
@@ -19,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The commands that wait while an entity recovers or writes, in order. Akka would stash them, and hand them on by
@@ -31,6 +35,7 @@ import java.util.function.Function;
  * @param <S> the entity's state
  */
 public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
+    private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
     /** Answers to a former incarnation are among the first. Further {@link #next}s could pile up in Akka's stash. */
     private static final int FIRST_SIGNALS = 8;
 
@@ -110,10 +115,19 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
                 signals++;
                 close();
             }
-            if (signal instanceof RecoveryCompleted) {
-                recovered.accept(state);
+            switch (signal) {
+                case RecoveryCompleted read -> recovered.accept(state);
+                case DeleteEventsFailed failed -> notDeleted("events", failed.getFailure());
+                case DeleteSnapshotsFailed failed -> notDeleted("snapshots", failed.getFailure());
+                default -> { }
             }
         });
+    }
+
+    /** Akka says so only where nobody handles the signal. */
+    private void notDeleted(String what, Throwable why) {
+        LOG.warn("old {} of {} stay until its next snapshot: {}", what, context.getSelf().path().name(),
+                why.getMessage(), why);
     }
 
     /** Akka keeps {@link #next}, and only it, until the write is done or the recovery is over. */
