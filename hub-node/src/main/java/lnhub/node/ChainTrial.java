@@ -30,13 +30,7 @@ final class ChainTrial {
         if (blockRead.isDone() && !blockRead.join()) {
             blockRead = readBlock();
         }
-        return blockRead.getNow(false) && reliableAt(chain, view).isAfter(Instant.EPOCH);
-    }
-
-    /** When this process last had what it takes to protect channels: every block, and the right to claim. */
-    static Instant reliableAt(Chain chain, ChainView view) {
-        Instant heard = view.heard();
-        return chain.forbidsClaims() ? Instant.EPOCH : heard;
+        return blockRead.getNow(false) && view.reliableAt(chain).isAfter(Instant.EPOCH);
     }
 
     /** A process begins at the tip, and would need none until the next one comes. */

@@ -156,7 +156,7 @@ public final class HubNode implements RunningNode {
                 tables, acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT,
                         random).yielding(membership::mayBeReplaced)), epoch::isLost, this::blind);
         keepReserve(wallet, config.chain(), network.isMainnet(), view, settings.channels().maxAcceptedHtlcs());
-        membership.follow(() -> Duration.between(ChainTrial.reliableAt(chain, view), Instant.now()), () -> stop(DEAF));
+        membership.follow(() -> Duration.between(view.reliableAt(chain), Instant.now()), () -> stop(DEAF));
         membership.join(system);
         listen(config, seed, tables);
         settle(chain, view, random);

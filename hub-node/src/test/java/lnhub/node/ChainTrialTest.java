@@ -21,8 +21,12 @@ import org.junit.jupiter.api.Test;
 /** bitcoind is at the tip and says so, but a proxy cuts long answers. */
 class ChainTrialTest {
     private final Deque<CompletableFuture<Optional<Block>>> asked = new ArrayDeque<>();
+    private boolean forbids;
     private final Chain chain = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(),
             new Class<?>[] {Chain.class}, (proxy, method, arguments) -> {
+                if (method.getName().equals("forbidsClaims")) {
+                    return forbids;
+                }
                 asked.add(new CompletableFuture<>());
                 return asked.getLast();
             });
@@ -39,5 +43,8 @@ class ChainTrialTest {
 
         asked.remove().complete(Optional.of(new Block(7, Bytes32.ZEROES, Bytes32.ZEROES, 0, List.of())));
         assertThat(trial.isPassed()).isTrue();
+
+        forbids = true;
+        assertThat(trial.isPassed()).as("where claims are forbidden").isFalse();
     }
 }

@@ -94,6 +94,13 @@ public final class ChainView implements Context.Feerates {
         return heard;
     }
 
+    /** When this process last had what it takes to protect channels: every block, and the right to claim. */
+    public Instant reliableAt(Chain chain) {
+        // Read first: what is forbidden is known before the chain counts as heard.
+        Instant last = heard;
+        return chain.forbidsClaims() ? Instant.EPOCH : last;
+    }
+
     /**
      * The height by which to judge whether an HTLC may be taken on: {@link #likelyHeight}, and above every deadline
      * after the longest outage. Not for closing channels: an outage is no reason for that.

@@ -52,6 +52,7 @@ final class FakeChain implements Chain {
     /** Ends when blocks may be told. */
     volatile CompletionStage<Void> fetched = CompletableFuture.completedFuture(null);
     volatile int prunedBelow = Integer.MIN_VALUE;
+    volatile boolean forbidsClaims;
 
     FakeChain with(int height, ChainTransaction... transactions) {
         blocks.put(height, new Block(height, TestStates.bytes32(height % 100), TestStates.bytes32(1), 1_700_000_000L
@@ -66,6 +67,11 @@ final class FakeChain implements Chain {
 
     static Tip tipAt(int height) {
         return new Tip(height, TestStates.bytes32(height % 100));
+    }
+
+    @Override
+    public boolean forbidsClaims() {
+        return forbidsClaims;
     }
 
     @Override

@@ -67,8 +67,8 @@ class BrokenOffCallsTest {
         behind.getOutputStream().write(question);
         int status = behind.getResponseCode();
         byte[] answer = (status == 200 ? behind.getInputStream() : behind.getErrorStream()).readAllBytes();
-        Half half = new String(question, StandardCharsets.UTF_8).contains("\"getblock\"") ? next.getAndSet(Half.SENT)
-                : Half.SENT;
+        Half half = status == 200 && new String(question, StandardCharsets.UTF_8).contains("\"getblock\"")
+                ? next.getAndSet(Half.SENT) : Half.SENT;
         call.sendResponseHeaders(status, answer.length);
         call.getResponseBody().write(answer, 0, half == Half.SENT ? answer.length : answer.length / 2);
         call.getResponseBody().flush();

@@ -73,7 +73,8 @@ class ReplacedBetweenTwoCallsTest {
         try (exchange) {
             byte[] request = exchange.getRequestBody().readAllBytes();
             String method = new ObjectMapper().readTree(request).path("method").asText();
-            boolean gone = method.equals("getrawtransaction") && !meanwhile.isEmpty();
+            boolean gone = method.equals("getrawtransaction") && !meanwhile.isEmpty()
+                    && !new ObjectMapper().readTree(request).path("params").isEmpty();
             if (gone) {
                 meanwhile.remove().run();
             }
