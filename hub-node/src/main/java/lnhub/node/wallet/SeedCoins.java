@@ -42,7 +42,7 @@ final class SeedCoins {
     private static final int KEEP_EVERY = 6;
 
     private final WalletKeys keys;
-    private final WalletLedger.Listener listener;
+    private final LedgerListener listener;
     private final ReservedCoins reservedCoins;
     /** Until the next block: coins that the mempool spends in a way this wallet has not seen. */
     private final Set<OutPoint> spentElsewhere = new HashSet<>();
@@ -60,7 +60,7 @@ final class SeedCoins {
     record Fees(List<FeeInput> kept, List<FeeInput> missing) {
     }
 
-    SeedCoins(DeterministicKey account, WalletStore store, WalletLedger.Listener listener) {
+    SeedCoins(DeterministicKey account, WalletStore store, LedgerListener listener) {
         this.keys = new WalletKeys(account);
         this.listener = listener;
         this.ledger = new WalletLedger(keys, listener);

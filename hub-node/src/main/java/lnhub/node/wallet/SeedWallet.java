@@ -77,17 +77,17 @@ public final class SeedWallet implements Wallet {
      */
     public static SeedWallet open(
             Chain chain, DeterministicKey account, BitcoinNetwork network, IntSupplier birthHeight, WalletStore store) {
-        return open(chain, account, network, birthHeight, store, WalletLedger.Listener.NOBODY);
+        return open(chain, account, network, birthHeight, store, LedgerListener.NOBODY);
     }
 
     /** The same, with a list of its transactions. */
     public static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
             IntSupplier birthHeight, WalletStore store, TransactionLog transactions) {
-        return open(chain, account, network, birthHeight, store, (WalletLedger.Listener) transactions.whileHeld(store));
+        return open(chain, account, network, birthHeight, store, (LedgerListener) transactions.whileHeld(store));
     }
 
     private static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
-            IntSupplier birthHeight, WalletStore store, WalletLedger.Listener transactions) {
+            IntSupplier birthHeight, WalletStore store, LedgerListener transactions) {
         SeedCoins coins = new SeedCoins(account, store, transactions);
         SeedWallet wallet = new SeedWallet(chain, network, coins);
         wallet.follower.start(birthHeight);

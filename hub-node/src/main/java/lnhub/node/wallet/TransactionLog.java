@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Writes the transactions of a {@link SeedWallet} down for people to read. The wallet does without: what could not be
  * written is tried again with the next block, and comes again when it is opened within some hours.
  */
-public final class TransactionLog implements WalletLedger.Listener {
+public final class TransactionLog implements LedgerListener {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionLog.class);
     private static final int MAX_UNWRITTEN = 1_000;
 

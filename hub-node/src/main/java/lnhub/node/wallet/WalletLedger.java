@@ -8,12 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import lnhub.actors.chain.Block;
 import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.protocol.claims.ChainTransaction;
@@ -33,7 +30,7 @@ final class WalletLedger {
     static final int MAX_UNMINED = 10_000;
 
     private final WalletKeys keys;
-    private final Listener listener;
+    private final LedgerListener listener;
     private final Map<Bytes32, Entry> entries = new LinkedHashMap<>();
     /** By all that they spend, ours or not: a transaction may be seen before its coin is. */
     private final Map<OutPoint, Set<Entry>> byInput = new HashMap<>();
@@ -85,37 +82,7 @@ final class WalletLedger {
         }
     }
 
-    /** Told of each transaction that concerns the wallet, and again when it gets into a block or out of it. */
-    interface Listener {
-        Listener NOBODY = new Listener() { };
-
-        /** What comes now is in this block. */
-        default void reading(Block block) {
-        }
-
-        /** @param height of its block, 0 while it is in none @param own which outputs are ours, spent or not */
-        default void put(ChainTransaction tx, int height, Function<OutPoint, Optional<OwnOutput>> own) {
-        }
-
-        /** It stays as it is listed, but is in no block. */
-        default void unmined(Bytes32 txid) {
-        }
-
-        /** What is listed in no block or above this height, each with whether it is a payment. */
-        default void recall(int height, BiConsumer<ChainTransaction, Boolean> each) {
-        }
-
-        /** Whether it is listed in a block. */
-        default boolean isMined(Bytes32 txid) {
-            return false;
-        }
-
-        /** It is listed no longer. */
-        default void gone(Bytes32 txid) {
-        }
-    }
-
-    WalletLedger(WalletKeys keys, Listener listener) {
+    WalletLedger(WalletKeys keys, LedgerListener listener) {
         this.keys = keys;
         this.listener = listener;
     }

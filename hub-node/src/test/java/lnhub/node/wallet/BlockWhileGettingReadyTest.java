@@ -36,7 +36,7 @@ class BlockWhileGettingReadyTest extends SeedWalletFixture {
         deposit(COIN_SAT);
         get(wallet.newAddress());
         wallet.close();
-        coins = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), new WalletLedger.Listener() {
+        coins = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), new LedgerListener() {
             @Override
             public void reading(Block block) {
                 late.forEach(Runnable::run);
@@ -68,7 +68,7 @@ class BlockWhileGettingReadyTest extends SeedWalletFixture {
         int tip = regtest.tip().height();
         until(() -> coins.lastRead().orElseThrow().height() == tip);
         follower.close();
-        SeedCoins next = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), WalletLedger.Listener.NOBODY);
+        SeedCoins next = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
         for (int height = next.lastRead().orElseThrow().height() + 1; height <= tip; height++) {
             next.connect(get(chain.block(height)).orElseThrow(), false);
         }

@@ -146,7 +146,7 @@ class SeedWalletTest extends SeedWalletFixture {
         wallet.close();
         kept.delete();
         regtest.generate(100, TestMoney.SCRIPT);
-        SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), WalletLedger.Listener.NOBODY);
+        SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
         for (int height = 0; height <= regtest.tip().height(); height++) {
             first.connect(get(chain.block(height)).orElseThrow(), false);
         }

@@ -18,7 +18,7 @@ class WalletLedgerLimitsTest {
     private final Bytes ours = keys.takeNext(WalletKeys.Branch.EXTERNAL);
     private final List<Bytes32> unlisted = new ArrayList<>();
     private final List<Bytes32> absent = new ArrayList<>();
-    private final WalletLedger ledger = new WalletLedger(keys, new WalletLedger.Listener() {
+    private final WalletLedger ledger = new WalletLedger(keys, new LedgerListener() {
         @Override
         public void gone(Bytes32 txid) {
             unlisted.add(txid);

@@ -96,7 +96,7 @@ class WalletLossTest extends WalletFixture {
         kept.delete();
         if (interrupted) {
             mine(110, TestMoney.ADDRESS);
-            SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), WalletLedger.Listener.NOBODY);
+            SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
             int tip = get(chain.tip()).height();
             for (int height = 0; height <= tip; height++) {
                 first.connect(get(chain.block(height)).orElseThrow(), false);
@@ -139,7 +139,7 @@ class WalletLossTest extends WalletFixture {
         wallet.close();
         kept.put(backup);
         if (interrupted > 0) {
-            SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), WalletLedger.Listener.NOBODY);
+            SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
             int tip = get(chain.tip()).height();
             for (int height = first.lastRead().orElseThrow().height() + 1; height <= tip; height++) {
                 first.connect(get(chain.block(height)).orElseThrow(), false);
@@ -160,7 +160,7 @@ class WalletLossTest extends WalletFixture {
         List<TxOut> deposits = deposits();
         wallet.close();
         confirm(deposits.reversed());
-        SeedCoins coins = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), WalletLedger.Listener.NOBODY);
+        SeedCoins coins = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
         int tip = get(chain.tip()).height();
         for (int height = coins.lastRead().orElseThrow().height() + 1; height <= tip; height++) {
             coins.connect(get(chain.block(height)).orElseThrow(), false);
