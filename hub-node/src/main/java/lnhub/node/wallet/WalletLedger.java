@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,6 +29,9 @@ final class WalletLedger {
     private static final int FORGET_AFTER = 2_016;
     /** Of absent payments, and of what strangers have put into the mempool. The oldest give way. */
     static final int MAX_UNMINED = 10_000;
+    /** Of all that spends no coin of ours: anybody can pay us a crumb by 400 kB. The largest give way. */
+    static final int MAX_RECEIPT_BYTES = 8 << 20;
+    private static final int WEIGH_EVERY_BYTES = 1 << 20;
 
     private final WalletKeys keys;
     private final LedgerListener listener;
@@ -36,6 +40,7 @@ final class WalletLedger {
     private final Map<OutPoint, Set<Entry>> byInput = new HashMap<>();
     /** Of what is mined or waits, and of blocks that are not read again. */
     private final Map<OutPoint, OwnOutput> outputs = new HashMap<>();
+    private long unweighedBytes;
 
     /** Where a transaction is. Only {@link #move} changes it. */
     private enum State {
@@ -148,6 +153,7 @@ final class WalletLedger {
                 Entry entry = new Entry(tx);
                 entry.payment = payment;
                 index(entry);
+                weigh(tx);
             }
         });
     }
@@ -215,6 +221,7 @@ final class WalletLedger {
         if (concernsUs(tx)) {
             rivals(tx).forEach(this::leave);
             move(entry(tx.txid()).orElseGet(() -> new Entry(tx)), State.MINED, height);
+            weigh(tx);
         }
     }
 
@@ -225,11 +232,33 @@ final class WalletLedger {
                 && rivals(tx).stream().noneMatch(rival -> rival.state == State.MINED)) {
             rivals(tx).forEach(this::leave);
             move(entry(tx.txid()).orElseGet(() -> new Entry(tx)), State.WAITING, 0);
+            weigh(tx);
         }
     }
 
     void disconnected(ChainTransaction tx) {
-        entry(tx.txid()).ifPresent(entry -> move(entry, tx.isCoinbase() ? State.GONE : State.WAITING, 0));
+        entry(tx.txid()).or(() -> Optional.of(tx).filter(this::hasMinedCoin).map(Entry::new))
+                .ifPresent(entry -> move(entry, tx.isCoinbase() ? State.GONE : State.WAITING, 0));
+    }
+
+    /** Of a mined one that gives way the coins stay, as of an old one. One that waits comes again with its block. */
+    private void weigh(ChainTransaction added) {
+        unweighedBytes += added.raw().length();
+        if (unweighedBytes < WEIGH_EVERY_BYTES) {
+            return;
+        }
+        unweighedBytes = 0;
+        List<Entry> receipts = entries.values().stream()
+                .filter(entry -> !entry.payment && inputs(entry.tx).noneMatch(outputs::containsKey))
+                .sorted(Comparator.comparingInt(entry -> entry.tx.raw().length())).toList();
+        long bytes = 0;
+        for (Entry receipt : receipts) {
+            bytes += receipt.tx.raw().length();
+            if (bytes > MAX_RECEIPT_BYTES) {
+                leave(receipt);
+                unindex(receipt);
+            }
+        }
     }
 
     /** No mempool has it, and the wallet does not publish it. */

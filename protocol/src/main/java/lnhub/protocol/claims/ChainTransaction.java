@@ -28,7 +28,7 @@ public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, Li
      */
     public record Input(OutPoint outPoint, int sequence, List<Bytes> witness) {
         public Input {
-            witness = List.copyOf(witness);
+            witness = witness instanceof TransactionReader.Witness ? witness : List.copyOf(witness);
         }
     }
 

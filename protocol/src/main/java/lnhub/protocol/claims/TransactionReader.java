@@ -2,9 +2,12 @@ package lnhub.protocol.claims;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.AbstractSequentialList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.ListIterator;
 import lnhub.protocol.claims.ChainTransaction.Input;
 import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.crypto.Hashes;
@@ -39,7 +42,7 @@ final class TransactionReader {
         List<Output> outputs = outputs();
         int end = buffer.position();
         if (segwit) {
-            inputs.replaceAll(input -> new Input(input.outPoint(), input.sequence(), witness()));
+            inputs.replaceAll(input -> new Input(input.outPoint(), input.sequence(), skipWitness()));
         }
         int lockTimeAt = buffer.position();
         int lockTime = number(4);
@@ -90,7 +93,41 @@ final class TransactionReader {
         return outputs;
     }
 
-    private List<Bytes> witness() {
+    /** Its items are made when they are asked for: one of a byte takes forty on the heap, and a block has millions. */
+    static final class Witness extends AbstractSequentialList<Bytes> {
+        private final Bytes transaction;
+        private final int start;
+        private final int size;
+
+        private Witness(Bytes transaction, int start, int size) {
+            this.transaction = transaction;
+            this.start = start;
+            this.size = size;
+        }
+
+        @Override
+        public ListIterator<Bytes> listIterator(int index) {
+            return Collections.unmodifiableList(new TransactionReader(transaction).witness(start)).listIterator(index);
+        }
+
+        @Override
+        public int size() {
+            return size;
+        }
+    }
+
+    private Witness skipWitness() {
+        int start = buffer.position();
+        int count = count(1);
+        for (int i = 0; i < count; i++) {
+            int length = count(1);
+            buffer.position(buffer.position() + length);
+        }
+        return new Witness(raw, start, count);
+    }
+
+    private List<Bytes> witness(int start) {
+        buffer.position(start);
         int count = count(1);
         List<Bytes> items = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
