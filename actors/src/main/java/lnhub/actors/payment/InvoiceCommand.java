@@ -1,6 +1,7 @@
 package lnhub.actors.payment;
 
 import akka.actor.typed.ActorRef;
+import java.util.Optional;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -8,6 +9,10 @@ import lnhub.protocol.units.ShortChannelId;
 
 /** What can be asked of the entity of one payment hash. */
 public sealed interface InvoiceCommand {
+    /** Itself, if it comes again and again until it is answered: of such copies only one waits. */
+    default Optional<InvoiceCommand> repeated() {
+        return Optional.of(this).filter(Receive.class::isInstance);
+    }
 
     record Add(StoredInvoice invoice, ActorRef<InvoiceAnswer> replyTo) implements InvoiceCommand {
     }

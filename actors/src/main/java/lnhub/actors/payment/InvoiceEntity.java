@@ -95,6 +95,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         this.news = news;
         this.timers = timers;
         this.backlog = backlog;
+        backlog.onlyOneFor(InvoiceCommand::repeated);
         this.sinceMs = clock.millis();
     }
 

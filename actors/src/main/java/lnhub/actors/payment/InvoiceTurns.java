@@ -41,10 +41,13 @@ final class InvoiceTurns extends AbstractBehavior<InvoiceTurns.Message> {
     static Behavior<InvoiceCommand> inTurn(ActorRef<Message> turns, Behavior<InvoiceCommand> entity) {
         return Behaviors.setup(context -> {
             turns.tell(new Waits(context.getSelf()));
+            Set<InvoiceCommand> kept = new HashSet<>();
             return Behaviors.withStash(MAX_TOLD, told -> Behaviors.receive(InvoiceCommand.class)
                     .onMessage(InvoiceCommand.Next.class, turn -> told.unstashAll(entity))
                     .onAnyMessage(message -> {
-                        told.stash(message);
+                        if (message.repeated().map(kept::add).orElse(true)) {
+                            told.stash(message);
+                        }
                         return Behaviors.same();
                     }).build());
         });

@@ -68,6 +68,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private boolean searching;
     /** The number of the last record that it has read: while that is the last, a former host can still write. */
     private long read;
+    private final long readMs;
     /** The offers under way by number, and whether the channel has said that it carries them, or how they ended. */
     private final Map<Long, Boolean> offers = new HashMap<>();
     /** Whether it has asked for the {@link Stop}. */
@@ -84,6 +85,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         this.passivate = passivate;
         this.wake = wake;
         this.backlog = backlog;
+        this.readMs = ports.clock().millis();
         this.watchers = new Watchers(context);
         this.listing = new Listing(ports.list(), context, timers);
     }
@@ -292,7 +294,9 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         Optional<Attempt> attempt = state.attempt(settled.number());
         if (attempt.filter(Attempt::isPaid).isPresent()) {
             // A failover may have left the preimage in our memory alone: then the database takes no record of ours.
-            return Effect().persist(attempt.get().end().orElseThrow()).thenRun(acknowledge::run).thenRun(this::rest);
+            return (attempt.get().isPaidForGood(readMs) ? Effect().none()
+                    : Effect().persist(attempt.get().end().orElseThrow()))
+                    .thenRun(acknowledge::run).thenRun(this::rest);
         }
         if (settled.settlement() instanceof Settlement.Fulfilled paid
                 && (attempt.isPresent() || state.preimage().isEmpty())) {
