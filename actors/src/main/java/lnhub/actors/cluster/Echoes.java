@@ -86,6 +86,10 @@ final class Echoes {
         }
     }
 
+    boolean hasEverAnswered(Address member) {
+        return calls.getOrDefault(member, Calls.NONE).heard.isPositive();
+    }
+
     /** Any thread may ask. */
     boolean isSilent(Address member) {
         long late = Math.max(1, calls.values().stream().filter(Calls::isLate).count());

@@ -54,6 +54,8 @@ public final class Survivors extends DowningProvider {
     private static final Duration STABLE = Duration.ofSeconds(2);
     /** The smaller side lets the larger one ask first. */
     private static final Duration SMALLER = Duration.ofSeconds(4);
+    /** Who has started behind a cut link asks after all others: they have the channels. */
+    private static final Duration NEWCOMER = SMALLER.multipliedBy(2);
     /** Whoever is lost so often within a minute is sick: it comes back each time before it is given up. */
     private static final int SICK = 5;
     private static final Duration LATELY = Duration.ofMinutes(1);
@@ -144,7 +146,7 @@ public final class Survivors extends DowningProvider {
             if (!isAlone()) {
                 reachedNanos = System.nanoTime();
             }
-            Duration patience = isSmaller(members()) ? SMALLER : STABLE;
+            Duration patience = isNewcomer() ? NEWCOMER : isSmaller(members()) ? SMALLER : STABLE;
             if (lost.isEmpty()) {
                 unansweredSince = OptionalLong.empty();
             } else if (System.nanoTime() - sinceNanos >= patience.toNanos()) {
@@ -248,6 +250,13 @@ public final class Survivors extends DowningProvider {
 
         private static boolean isUp(Member member) {
             return member.status() != MemberStatus.joining() && member.status() != MemberStatus.weaklyUp();
+        }
+
+        /** Whether one member has let it in, and it has never reached another one that was there before. */
+        private boolean isNewcomer() {
+            return !isAlone() && StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                    .filter(member -> member.isOlderThan(cluster.selfMember())).map(Member::address)
+                    .anyMatch(member -> lost.contains(member) && !echoes.hasEverAnswered(member));
         }
 
         private boolean isSmaller(Set<Address> members) {
