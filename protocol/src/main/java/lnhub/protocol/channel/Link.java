@@ -15,6 +15,7 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.AnnouncementSignatures;
+import lnhub.protocol.wire.TlvStream;
 
 /**
  * What a channel knows only as long as it lives in memory: the connection, the updates not yet signed, and which of
@@ -137,8 +138,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
                 closingFees, chain, half, patience);
     }
 
+    /** Without its unknown records, which a stranger can make a hundred kilobytes. */
     Link keeping(AnnouncementSignatures half) {
-        return withHalf(Optional.of(half));
+        return withHalf(Optional.of(new AnnouncementSignatures(half.channelId(), half.shortChannelId(),
+                half.nodeSignature(), half.bitcoinSignature(), TlvStream.EMPTY)));
     }
 
     Link forgettingHalf() {

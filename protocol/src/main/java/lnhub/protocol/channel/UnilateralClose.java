@@ -19,9 +19,9 @@ import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.claims.FundingWitness;
 import lnhub.protocol.claims.KnownCommitments;
 import lnhub.protocol.claims.Recognition;
-import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -325,9 +325,12 @@ final class UnilateralClose {
      * Nothing is certain yet; but if it is the peer's commitment, it can be paid for when something is due. And a later
      * one than we know has our signature whether or not a block takes it: ours must not take its place.
      */
-    static Decision fundingSpentUnconfirmed(Live state, Link link, Bytes transaction, Context context) {
-        Link seeing = link.seeing(new Hearsay.Seen(transaction, context.blockHeight()));
-        Optional<FundingSpend> news = news(state, transaction, context);
+    static Decision fundingSpentUnconfirmed(Live state, Link link, Bytes spend, Context context) {
+        if (state.funded().awaitsFunding() && !spendsOurs(state.funded().params(), ChainTransaction.parse(spend))) {
+            return Decision.none(link);
+        }
+        Link seeing = link.seeing(new Hearsay.Seen(spend, context.blockHeight()));
+        Optional<FundingSpend> news = news(state, spend, context);
         if (news.filter(kind -> OnChain.provesLoss(kind, state.funded())).isPresent()) {
             return Reestablish.lost(state, seeing, "the mempool has a later state than we know: data is lost");
         }
@@ -367,12 +370,9 @@ final class UnilateralClose {
         return begin(state, link, draft, context);
     }
 
-    /** Whoever funds a channel may name any output. Only one that needs our signature shows both keys when spent. */
     static boolean spendsOurs(ChannelParams params, ChainTransaction transaction) {
-        List<Bytes> witness = transaction.inputs().get(transaction.inputSpending(params.funding()).orElseThrow())
-                .witness();
-        return !witness.isEmpty() && witness.getLast().equals(FundingScript.witnessScript(
-                params.local().basepoints().funding(), params.remote().basepoints().funding()));
+        return FundingWitness.hasOurSignature(transaction, params.local().basepoints().funding(),
+                params.remote().basepoints().funding(), params.capacitySat());
     }
 
     /** What a transaction is that spends the funding output. */

@@ -70,12 +70,16 @@ public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, Li
 
     /** One of our claims as it was before the wallet signed these coins. */
     public Bytes beforeSigning(List<OutPoint> coins) {
-        TransactionForm form = new TransactionForm(
+        return form().signed(inputs.stream()
+                .map(input -> coins.contains(input.outPoint) ? List.<Bytes>of() : input.witness).toList());
+    }
+
+    /** As if it had version 2 and no input scripts, like all that we sign. */
+    TransactionForm form() {
+        return new TransactionForm(
                 inputs.stream().map(input -> new TransactionForm.Input(input.outPoint, input.sequence)).toList(),
                 outputs.stream().map(paid -> new TransactionOutput(paid.amountSat, paid.scriptPubkey)).toList(),
                 lockTime);
-        return form.signed(inputs.stream()
-                .map(input -> coins.contains(input.outPoint) ? List.<Bytes>of() : input.witness).toList());
     }
 
     /** Of one that has witnesses and no input scripts, as our claims have (BIP 141). */

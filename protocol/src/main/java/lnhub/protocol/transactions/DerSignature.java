@@ -1,6 +1,9 @@
 package lnhub.protocol.transactions;
 
+import java.util.Arrays;
+import java.util.Optional;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.units.Bytes;
 
 /** Signatures as a witness holds them: strict DER (BIP 66) and the sighash type in a last byte. */
 public final class DerSignature {
@@ -21,6 +24,24 @@ public final class DerSignature {
         position = putInteger(der, position, compact, sStart, 64, sLength);
         der[position] = (byte) sighashType;
         return der;
+    }
+
+    /** Empty for anything that {@link #encode} does not make. */
+    public static Optional<Signature> decode(Bytes item) {
+        byte[] der = item.unsafeArray();
+        byte[] compact = new byte[Signature.SIZE];
+        int next = 2;
+        for (int end = 32; end <= compact.length; end += 32) {
+            int length = next + 1 < der.length ? der[next + 1] & 0xFF : 0;
+            next += 2 + length;
+            if (next >= der.length) {
+                return Optional.empty();
+            }
+            int kept = Math.min(length, 32);
+            System.arraycopy(der, next - kept, compact, end - kept, kept);
+        }
+        return Optional.of(Signature.wrap(compact))
+                .filter(read -> Arrays.equals(encode(read, der[der.length - 1]), der));
     }
 
     private static int firstSignificant(byte[] compact, int start) {

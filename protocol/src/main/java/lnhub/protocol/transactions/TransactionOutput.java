@@ -8,7 +8,7 @@ import lnhub.protocol.units.Bytes;
 /** An output of a transaction: its value in satoshi and the script it pays to, at most 252 bytes. */
 public record TransactionOutput(long amountSat, Bytes scriptPubkey) implements Comparable<TransactionOutput> {
     /** The longest script whose length takes one byte; the longest that BOLT 2 and 3 allow has 42. */
-    private static final int MAX_SCRIPT_SIZE = 252;
+    public static final int MAX_SCRIPT_SIZE = 252;
 
     public TransactionOutput {
         if (amountSat < 0) {

@@ -1,0 +1,41 @@
+package lnhub.protocol.claims;
+
+import java.util.List;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.transactions.DerSignature;
+import lnhub.protocol.transactions.FundingScript;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.units.Bytes;
+
+/**
+ * Whether a transaction spends the 2-of-2 that was agreed on (BOLT 3). Whoever funds a channel may name any output, and
+ * in a block any witness spends one whose version has no rules yet (BIP 141): only our signature cannot be made up.
+ */
+public final class FundingWitness {
+    /** An empty one, two signatures in the order of their keys, and the script. */
+    private static final int ITEMS = 4;
+    /** With its hash type (BIP 66). */
+    private static final int LONGEST_SIGNATURE = 73;
+
+    private FundingWitness() {
+    }
+
+    /** All that we sign with a funding key has one input, and is signed as a whole. */
+    public static boolean hasOurSignature(ChainTransaction spend, PublicKey ours, PublicKey theirs, long capacitySat) {
+        List<Bytes> witness = spend.inputs().getFirst().witness();
+        Bytes script = FundingScript.witnessScript(ours, theirs);
+        if (spend.inputs().size() != 1 || witness.size() != ITEMS || !witness.getLast().equals(script)
+                || !witness.stream().allMatch(item -> item.length() <= LONGEST_SIGNATURE)
+                || spend.outputs().stream().anyMatch(FundingWitness::isTooLong)) {
+            return false;
+        }
+        // A miner may take the other s.
+        return DerSignature.decode(witness.get(ours.compareTo(theirs) <= 0 ? 1 : 2)).filter(signature ->
+                Secp256k1.verify(spend.form().sighash(0, script, capacitySat), signature.withLowS(), ours)).isPresent();
+    }
+
+    private static boolean isTooLong(ChainTransaction.Output output) {
+        return output.scriptPubkey().length() > TransactionOutput.MAX_SCRIPT_SIZE;
+    }
+}
