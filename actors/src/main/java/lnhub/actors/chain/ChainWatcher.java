@@ -360,7 +360,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         if (result.spends().isEmpty()) {
             fundings.tellIfUnconfirmed(ref, lookUp.outputs());
         }
-        result.spends().forEach(found -> tellSpent(ref, found.output(), found.transaction(), found.block().tip()));
+        result.spends().forEach(found -> tellSpent(ref, found.output(), found.transaction(), found.block()));
         inquiries.tellIfCaughtUp(ref);
     }
 

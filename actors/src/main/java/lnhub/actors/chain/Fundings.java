@@ -84,6 +84,10 @@ final class Fundings {
         return Integer.compareUnsigned(index, transaction.outputs().size()) < 0;
     }
 
+    private static boolean isAgreed(Effect.WatchFunding wanted, long amountSat, Bytes script) {
+        return amountSat == wanted.capacitySat() && script.equals(wanted.script());
+    }
+
     void watch(ChannelRef ref, Effect.WatchFunding wanted) {
         watches.put(ref, new Watch(wanted, Optional.empty(), false));
         byTxid.computeIfAbsent(wanted.funding().txid(), txid -> new HashSet<>()).add(ref);
@@ -120,7 +124,7 @@ final class Fundings {
         if (watch == null) {
             return;
         }
-        if (found.amountSat() != watch.wanted().capacitySat() || !found.script().equals(watch.wanted().script())) {
+        if (!isAgreed(watch.wanted(), found.amountSat(), found.script())) {
             LOG.warn("channel {}: its funding output {} pays another amount or script than agreed", ref,
                     watch.wanted().funding());
             return;
@@ -199,6 +203,10 @@ final class Fundings {
             OptionalInt tip = OptionalInt.of(unspent.get().height() + unspent.get().confirmations() - 1);
             if (unspent.get().height() > told) {
                 // It comes with its block. Should that be gone before, nobody would say so.
+                return CompletableFuture.completedFuture(tip);
+            }
+            if (!isAgreed(watch, unspent.get().amountSat(), unspent.get().scriptPubkey())) {
+                // Strangers can name a thousand coins of others: their blocks would be read again with each new one.
                 return CompletableFuture.completedFuture(tip);
             }
             Optional<Found> known = known(watch, unspent.get());

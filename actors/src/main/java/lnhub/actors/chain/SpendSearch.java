@@ -22,7 +22,7 @@ import lnhub.protocol.units.Bytes32;
 final class SpendSearch {
 
     /** @param block with the transaction that spends the output */
-    record Found(OutPoint output, ChainTransaction transaction, Block block) {
+    record Found(OutPoint output, ChainTransaction transaction, Tip block) {
     }
 
     /** Spent outputs of one channel. */
@@ -156,7 +156,7 @@ final class SpendSearch {
             for (ChainTransaction.Input input : transaction.inputs()) {
                 List<Question> found = asking.remove(input.outPoint());
                 if (found != null) {
-                    found.forEach(question -> question.found(new Found(input.outPoint(), transaction, block)));
+                    found.forEach(question -> question.found(new Found(input.outPoint(), transaction, block.tip())));
                 }
             }
         }
