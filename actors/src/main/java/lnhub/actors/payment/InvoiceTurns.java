@@ -2,6 +2,8 @@ package lnhub.actors.payment;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.BehaviorInterceptor;
+import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -10,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Lets a few invoices be read at a time. Akka has one queue for all entities that are to be read, and HTLCs with
@@ -27,7 +30,7 @@ final class InvoiceTurns extends AbstractBehavior<InvoiceTurns.Message> {
     }
 
     /** It is read, or has ended. */
-    record Done(ActorRef<InvoiceCommand> invoice) implements Message {
+    private record Done(ActorRef<InvoiceCommand> invoice) implements Message {
     }
 
     private final SequencedSet<ActorRef<InvoiceCommand>> waiting = new LinkedHashSet<>();
@@ -37,8 +40,41 @@ final class InvoiceTurns extends AbstractBehavior<InvoiceTurns.Message> {
         super(context);
     }
 
-    /** An invoice that keeps what it is told until its turn. @param entity says {@link Done} when it is read */
-    static Behavior<InvoiceCommand> inTurn(ActorRef<Message> turns, Behavior<InvoiceCommand> entity) {
+    /** An invoice that keeps what it is told until its turn. @param entity made with what to run when it is read */
+    static Behavior<InvoiceCommand> inTurn(ActorRef<Message> turns,
+            Function<Runnable, Behavior<InvoiceCommand>> entity) {
+        return Behaviors.setup(context -> {
+            EarlyStop stop = new EarlyStop();
+            return Behaviors.intercept(() -> stop, waiting(turns, entity.apply(() -> {
+                stop.allowed = false;
+                turns.tell(new Done(context.getSelf()));
+            })));
+        });
+    }
+
+    /**
+     * Until one that was told to stop has done so, its shard keeps each repetition for it. So it does not wait to be
+     * read first, where all that it was told comes again.
+     */
+    private static final class EarlyStop extends BehaviorInterceptor<InvoiceCommand, InvoiceCommand> {
+        private boolean allowed = true;
+
+        EarlyStop() {
+            super(InvoiceCommand.class);
+        }
+
+        @Override
+        public Behavior<InvoiceCommand> aroundReceive(TypedActorContext<InvoiceCommand> context, InvoiceCommand message,
+                ReceiveTarget<InvoiceCommand> invoice) {
+            if (allowed && message instanceof InvoiceCommand.Stop) {
+                return Behaviors.stopped();
+            }
+            allowed &= message.repeated().isPresent() || message instanceof InvoiceCommand.Next;
+            return invoice.apply(context, message);
+        }
+    }
+
+    private static Behavior<InvoiceCommand> waiting(ActorRef<Message> turns, Behavior<InvoiceCommand> entity) {
         return Behaviors.setup(context -> {
             turns.tell(new Waits(context.getSelf()));
             Set<InvoiceCommand> kept = new HashSet<>();

@@ -51,9 +51,9 @@ public final class Invoices {
         ClusterShardingSettings settings = ClusterShardingSettings.create(system);
         ActorRef<InvoiceTurns.Message> turns =
                 system.systemActorOf(Behaviors.setup(InvoiceTurns::new), "invoice-turns", Props.empty());
-        sharding.init(PlacedById.place(system, Entity.of(KEY, entity -> InvoiceTurns.inTurn(turns,
+        sharding.init(PlacedById.place(system, Entity.of(KEY, entity -> InvoiceTurns.inTurn(turns, read ->
                         Behaviors.setup(context -> InvoiceEntity.create(Bytes32.fromHex(entity.getEntityId()), channels,
-                                clock, list, residence(entity, context.getSelf(), sharding, turns), news))))
+                                clock, list, residence(entity, context.getSelf(), sharding, read), news))))
                 .withStopMessage(new InvoiceCommand.Stop())
                 .withSettings(settings.withPassivationStrategy(
                         settings.passivationStrategySettings().withIdleEntityPassivation(IDLE)))));
@@ -61,9 +61,8 @@ public final class Invoices {
     }
 
     private static Residence residence(EntityContext<InvoiceCommand> entity, ActorRef<InvoiceCommand> self,
-            ClusterSharding sharding, ActorRef<InvoiceTurns.Message> turns) {
-        return new Residence(() -> turns.tell(new InvoiceTurns.Done(self)),
-                () -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)),
+            ClusterSharding sharding, Runnable read) {
+        return new Residence(read, () -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)),
                 () -> sharding.entityRefFor(KEY, entity.getEntityId()).tell(new InvoiceCommand.Wake()));
     }
 

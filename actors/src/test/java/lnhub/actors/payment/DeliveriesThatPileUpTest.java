@@ -7,6 +7,9 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
+import akka.cluster.sharding.ShardRegion.CurrentShardRegionState;
+import akka.cluster.sharding.typed.GetShardRegionState;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.persistence.Persistence;
 import akka.persistence.RecoveryPermitter;
 import java.lang.ref.WeakReference;
@@ -55,11 +58,7 @@ class DeliveriesThatPileUpTest {
 
     @Test
     void anInvoiceThatIsNotReadYetDoesNotKeepEachCopy() throws Exception {
-        TestProbe<Object> others = TestProbe.create(system);
-        for (int i = 0; i < system.settings().config().getInt("akka.persistence.max-concurrent-recoveries"); i++) {
-            Persistence.get(system).recoveryPermitter()
-                    .tell(RecoveryPermitter.RequestRecoveryPermit$.MODULE$, Adapter.toClassic(others.ref()));
-        }
+        TestProbe<Object> others = othersAreRead();
 
         for (int i = 0; i < HTLCS * REPETITIONS; i++) {
             deliver(i % HTLCS);
@@ -69,6 +68,42 @@ class DeliveriesThatPileUpTest {
 
         others.awaitAssert(Duration.ofSeconds(5), Duration.ofSeconds(1),
                 () -> assertThat(alive()).as("deliveries in memory").isLessThanOrEqualTo(3 * HTLCS));
+    }
+
+    /** The channel's own write has stalled for ten seconds: the shard takes the invoices that wait for idle. */
+    @Test
+    void norDoesItsShardAfterAPause() throws Exception {
+        TestProbe<Object> others = othersAreRead();
+        for (int i = 0; i < HTLCS; i++) {
+            deliver(i);
+        }
+        // The last to be told anything, so none is told to stop after it.
+        invoices.lookup(KNOWN).toCompletableFuture().get();
+        others.awaitAssert(Duration.ofSeconds(90), Duration.ofSeconds(1),
+                () -> assertThat(inMemory()).doesNotContain(KNOWN.toHex()));
+
+        for (int i = 0; i < HTLCS * REPETITIONS; i++) {
+            deliver(i % HTLCS);
+        }
+
+        others.awaitAssert(Duration.ofSeconds(5), Duration.ofSeconds(1),
+                () -> assertThat(alive()).as("deliveries in memory").isLessThanOrEqualTo(3 * HTLCS));
+    }
+
+    private List<String> inMemory() {
+        TestProbe<CurrentShardRegionState> state = TestProbe.create(system);
+        ClusterSharding.get(system).shardState().tell(new GetShardRegionState(Invoices.KEY, state.ref()));
+        return state.receiveMessage(Duration.ofSeconds(20)).getShards().stream()
+                .flatMap(shard -> shard.getEntityIds().stream()).toList();
+    }
+
+    private TestProbe<Object> othersAreRead() {
+        TestProbe<Object> others = TestProbe.create(system);
+        for (int i = 0; i < system.settings().config().getInt("akka.persistence.max-concurrent-recoveries"); i++) {
+            Persistence.get(system).recoveryPermitter()
+                    .tell(RecoveryPermitter.RequestRecoveryPermit$.MODULE$, Adapter.toClassic(others.ref()));
+        }
+        return others;
     }
 
     private long alive() {
