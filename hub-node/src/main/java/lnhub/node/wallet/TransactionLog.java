@@ -5,7 +5,6 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -27,8 +26,6 @@ import org.slf4j.LoggerFactory;
 public final class TransactionLog implements LedgerListener {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionLog.class);
     private static final int MAX_UNWRITTEN = 1_000;
-    /** A row may have a megabyte. */
-    private static final int RECALLED_AT_ONCE = 100;
 
     private final WalletTransactions table;
     private final InstantSource clock;
@@ -122,20 +119,12 @@ public final class TransactionLog implements LedgerListener {
 
     @Override
     public void recall(int height, BiConsumer<ChainTransaction, Boolean> each) {
-        attempt(() -> {
-            for (int from = 0; from < WalletTransactions.MAX_LIMIT; from += RECALLED_AT_ONCE) {
-                List<WalletTransactions.Row> rows =
-                        table.page(height + 1, Integer.MAX_VALUE, true, from, RECALLED_AT_ONCE);
-                rows.stream().filter(row -> row.raw().length() > 0).forEach(row -> {
+        attempt(() -> table.page(height + 1, Integer.MAX_VALUE, true, 0, WalletTransactions.MAX_LIMIT).stream()
+                .filter(row -> row.raw().length() > 0).forEach(row -> {
                     ChainTransaction tx = ChainTransaction.parse(row.raw());
                     each.accept(tx, row.ourInputs().cardinality() == tx.inputs().size()
                             && row.ourOutputs().cardinality() < tx.outputs().size());
-                });
-                if (rows.size() < RECALLED_AT_ONCE) {
-                    return;
-                }
-            }
-        });
+                }));
     }
 
     @Override

@@ -40,6 +40,8 @@ final class WalletLedger {
     private final Map<OutPoint, Set<Entry>> byInput = new HashMap<>();
     /** Of what is mined or waits, and of blocks that are not read again. */
     private final Map<OutPoint, OwnOutput> outputs = new HashMap<>();
+    /** The heights of mined receipts that gave way: a reorganisation may still reach them. */
+    private final Map<Bytes32, Integer> gaveWay = new HashMap<>();
     private long unweighedBytes;
 
     /** Where a transaction is. Only {@link #move} changes it. */
@@ -237,7 +239,7 @@ final class WalletLedger {
     }
 
     void disconnected(ChainTransaction tx) {
-        entry(tx.txid()).or(() -> Optional.of(tx).filter(this::hasMinedCoin).map(Entry::new))
+        entry(tx.txid()).or(() -> Optional.ofNullable(gaveWay.remove(tx.txid())).map(height -> new Entry(tx)))
                 .ifPresent(entry -> move(entry, tx.isCoinbase() ? State.GONE : State.WAITING, 0));
     }
 
@@ -255,6 +257,7 @@ final class WalletLedger {
         for (Entry receipt : receipts) {
             bytes += receipt.tx.raw().length();
             if (bytes > MAX_RECEIPT_BYTES) {
+                gaveWay.compute(receipt.tx.txid(), (txid, was) -> receipt.state == State.MINED ? receipt.height : null);
                 leave(receipt);
                 unindex(receipt);
             }
@@ -284,6 +287,7 @@ final class WalletLedger {
             inputs(old.tx).forEach(outputs::remove);
             unindex(old);
         });
+        gaveWay.values().removeIf(height -> tipHeight - height > FORGET_AFTER);
         in(State.WAITING).filter(entry -> inputs(entry.tx).noneMatch(outputs::containsKey)).skip(MAX_UNMINED)
                 .forEach(this::leave);
         in(State.ABSENT).skip(MAX_UNMINED).forEach(this::unindex);

@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import lnhub.protocol.units.Bytes;
@@ -16,6 +17,8 @@ public final class WalletTransactions {
     public static final int UNCONFIRMED = 0;
     /** What H2 takes in a column; nobody pays a wallet with more. */
     private static final int MAX_RAW = 1 << 20;
+    /** Of the transactions on a page that spend no coin of ours: anybody can pay us a crumb by 400 kB. */
+    private static final int MAX_RECEIPT_BYTES = 8 << 20;
 
     private static final Table TABLE = Table.of("wallet_transaction", "txid VARBINARY(32), height INTEGER, "
             + "block_hash VARBINARY(32), time_s BIGINT, amount_sat BIGINT, fee_sat BIGINT, claim BOOLEAN, "
@@ -32,7 +35,8 @@ public final class WalletTransactions {
      * @param claim      whether it took what a channel had left on chain
      * @param ourInputs  those that spent a coin of the wallet
      * @param ourOutputs those that paid the wallet
-     * @param raw        all of it; empty when it is larger than 1 MB
+     * @param raw        all of it; empty when it is larger than 1 MB, and of the largest receipts on a page that has
+     *                   more than 8 MB of them
      */
     public record Row(Bytes32 txid, int height, Bytes32 blockHash, long timeS, long amountSat, long feeSat,
             boolean claim, BitSet ourInputs, BitSet ourOutputs, Bytes raw) {
@@ -114,15 +118,30 @@ public final class WalletTransactions {
     private List<Row> page(String which, int from, int to, boolean unconfirmed, long offset, int limit)
             throws SQLException {
         Sql.requireLimit(limit, MAX_LIMIT);
-        return Sql.query(dataSource, "SELECT " + TABLE.list() + " FROM wallet_transaction WHERE " + which
-                + within(unconfirmed)
-                + " ORDER BY CASE WHEN height = 0 THEN 1 ELSE 0 END, height, txid OFFSET ? ROWS FETCH NEXT ? ROWS ONLY",
-                WalletTransactions::read, from, to, offset, limit);
+        String page = " FROM wallet_transaction WHERE " + which + within(unconfirmed)
+                + " ORDER BY CASE WHEN height = 0 THEN 1 ELSE 0 END, height, txid OFFSET ? ROWS FETCH NEXT ? ROWS ONLY";
+        String size = "CASE WHEN OCTET_LENGTH(our_inputs) = 0 THEN OCTET_LENGTH(raw) ELSE 0 END";
+        int tooLarge = tooLarge(Sql.query(dataSource, "SELECT " + size + page, row -> row.getInt(1), from, to, offset,
+                limit));
+        return Sql.query(dataSource, "SELECT " + TABLE.list().replace("raw", "CASE WHEN " + size + " < ? THEN raw END")
+                + page, WalletTransactions::read, tooLarge, from, to, offset, limit);
+    }
+
+    /** The least size that does not fit beside all smaller ones. */
+    private static int tooLarge(List<Integer> sizes) {
+        long bytes = 0;
+        for (int size : sizes.stream().sorted().toList()) {
+            bytes += size;
+            if (bytes > MAX_RECEIPT_BYTES) {
+                return size;
+            }
+        }
+        return Integer.MAX_VALUE;
     }
 
     private static Row read(ResultSet row) throws SQLException {
         return new Row(Bytes32.wrap(row.getBytes(1)), row.getInt(2), Bytes32.wrap(row.getBytes(3)), row.getLong(4),
                 row.getLong(5), row.getLong(6), row.getBoolean(7), BitSet.valueOf(row.getBytes(8)),
-                BitSet.valueOf(row.getBytes(9)), Bytes.wrap(row.getBytes(10)));
+                BitSet.valueOf(row.getBytes(9)), Bytes.wrap(Objects.requireNonNullElse(row.getBytes(10), new byte[0])));
     }
 }
