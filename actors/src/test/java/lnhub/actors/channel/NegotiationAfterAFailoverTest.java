@@ -88,9 +88,9 @@ class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
     @Test
     void zerosDoNotCloseByForceBesideACloseInTheMempool() {
         says(numbers(0));
-        theMempoolHas(ClosingTransaction.build(PARAMS.funding(), PARAMS.capacitySat(), OURS.basepoints().funding(),
-                PEERS_FUNDING_KEY.publicKey(), false, PARAMS.closeScript(), PEERS_SCRIPT, 900_000, 100_000, 700, 546)
-                .signed(UNCHECKED, UNCHECKED));
+        var close = ClosingTransaction.build(PARAMS.funding(), PARAMS.capacitySat(), OURS.basepoints().funding(),
+                PEERS_FUNDING_KEY.publicKey(), false, PARAMS.closeScript(), PEERS_SCRIPT, 900_000, 100_000, 700, 546);
+        theMempoolHas(close.signed(OURS.signFunding(close.sighash()), UNCHECKED));
 
         assertThat(state()).isInstanceOf(Closing.class);
     }

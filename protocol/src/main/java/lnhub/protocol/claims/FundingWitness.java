@@ -21,11 +21,12 @@ public final class FundingWitness {
     private FundingWitness() {
     }
 
-    /** All that we sign with a funding key has one input, and is signed as a whole. */
+    /** All that we sign with a funding key has version 2 and one input, and is signed as a whole. */
     public static boolean hasOurSignature(ChainTransaction spend, PublicKey ours, PublicKey theirs, long capacitySat) {
         List<Bytes> witness = spend.inputs().getFirst().witness();
         Bytes script = FundingScript.witnessScript(ours, theirs);
-        if (spend.inputs().size() != 1 || witness.size() != ITEMS || !witness.getLast().equals(script)
+        if (spend.version() != 2 || spend.inputs().size() != 1 || witness.size() != ITEMS
+                || !witness.getLast().equals(script)
                 || !witness.stream().allMatch(item -> item.length() <= LONGEST_SIGNATURE)
                 || spend.outputs().stream().anyMatch(FundingWitness::isTooLong)) {
             return false;
