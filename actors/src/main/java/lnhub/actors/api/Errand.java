@@ -35,8 +35,10 @@ final class Errand<T> extends CompletableFuture<T> {
 
     @Override
     public boolean cancel(boolean interrupt) {
+        // Asked first, since giving up may end the work at once.
+        boolean unanswered = !isDone();
         givenUp.complete(null);
-        if (!isDone()) {
+        if (unanswered) {
             LOG.info("a client has stopped waiting: what it asked for is given up, unless it is paid already");
         }
         return false;
