@@ -181,7 +181,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     /** Called by the chain's thread. */
     private void heard(boolean recent) {
         view.upToDate(recent);
-        mempool.lookAgain(outputs::all)
+        mempool.lookAgain(() -> outputs.of(fundings::isAtStake))
                 .thenAccept(round -> chain.tip().thenAccept(tip -> self.tell(new MempoolKnown(round, tip.height()))));
         if (!view.areCurrent()) {
             view.awaitFeeRates(chain.feeRates());
@@ -293,7 +293,8 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     /** A later commitment or a preimage in the mempool must be known before the channel goes on. */
     private <T> CompletionStage<T> withMempool(LookUp lookUp, CompletionStage<T> result) {
         long rounds = mempool.rounds();
-        return result.thenCompose(found -> mempool.look(lookUp.outputs()).thenApply(known -> {
+        return result.thenCompose(found -> !fundings.isAtStake(lookUp.ref()) ? result
+                : mempool.look(lookUp.outputs()).thenApply(known -> {
             if (!known) {
                 self.tell(new MempoolUnknown(lookUp.inquiry(), rounds));
             }
@@ -318,12 +319,13 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     private CompletionStage<OptionalInt> unspentAt(LookUp lookUp, Effect.WatchFunding watch, int told) {
-        return Fundings.unspentAt(chain, watch, told, place -> self.tell(new Placed(lookUp, place)),
+        return fundings.unspentAt(chain, lookUp.ref(), watch, told, place -> self.tell(new Placed(lookUp, place)),
                 () -> self.tell(new InTurn(() -> fundings.pruned(lookUp.ref()))));
     }
 
     /** What was spent before it was watched is looked up; what the channel has seen is compared with the chain once. */
     private void watchOutputs(ChannelRef ref, Effect.WatchOutputs request) {
+        fundings.paid(ref);
         boolean first = inquiries.asks(ref, request.funding()).asksForOutputs();
         Set<OutPoint> fresh = new HashSet<>(request.outputs());
         fresh.removeIf(output -> outputs.isWatched(ref, output));

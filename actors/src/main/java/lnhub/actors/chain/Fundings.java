@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import lnhub.actors.StageFailure;
@@ -53,6 +54,8 @@ final class Fundings {
     private final Set<ChannelRef> sought = new HashSet<>();
     /** Whose funding is unspent in a block that could not be had, and has not been found since. */
     private final Set<ChannelRef> believed = new HashSet<>();
+    /** Whose funding a peer has named, and the chain has not shown to be what was agreed: it may be anybody's coin. */
+    private final Set<ChannelRef> promised = ConcurrentHashMap.newKeySet();
 
     Fundings(BiConsumer<ChannelRef, Command> channels) {
         this.channels = channels;
@@ -93,6 +96,24 @@ final class Fundings {
         byTxid.computeIfAbsent(wanted.funding().txid(), txid -> new HashSet<>()).add(ref);
         sought.add(ref);
         believed.remove(ref);
+        if (wanted.promised()) {
+            promised.add(ref);
+        } else {
+            paid(ref);
+        }
+    }
+
+    /** The chain has the channel's funding, or its close. Any thread may call it. */
+    void paid(ChannelRef ref) {
+        promised.remove(ref);
+    }
+
+    /**
+     * Whether the mempool is searched for this channel: strangers can name what its thousand largest transactions
+     * spend. Any thread may call it.
+     */
+    boolean isAtStake(ChannelRef ref) {
+        return !promised.contains(ref);
     }
 
     /** True once for each block while it is not known where the channel's funding is. */
@@ -105,6 +126,7 @@ final class Fundings {
         sought.remove(ref);
         shallow.remove(ref);
         believed.remove(ref);
+        promised.remove(ref);
         Watch watch = watches.remove(ref);
         if (watch != null) {
             byTxid.computeIfPresent(watch.wanted().funding().txid(), (txid, refs) ->
@@ -130,6 +152,7 @@ final class Fundings {
             return;
         }
         believed.remove(ref);
+        paid(ref);
         watches.put(ref, new Watch(found.reward() ? mature(watch.wanted()) : watch.wanted(),
                 Optional.of(found.place()), watch.told()));
         shallow.add(ref);
@@ -139,7 +162,7 @@ final class Fundings {
     /** Until then nobody can spend it: no commitment could be published, and HTLCs expire sooner. */
     private static Effect.WatchFunding mature(Effect.WatchFunding wanted) {
         return new Effect.WatchFunding(wanted.funding(), wanted.script(), wanted.capacitySat(),
-                Math.max(wanted.depth(), COINBASE_MATURITY), wanted.sinceHeight(), wanted.place());
+                Math.max(wanted.depth(), COINBASE_MATURITY), wanted.sinceHeight(), wanted.place(), wanted.promised());
     }
 
     /** A block has come. */
@@ -194,19 +217,20 @@ final class Fundings {
     }
 
     /** The height at which nobody had spent it; empty if somebody may have. Where it is, is told before. */
-    static CompletionStage<OptionalInt> unspentAt(Chain chain, Effect.WatchFunding watch, int told,
+    CompletionStage<OptionalInt> unspentAt(Chain chain, ChannelRef ref, Effect.WatchFunding watch, int told,
             Consumer<Found> placed, Runnable pruned) {
         return chain.unspentOutput(watch.funding()).thenCompose(unspent -> {
             if (unspent.isEmpty()) {
                 return CompletableFuture.completedFuture(OptionalInt.empty());
             }
             OptionalInt tip = OptionalInt.of(unspent.get().height() + unspent.get().confirmations() - 1);
-            if (unspent.get().height() > told) {
-                // It comes with its block. Should that be gone before, nobody would say so.
-                return CompletableFuture.completedFuture(tip);
-            }
             if (!isAgreed(watch, unspent.get().amountSat(), unspent.get().scriptPubkey())) {
                 // Strangers can name a thousand coins of others: their blocks would be read again with each new one.
+                return CompletableFuture.completedFuture(tip);
+            }
+            paid(ref);
+            if (unspent.get().height() > told) {
+                // It comes with its block. Should that be gone before, nobody would say so.
                 return CompletableFuture.completedFuture(tip);
             }
             Optional<Found> known = known(watch, unspent.get());

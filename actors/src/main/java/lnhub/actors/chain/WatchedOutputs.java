@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
@@ -16,9 +18,10 @@ final class WatchedOutputs {
     private final Map<OutPoint, Set<ChannelRef>> channels = new ConcurrentHashMap<>();
     private final Map<ChannelRef, Set<OutPoint>> outputs = new HashMap<>();
 
-    /** Any thread may call it. */
-    Set<OutPoint> all() {
-        return Set.copyOf(channels.keySet());
+    /** Those of some channels. Any thread may call it. */
+    Set<OutPoint> of(Predicate<ChannelRef> some) {
+        return channels.entrySet().stream().filter(watched -> watched.getValue().stream().anyMatch(some))
+                .map(Map.Entry::getKey).collect(Collectors.toSet());
     }
 
     boolean isWatched(ChannelRef ref, OutPoint output) {
@@ -26,7 +29,7 @@ final class WatchedOutputs {
     }
 
     void watch(ChannelRef ref, OutPoint output) {
-        channels.computeIfAbsent(output, first -> new HashSet<>()).add(ref);
+        channels.computeIfAbsent(output, first -> ConcurrentHashMap.newKeySet(1)).add(ref);
         outputs.computeIfAbsent(ref, first -> new HashSet<>()).add(output);
     }
 

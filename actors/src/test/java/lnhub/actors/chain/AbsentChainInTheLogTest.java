@@ -87,7 +87,7 @@ class AbsentChainInTheLogTest extends ChainWatcherHarness {
             String name = "funding " + i;
             watcher.tell(new ChainWatcher.WatchFunding(new ChannelRef(ScriptedChain.hash(name)),
                     new Effect.WatchFunding(ScriptedChain.transaction(name).outPoint(0), ScriptedChain.script(name),
-                            1_000_000, DEPTH, 0, Optional.empty())));
+                            1_000_000, DEPTH, 0, Optional.empty(), false)));
         }
         watcher.tell(new ChainWatcher.InTurn(() -> told.ref().tell(new Command.PayDebts())));
         next();

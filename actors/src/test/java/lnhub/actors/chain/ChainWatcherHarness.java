@@ -60,7 +60,7 @@ abstract class ChainWatcherHarness {
 
     void watchFunding() {
         watcher.tell(new ChainWatcher.WatchFunding(REF, new Effect.WatchFunding(funding.outPoint(0),
-                ScriptedChain.script("funding"), 1_000_000, DEPTH, 0, Optional.empty())));
+                ScriptedChain.script("funding"), 1_000_000, DEPTH, 0, Optional.empty(), false)));
     }
 
     void watchOutputs(OutPoint output, int fromHeight, Map<Integer, Bytes32> seen) {

@@ -29,7 +29,7 @@ class ChainWatcherTest extends ChainWatcherHarness {
     void anotherAmountThanAgreedIsNoFunding() throws Exception {
         start();
         watcher.tell(new ChainWatcher.WatchFunding(REF, new Effect.WatchFunding(funding.outPoint(0),
-                ScriptedChain.script("funding"), 999_999, DEPTH, 0, Optional.empty())));
+                ScriptedChain.script("funding"), 999_999, DEPTH, 0, Optional.empty(), false)));
         expectCaughtUp();
         chain.mine(funding);
         chain.mine();
@@ -43,7 +43,7 @@ class ChainWatcherTest extends ChainWatcherHarness {
         chain.add(funding);
         start();
         watcher.tell(new ChainWatcher.WatchFunding(STRANGER, new Effect.WatchFunding(funding.outPoint(0),
-                ScriptedChain.script("another"), 1_000_000, DEPTH, 0, Optional.empty())));
+                ScriptedChain.script("another"), 1_000_000, DEPTH, 0, Optional.empty(), false)));
         watchFunding();
         expectCaughtUp();
         watcher.tell(new ChainWatcher.Forget(STRANGER));
@@ -58,7 +58,7 @@ class ChainWatcherTest extends ChainWatcherHarness {
     void aWatcherThatFailsDoesNotFailUnnoticed() throws Exception {
         start();
         watcher.tell(new ChainWatcher.WatchFunding(new ChannelRef(Bytes32.ZEROES), new Effect.WatchFunding(
-                funding.outPoint(0), ScriptedChain.script("funding"), 1_000_000, DEPTH, 0, Optional.empty())));
+                funding.outPoint(0), ScriptedChain.script("funding"), 1_000_000, DEPTH, 0, Optional.empty(), false)));
         assertThat(blind.receiveMessage(Duration.ofSeconds(60))).hasMessageContaining("cannot be told");
     }
 
@@ -67,7 +67,7 @@ class ChainWatcherTest extends ChainWatcherHarness {
     void anOutputThatATransactionDoesNotHaveIsNoFunding() throws Exception {
         start();
         watcher.tell(new ChainWatcher.WatchFunding(REF, new Effect.WatchFunding(funding.outPoint(65_535),
-                ScriptedChain.script("funding"), 1_000_000, DEPTH, 0, Optional.empty())));
+                ScriptedChain.script("funding"), 1_000_000, DEPTH, 0, Optional.empty(), false)));
         expectCaughtUp();
         chain.mine(funding);
         chain.mine();
@@ -95,7 +95,7 @@ class ChainWatcherTest extends ChainWatcherHarness {
         start();
         watcher.tell(new ChainWatcher.WatchFunding(REF, new Effect.WatchFunding(funding.outPoint(0),
                 ScriptedChain.script("funding"), 1_000_000, DEPTH, START + 1,
-                Optional.of(ShortChannelId.of(START + 1, 0, 0)))));
+                Optional.of(ShortChannelId.of(START + 1, 0, 0)), false)));
         expectCaughtUp();
         assertThat(chain.blocksFetched()).isZero();
         chain.undo();

@@ -55,6 +55,6 @@ class ClosedWhileAwayTest {
     private static void watch(ActorRef<ChainWatcher.Message> watcher, int channel, OutPoint funding, int since,
             Optional<ShortChannelId> place) {
         watcher.tell(new ChainWatcher.WatchFunding(TestStates.ref(channel), new Effect.WatchFunding(funding,
-                ScriptedChain.script("funding"), 1_000_000, 3, since, place)));
+                ScriptedChain.script("funding"), 1_000_000, 3, since, place, false)));
     }
 }

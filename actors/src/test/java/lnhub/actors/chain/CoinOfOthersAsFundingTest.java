@@ -24,7 +24,7 @@ class CoinOfOthersAsFundingTest extends ChainWatcherHarness {
 
     private void asksAsWithEachTick() {
         watcher.tell(new ChainWatcher.WatchFunding(STRANGER, new Effect.WatchFunding(funding.outPoint(0),
-                ScriptedChain.script("agreed"), 1_000_000, DEPTH, 0, Optional.empty())));
+                ScriptedChain.script("agreed"), 1_000_000, DEPTH, 0, Optional.empty(), true)));
         CompletableFuture<Void> heard = new CompletableFuture<>();
         watcher.tell(new ChainWatcher.InTurn(() -> heard.complete(null)));
         heard.join();

@@ -35,7 +35,7 @@ class CoinbaseFundingTest {
                 List.of(new ChainTransaction.Output(300_000_000, ScriptedChain.script("channel"))), 0,
                 ScriptedChain.script("raw"));
         fundings.watch(REF, new Effect.WatchFunding(funding.outPoint(0), ScriptedChain.script("channel"),
-                300_000_000, DEPTH, 0, Optional.empty()));
+                300_000_000, DEPTH, 0, Optional.empty(), false));
         fundings.mined(funding, new Block(HEIGHT, ScriptedChain.hash("block"), Bytes32.ZEROES, 0, List.of(funding)));
     }
 

@@ -21,7 +21,7 @@ class FundingMovedWhileStoppedTest extends ChainWatcherHarness {
     private Command firstAnswer() throws Exception {
         start();
         watcher.tell(new ChainWatcher.WatchFunding(REF, new Effect.WatchFunding(funding.outPoint(0),
-                ScriptedChain.script("funding"), 1_000_000, DEPTH, FORMER.blockHeight(), Optional.of(FORMER))));
+                ScriptedChain.script("funding"), 1_000_000, DEPTH, FORMER.blockHeight(), Optional.of(FORMER), false)));
         return told.receiveMessage(Duration.ofSeconds(60));
     }
 
@@ -45,7 +45,7 @@ class FundingMovedWhileStoppedTest extends ChainWatcherHarness {
 
     private void watchAt(ShortChannelId place) {
         watcher.tell(new ChainWatcher.WatchFunding(REF, new Effect.WatchFunding(funding.outPoint(0),
-                ScriptedChain.script("funding"), 1_000_000, DEPTH, place.blockHeight(), Optional.of(place))));
+                ScriptedChain.script("funding"), 1_000_000, DEPTH, place.blockHeight(), Optional.of(place), false)));
     }
 
     @Test

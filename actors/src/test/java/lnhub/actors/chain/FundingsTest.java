@@ -30,7 +30,7 @@ class FundingsTest {
 
     private void watch(ChannelRef ref, int index, long sat, String script) {
         fundings.watch(ref, new Effect.WatchFunding(new OutPoint(batch.txid(), index), ScriptedChain.script(script),
-                sat, 1, 0, Optional.empty()));
+                sat, 1, 0, Optional.empty(), false));
     }
 
     private static String deep(ChannelRef ref, int index) {

@@ -84,9 +84,10 @@ public sealed interface Effect {
      *
      * @param sinceHeight no earlier block can have spent it
      * @param place where the channel has been told that it is
+     * @param promised whether the channel has only its peer's word for it
      */
     record WatchFunding(OutPoint funding, Bytes script, long capacitySat, int depth, int sinceHeight,
-            Optional<ShortChannelId> place) implements Unbinding {
+            Optional<ShortChannelId> place, boolean promised) implements Unbinding {
     }
 
     /**
