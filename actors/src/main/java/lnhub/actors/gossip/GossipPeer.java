@@ -37,6 +37,8 @@ final class GossipPeer {
     int askedPart = -1;
     /** How often it broke a rule. */
     int wrongs;
+    /** It was told that it has passed on what another node has spoilt. */
+    boolean warnedOfOthers;
     boolean closing;
     /** Whether it had a public channel with us when that was last looked at. */
     boolean partner;

@@ -23,6 +23,7 @@ import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.Warning;
 import lnhub.routing.gossip.GossipAnswers;
 import lnhub.routing.gossip.GossipFilter;
+import lnhub.routing.gossip.Outcome;
 import lnhub.routing.graph.Graph;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,13 +110,30 @@ final class GossipPeers {
         }
     }
 
+    /**
+     * A node can announce itself so that others pass on what is invalid, see ops/guide/peers.md: that must not cost
+     * them the connection of their channels.
+     */
+    void rejected(GossipPeer peer, GossipMessage message, Outcome.Rejected why) {
+        if (!(message instanceof NodeAnnouncement m) || m.nodeId().equals(peer.nodeId)) {
+            wrong(peer, why.reason(), why.close());
+        } else if (!peer.warnedOfOthers) {
+            peer.warnedOfOthers = true;
+            warn(peer, why.reason());
+        }
+    }
+
+    private static void warn(GossipPeer peer, String reason) {
+        LOG.info("gossip of {} is wrong: {}", peer.nodeId, reason);
+        peer.connection.tell(new ConnectionCommand.Send(Warning.ofConnection(reason)));
+    }
+
     /** "SHOULD send a warning. MAY close the connection." */
     void wrong(GossipPeer peer, String reason, boolean close) {
         if (peer.closing) {
             return;
         }
-        LOG.info("gossip of {} is wrong: {}", peer.nodeId, reason);
-        peer.connection.tell(new ConnectionCommand.Send(Warning.ofConnection(reason)));
+        warn(peer, reason);
         peer.wrongs++;
         if (close || peer.wrongs >= MAX_WRONGS) {
             peer.closing = true;

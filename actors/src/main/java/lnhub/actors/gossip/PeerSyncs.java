@@ -162,8 +162,7 @@ final class PeerSyncs {
         for (GossipPeer peer : List.copyOf(active)) {
             boolean silent = !hasAnswered(peer) && Math.abs(now - peer.syncedAtMs) >= timeoutMs;
             if (silent || Math.abs(now - peer.syncStartedMs) >= MAX_TIMEOUTS * timeoutMs) {
-                peer.late = true;
-                finished(peer);
+                giveUp(peer);
             }
         }
         next();
@@ -202,6 +201,10 @@ final class PeerSyncs {
     private Optional<String> go(GossipPeer peer, SyncState.Step step) {
         switch (step) {
             case SyncState.Step.Wrong wrong -> {
+                if (peer.sync instanceof SyncState.AwaitingRange) {
+                    // Our full mailbox may have dropped its first reply: then each further one would count against it.
+                    giveUp(peer);
+                }
                 return Optional.of(wrong.reason());
             }
             case SyncState.Step.Go go -> {
@@ -216,6 +219,11 @@ final class PeerSyncs {
                 return Optional.empty();
             }
         }
+    }
+
+    private void giveUp(GossipPeer peer) {
+        peer.late = true;
+        finished(peer);
     }
 
     private void finished(GossipPeer peer) {
