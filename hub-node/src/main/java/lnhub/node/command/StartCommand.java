@@ -49,9 +49,12 @@ final class StartCommand implements Callable<Integer> {
         Path folder = NodeConfig.of(config).dataFolder();
         Files.createDirectories(folder);
         NodeFile.deleteIfLeftBehind(folder);
-        CompletableFuture<? extends RunningNode> started = nodes.start(config).toCompletableFuture();
+        // Not before a signal would stop it in order.
+        var hooked = new CompletableFuture<Void>();
+        CompletableFuture<? extends RunningNode> started = hooked.thenCompose(_ -> nodes.start(config));
         var exit = new CompletableFuture<Integer>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(started, exit), "stop"));
+        hooked.complete(null);
         RunningNode node;
         try {
             node = started.get();
