@@ -8,9 +8,9 @@ import io.grpc.Context;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
-/** A client that leaves hears nothing of when the node has noticed; the log does. One test at a time can look. */
+/** A client that leaves hears nothing of when the node has noticed; the log does. No other test may run beside. */
 final class GivenUp {
-    static final String LOG = "lnhub.actors.api.Errand";
+    private static final String LOG = "lnhub.actors.api.Errand";
 
     private GivenUp() {
     }

@@ -17,13 +17,13 @@ import lnhub.protocol.wire.OpenChannel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A peer takes its time until the client has stopped waiting. The operator finds nothing among the pending channels and
  * asks again, and the peer agrees to all that it was offered.
  */
-@ResourceLock(GivenUp.LOG)
+@Isolated("it reads the log, which all tests share")
 @Timeout(900)
 class RepeatedOpeningIT {
     private static final long PUSH_SAT = 300_000;

@@ -19,13 +19,13 @@ import org.bitcoinj.base.SegwitAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The wallet answers nothing for a while, as when it changes its owner or reads the chain. One of lnd's clients, which
  * name no request, stops waiting, finds no payment among the transactions, and asks again.
  */
-@ResourceLock(GivenUp.LOG)
+@Isolated("it reads the log, which all tests share")
 @Timeout(900)
 class RepeatedPaymentIT {
     private static final long AMOUNT_SAT = 300_000;

@@ -61,7 +61,7 @@ class RestoredUnderRunningNodeIT {
     private static void restore(EmbeddedPostgres postgres, long lastRow) {
         long epoch = execute(postgres, "SELECT MAX(epoch) FROM hub_epoch");
         Await.until("the next epoch", () -> execute(postgres, "SELECT MAX(epoch) FROM hub_epoch") > epoch);
-        execute(postgres, "DELETE FROM event_journal WHERE ordering > " + lastRow + "; UPDATE hub_epoch SET epoch = 1");
+        execute(postgres, "DELETE FROM event_journal WHERE ordering > " + lastRow + "; UPDATE hub_epoch SET epoch = 0");
     }
 
     private static CompletableFuture<ChannelCommand.Snapshot> readAgain(HubNode hub) {

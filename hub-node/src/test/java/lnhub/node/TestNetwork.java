@@ -190,7 +190,8 @@ final class TestNetwork implements AutoCloseable {
         }
         mine(COINBASE_MATURITY);
         Await.until("the wallet to see " + coins + " coins", () ->
-                Await.get(node.assembly().wallet().utxos()).size() >= coins
+                Await.get(node.assembly().wallet().utxos()).stream()
+                        .filter(coin -> coin.output().confirmations() >= COINBASE_MATURITY).count() >= coins
                         && Await.get(node.assembly().wallet().balance()).confirmedSat() > 0);
     }
 

@@ -25,6 +25,7 @@ import lnhub.ops.lnrpc.SendCoinsRequest;
 import lnhub.ops.lnrpc.Transaction;
 import lnhub.ops.routerrpc.QueryMissionControlRequest;
 import lnhub.ops.routerrpc.SendPaymentRequest;
+import lnhub.protocol.channel.Closing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,6 +148,7 @@ class TidyingUpIT {
                 String point = new Operator(ofBob).channels().getFirst().getChannelPoint();
                 run(alice, "closechannel", "--chan_point", point);
                 Await.until("the close is listed", () -> unconfirmed(ofBob).size() == 1);
+                Await.until("bob to show it", () -> Balances.live(bob).stream().anyMatch(Closing.class::isInstance));
                 assertThat(hasten(1, alice, point, 50_000)).contains("close_address outside the wallet");
                 assertThat(hasten(1, bob, point, 10)).contains("allow more (budget)");
                 hasten(0, bob, point, 50_000);

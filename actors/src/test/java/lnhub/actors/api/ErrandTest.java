@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+@Isolated("it reads the log, which all tests share")
 class ErrandTest {
 
     @Test
@@ -31,15 +33,7 @@ class ErrandTest {
     }
 
     private static List<String> linesOnCancelling(CompletionStage<?> answer) {
-        Thread own = Thread.currentThread();
-        ListAppender<ILoggingEvent> lines = new ListAppender<>() {
-            @Override
-            protected void append(ILoggingEvent line) {
-                if (Thread.currentThread() == own) {
-                    super.append(line);
-                }
-            }
-        };
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
         Logger logger = (Logger) LoggerFactory.getLogger(Errand.class);
         logger.setLevel(Level.INFO);
         lines.start();

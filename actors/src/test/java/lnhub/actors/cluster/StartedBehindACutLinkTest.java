@@ -20,12 +20,14 @@ import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A process is added, or started again, that reaches only some of the members: one of those lets it in. */
 @Tag("proof")
 @Timeout(240)
+@Isolated("seconds decide who asks first")
 class StartedBehindACutLinkTest extends ProcessesFixture {
     /** One second in production, where gossip and the beat of two timers decide who misses the other first. */
     private static final Config NOTICES_LATER =

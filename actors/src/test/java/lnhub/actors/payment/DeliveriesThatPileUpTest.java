@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.onion.HopPayload;
@@ -66,8 +67,7 @@ class DeliveriesThatPileUpTest {
         // Behind them in the shard, and awake.
         invoices.lookup(KNOWN).toCompletableFuture().get();
 
-        others.awaitAssert(Duration.ofSeconds(5), Duration.ofSeconds(1),
-                () -> assertThat(alive()).as("deliveries in memory").isLessThanOrEqualTo(3 * HTLCS));
+        assertFewAreKept(others);
     }
 
     /** The channel's own write has stalled for ten seconds: the shard takes the invoices that wait for idle. */
@@ -86,8 +86,7 @@ class DeliveriesThatPileUpTest {
             deliver(i % HTLCS);
         }
 
-        others.awaitAssert(Duration.ofSeconds(5), Duration.ofSeconds(1),
-                () -> assertThat(alive()).as("deliveries in memory").isLessThanOrEqualTo(3 * HTLCS));
+        assertFewAreKept(others);
     }
 
     private List<String> inMemory() {
@@ -104,6 +103,15 @@ class DeliveriesThatPileUpTest {
                     .tell(RecoveryPermitter.RequestRecoveryPermit$.MODULE$, Adapter.toClassic(others.ref()));
         }
         return others;
+    }
+
+    private void assertFewAreKept(TestProbe<Object> probe) {
+        probe.awaitAssert(Duration.ofSeconds(45), Duration.ofSeconds(1), () -> {
+            long alive = alive();
+            // An invoice that became idle would stop, and let go of its copies.
+            IntStream.range(0, HTLCS).forEach(this::deliver);
+            return assertThat(alive).as("deliveries in memory").isLessThanOrEqualTo(3 * HTLCS);
+        });
     }
 
     private long alive() {

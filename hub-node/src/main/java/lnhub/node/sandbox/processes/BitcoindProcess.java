@@ -78,7 +78,8 @@ public final class BitcoindProcess implements AutoCloseable {
             throws IOException {
         int rpcPort;
         int zmqPort;
-        try (ServerSocket rpc = new ServerSocket(wantedPort, 1, InetAddress.getLoopbackAddress());
+        try (ServerSocket rpc = new ServerSocket(wantedPort == 0 ? FreePort.find() : wantedPort, 1,
+                        InetAddress.getLoopbackAddress());
                 ServerSocket zmq = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             rpcPort = rpc.getLocalPort();
             zmqPort = zmq.getLocalPort();
