@@ -13,8 +13,10 @@ import lnhub.protocol.channel.commitment.Origin;
  * that offer would be taken as a new one, beside the attempt that has followed it.
  */
 final class EndedAttempts {
-    /** A process from which nothing comes for some seconds is no member any more, and is not listened to. */
-    private static final long KEPT_MS = 60_000;
+    /** A link may lag for minutes before that costs a process its membership. What it brings so late is not taken. */
+    private static final long OLDEST_MS = 60_000;
+    /** Longer, since the payment's clock may be ahead of ours. */
+    private static final long KEPT_MS = 2 * OLDEST_MS;
 
     private final InstantSource clock;
     /** What ended before this incarnation began it does not know. */
@@ -41,6 +43,7 @@ final class EndedAttempts {
 
     /** A clock that was set back must not stop all payments until it has caught up. */
     private boolean mayBeOver(Offer offer) {
-        return ended.containsKey(offer.origin()) || offer.wasSentBefore(sinceMs) && sinceMs <= clock.millis();
+        return ended.containsKey(offer.origin()) || offer.wasSentBefore(clock.millis() - OLDEST_MS)
+                || offer.wasSentBefore(sinceMs) && sinceMs <= clock.millis();
     }
 }

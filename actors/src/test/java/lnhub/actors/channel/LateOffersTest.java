@@ -97,4 +97,17 @@ class LateOffersTest extends ChannelEntityFixture {
         offer(1, sentMs);
         assertThat(addedMsat(connection)).containsExactly(2_000_000L);
     }
+
+    /** A process whose messages lag stays a member until they are two minutes late, see Echoes. */
+    @Test
+    void norDoesItBehindALinkThatTrickles() {
+        refuseAndForgetTheFirst();
+        TestProbe<ConnectionCommand> connection = connect();
+        assertThat(addedMsat(connection)).isEmpty();
+        long sentMs = nowMs();
+        later = Duration.ofSeconds(90);
+        offer(2, nowMs());
+        offer(1, sentMs);
+        assertThat(addedMsat(connection)).containsExactly(2_000_000L);
+    }
 }
