@@ -3,11 +3,15 @@ package lnhub.actors.api;
 import akka.actor.typed.ActorSystem;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import lnhub.actors.StageFailure;
 import lnhub.actors.forward.NodeChannels;
@@ -29,6 +33,16 @@ public final class MissingChannels {
     private static final String PREFIX = Entities.CHANNEL.name() + "|";
     /** Records from before this start that are searched too: the process that would have done it may have died. */
     private static final long LOOK_BACK = 100_000;
+    /** Strangers may ask without end: all who do within this time share one search. */
+    private static final Duration GATHERED = Duration.ofSeconds(10);
+
+    /**
+     * What a search has found: channels without a row, and those with one that no process has.
+     *
+     * @param peers of both, by {@link ChannelRef#peerMark}
+     */
+    private record Away(long search, List<ChannelRef> unlisted, List<ChannelRef> missing, BitSet peers) {
+    }
 
     private final ActorSystem<?> system;
     private final Tables tables;
@@ -36,8 +50,11 @@ public final class MissingChannels {
     /** Not heard of since this process has started: they may wait for their turn in another one. */
     private final Queue<ChannelRef> awaited = new ConcurrentLinkedQueue<>();
     /** Positions in the journal: up to which all channels have their rows, and where it was at the last look. */
-    private long listedUpTo;
+    private volatile long listedUpTo;
     private long lastPosition;
+    private final AtomicLong searches = new AtomicLong();
+    private final AtomicBoolean searching = new AtomicBoolean();
+    private volatile Away away = new Away(0, List.of(), List.of(), new BitSet());
 
     /** Blocks. */
     public MissingChannels(ActorSystem<?> system, Tables tables, NodeChannels channels) throws SQLException {
@@ -61,30 +78,63 @@ public final class MissingChannels {
     }
 
     /**
+     * Whether a search that began after this call has found a host for each recorded channel of this peer. To hear no
+     * brings about the next one.
+     *
+     * @param mark see {@link ChannelRef#peerMark}
+     */
+    public BooleanSupplier lacksNoneOf(int mark) {
+        long before = searches.get();
+        return () -> {
+            Away last = away;
+            boolean none = last.search() > before && !last.peers().get(mark);
+            if (!none && searching.compareAndSet(false, true)) {
+                after(GATHERED, this::search, () -> searching.set(false));
+            }
+            return none;
+        };
+    }
+
+    /**
      * Looks again and again, as long as the system lives.
      *
      * @param wake  does no harm to a channel that is awake, or waits for its turn
      * @param pause between two looks
      */
     public void wake(Consumer<ChannelRef> wake, Duration pause) {
-        system.scheduler().scheduleOnce(pause, () -> tables.ask(() -> look(wake))
+        after(pause, () -> look(wake), () -> wake(wake, pause));
+    }
+
+    private void after(Duration pause, Tables.Work<?> question, Runnable then) {
+        system.scheduler().scheduleOnce(pause, () -> tables.ask(question)
                 .exceptionally(failure -> {
                     LOG.debug("whether channels are missing is not known now: {}",
                             StageFailure.cause(failure).getMessage());
                     return null;
-                }).thenRun(() -> wake(wake, pause)), system.executionContext());
+                }).thenRun(then), system.executionContext());
+    }
+
+    /** The journal first: what gets its row meanwhile is then in one of the two. */
+    private Away search() throws SQLException {
+        Away found = new Away(searches.incrementAndGet(), unlisted(), missing(), new BitSet());
+        found.unlisted().forEach(ref -> found.peers().set(ref.peerMark()));
+        found.missing().forEach(ref -> found.peers().set(ref.peerMark()));
+        away = found;
+        return found;
     }
 
     /** One whose records a failover has lost never shows itself: whoever needs all channels would wait for ever. */
     private Void look(Consumer<ChannelRef> wake) throws SQLException {
-        List<ChannelRef> missing = missing();
+        long position = tables.directory().journalPosition();
+        Away found = search();
+        List<ChannelRef> missing = found.missing();
         awaited.retainAll(Set.copyOf(missing));
         missing.forEach(wake);
         int lost = missing.isEmpty() ? 0 : tables.directory().removeUnrecorded(PREFIX);
         if (lost > 0) {
             LOG.warn("the database has lost all records of {} new channels: restore channel.backup", lost);
         }
-        wakeUnlisted(wake);
+        wakeUnlisted(found.unlisted(), position, wake);
         return null;
     }
 
@@ -92,12 +142,15 @@ public final class MissingChannels {
      * A first record has no fence. A process that wakes up late may write it when sharding has forgotten the channel,
      * and end before the row. Each stretch is searched twice, since records are committed out of order.
      */
-    private void wakeUnlisted(Consumer<ChannelRef> wake) throws SQLException {
-        long position = tables.directory().journalPosition();
-        List<String> unlisted = tables.directory().unlisted(PREFIX, listedUpTo);
-        unlisted.forEach(id -> wake.accept(new ChannelRef(Bytes32.fromHex(id))));
+    private void wakeUnlisted(List<ChannelRef> unlisted, long position, Consumer<ChannelRef> wake) {
+        unlisted.forEach(wake);
         listedUpTo = unlisted.isEmpty() ? lastPosition : listedUpTo;
         lastPosition = position;
+    }
+
+    private List<ChannelRef> unlisted() throws SQLException {
+        return tables.directory().unlisted(PREFIX, listedUpTo).stream()
+                .map(id -> new ChannelRef(Bytes32.fromHex(id))).toList();
     }
 
     private List<ChannelRef> missing() throws SQLException {

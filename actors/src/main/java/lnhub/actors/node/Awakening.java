@@ -2,10 +2,14 @@ package lnhub.actors.node;
 
 import akka.actor.typed.ActorSystem;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import lnhub.actors.api.MissingChannels;
 import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 
 /** Whether the channels that this process knows of are all that the node has. Any thread may ask. */
 final class Awakening {
@@ -33,6 +37,12 @@ final class Awakening {
     /** Enough to share the wallet among them: those that move are counted still. */
     boolean areCounted() {
         return missing.haveAllCome() && hadTime && here.waking().isOver();
+    }
+
+    /** Whether the channels that a peer has now have woken up, also those that its entity has not heard of. */
+    BooleanSupplier ofPeer(PublicKey peer) {
+        BooleanSupplier hosted = missing.lacksNoneOf(ChannelRef.with(peer.toArray(), Bytes32.ZEROES).peerMark());
+        return () -> here.waking().areAllAwake() && hosted.getAsBoolean();
     }
 
     boolean isOver() {

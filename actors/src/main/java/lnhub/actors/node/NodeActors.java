@@ -256,7 +256,7 @@ public final class NodeActors {
                         node -> graph.graph().node(node).isPresent(), settings.clock(),
                         Runtime.getRuntime().maxMemory()),
                 MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
-                localEntities.waking()::areAllAwake, feeds.peers()::tell);
+                awakening::ofPeer, feeds.peers()::tell);
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->
                 PeerEntity.create(PublicKey.fromHex(entity.getEntityId()), services, entities,
                         self -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)))), moves));

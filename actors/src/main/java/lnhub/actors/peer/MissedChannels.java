@@ -11,8 +11,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReady;
@@ -31,6 +33,7 @@ final class MissedChannels {
     private final PeerServices services;
     private final TimerScheduler<PeerCommand> timers;
     private final Instant awakeBy;
+    private final BooleanSupplier allAwake;
     /** They have not said their ids yet: that word may be lost between processes, and is repeated. */
     private final BegunChannels begun;
     private final Runnable readAnew;
@@ -39,7 +42,9 @@ final class MissedChannels {
     private Optional<UnknownChannels> unknown = Optional.empty();
 
     /** @param readAnew ends the entity, from any thread */
-    MissedChannels(PeerServices services, TimerScheduler<PeerCommand> timers, BegunChannels begun, Runnable readAnew) {
+    MissedChannels(PublicKey peer, PeerServices services, TimerScheduler<PeerCommand> timers, BegunChannels begun,
+            Runnable readAnew) {
+        this.allAwake = services.allAwake().apply(peer);
         this.begun = begun;
         this.readAnew = readAnew;
         this.services = services;
@@ -48,7 +53,7 @@ final class MissedChannels {
     }
 
     private boolean mayMoreCome() {
-        return !services.allAwake().getAsBoolean() || !begun.isEmpty();
+        return !allAwake.getAsBoolean() || !begun.isEmpty();
     }
 
     /** @return whether the channel may still wake up; else it is unknown */

@@ -91,7 +91,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.rollCall = new RollCall(entities, context.getSelf(), services.clock());
         this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef);
         this.unrecorded = new BegunChannels(services.openings(), entities, context.getSelf(), timers);
-        this.missed = new MissedChannels(services, timers, unrecorded, () -> passivate.accept(context.getSelf()));
+        this.missed = new MissedChannels(nodeId, services, timers, unrecorded,
+                () -> passivate.accept(context.getSelf()));
     }
 
     @Override

@@ -22,11 +22,11 @@ import lnhub.protocol.units.Bytes32;
  * @param awakeWithin how long a peer's channels may take to wake up where it does. The process before may have died
  *     after a channel's first event and before the peer's: until then a peer that asks for such a channel is not told
  *     that it is unknown
- * @param allAwake whether no channel of this process waits for its turn to wake up, which may take longer
+ * @param allAwake for a peer: whether the channels that it has now have woken up, which may take longer
  * @param presence told when the peer comes and goes; never blocks
  */
 public record PeerServices(Transport transport, Wallet wallet,
         Function<PublicKey, List<PeerCommand.Address>> announced, Supplier<Bytes32> random, Openings openings,
         int maxOpening, int maxChannels, InstantSource clock, Duration awakeWithin,
-        BooleanSupplier allAwake, Consumer<PeerPresence> presence) {
+        Function<PublicKey, BooleanSupplier> allAwake, Consumer<PeerPresence> presence) {
 }

@@ -1,5 +1,7 @@
 package lnhub.actors.channel;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.Config;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import lnhub.actors.api.MissingChannels;
 import lnhub.actors.api.Tables;
 import lnhub.actors.api.TestStates;
@@ -56,5 +59,18 @@ class OpenedByALateProcessTest extends ChannelEntityFixture {
                 .wake(woken.ref()::tell, Duration.ofMillis(50));
 
         woken.expectMessage(SOON, REF);
+    }
+
+    @Test
+    void untilThenOnlyOtherPeersHearThatAChannelIsUnknown() throws SQLException {
+        journal(List.copyOf(TestStates.normalEvents(1).subList(0, 2)));
+        var missing = new MissingChannels(kit.system(), Tables.of(source, kit.system().executionContext()), directory);
+        BooleanSupplier ofItsPeer = missing.lacksNoneOf(REF.peerMark());
+        BooleanSupplier ofAnother = missing.lacksNoneOf(REF.peerMark() ^ 1);
+
+        assertThat(ofAnother.getAsBoolean()).as("before a search").isFalse();
+
+        passivated.awaitAssert(Duration.ofMinutes(2), () -> assertThat(ofAnother.getAsBoolean()).isTrue());
+        assertThat(ofItsPeer.getAsBoolean()).isFalse();
     }
 }

@@ -39,7 +39,9 @@ import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
+import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.node.NodeActors;
 import lnhub.actors.node.NodeSettings;
 import lnhub.actors.payment.PaymentListener;
@@ -50,11 +52,15 @@ import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.Ledger;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.ChannelPolicy;
+import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.TlvStream;
 import lnhub.routing.forward.ForwardLimits;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.AfterEach;
@@ -78,10 +84,6 @@ class FailedMoveTest extends ProcessesFixture {
     private static final Duration BACK_WITHIN = Duration.ofSeconds(30);
     private static final Duration PAID_WITHIN = Duration.ofSeconds(8);
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final NodeSettings SETTINGS = new NodeSettings("hub", 0, List.of(), TestStates.bytes32(1),
-            InvoiceNetwork.REGTEST, ChannelPolicy.DEFAULT, new RelayPolicy(0, 0, 40, 1, 1_000_000),
-            new ForwardLimits(18, ForwardLimits.MAX_HTLC_CLTV), false, Duration.ofMillis(500), Duration.ZERO, MINUTE,
-            MINUTE, Clock.systemUTC());
     private static final Config AKKA = WITH_LINKS.withFallback(ConfigFactory.parseString("""
             akka.loglevel = WARNING
             akka.persistence.journal.plugin = "akka.persistence.journal.inmem"
@@ -91,6 +93,7 @@ class FailedMoveTest extends ProcessesFixture {
     @TempDir
     private Path folder;
     private HikariDataSource database;
+    private Duration tick = Duration.ofMillis(500);
 
     @BeforeEach
     void openTables() throws SQLException {
@@ -135,6 +138,36 @@ class FailedMoveTest extends ProcessesFixture {
         long until = System.nanoTime() + BACK_WITHIN.toNanos();
         TestClusters.await(() -> isListed(Ledger.State.FAILED) || System.nanoTime() - until > 0);
         assertThat(isListed(Ledger.State.OPEN)).as("in flight, long after its time").isFalse();
+    }
+
+    /** Its process has ended right behind funding_signed, before the peer's entity had it, and its shard stays away. */
+    @Test
+    void aNewChannelThatIsStillAwayIsNotCalledUnknown() throws Exception {
+        tick = Duration.ofMillis(2_500); // it is missed only after the 20 s that its peer's entity waits
+        ActorSystem<Void> system = undecided();
+        NodeActors node = started(system, system);
+        TestProbe<ConnectionCommand> connection = TestProbe.create(system);
+        node.entities().peer(TestStates.PEER).tell(new PeerCommand.Connected(connection.ref(), Features.EMPTY,
+                new Command.PeerFeatures(true, true, true, true), new PeerCommand.Address("127.0.0.1", 9735), true));
+        connection.expectMessageClass(ConnectionCommand.Attach.class, MINUTE);
+        // Only now: a process that starts wakes all that are listed.
+        record(system);
+        Bytes32 id = TestStates.params(1).channelId();
+        new ChannelDirectory(database).put(new ChannelDirectory.Listing(REF.toHex(), 1, id, TestStates.PEER,
+                Optional.empty(), TestStates.params(1).capacitySat(), "AwaitingReady", false));
+
+        node.entities().peer(TestStates.PEER).tell(new PeerCommand.Unrouted(connection.ref(),
+                new ChannelReestablish(id, 1, 0, Bytes32.ZEROES, TestStates.PEER, TlvStream.EMPTY)));
+
+        assertThat(connection.receiveMessage(MINUTE.plus(BACK_WITHIN))).as("for an error the peer closes it by force")
+                .isNotInstanceOf(ConnectionCommand.Send.class);
+    }
+
+    private NodeSettings settings() {
+        return new NodeSettings("hub", 0, List.of(), TestStates.bytes32(1), InvoiceNetwork.REGTEST,
+                ChannelPolicy.DEFAULT, new RelayPolicy(0, 0, 40, 1, 1_000_000),
+                new ForwardLimits(18, ForwardLimits.MAX_HTLC_CLTV), false, tick, Duration.ZERO, MINUTE, MINUTE,
+                Clock.systemUTC());
     }
 
     private boolean isListed(Ledger.State state) throws SQLException {
@@ -194,7 +227,7 @@ class FailedMoveTest extends ProcessesFixture {
                         ? (Subscription) () -> { } : new CompletableFuture<>());
         ChainView view = new ChainView(new Tip(600, Bytes32.ZEROES), new FeeRates(new TreeMap<>(Map.of(6, 1_000)), 253),
                 InstantSource.system(), Duration.ofHours(1));
-        NodeActors actors = new NodeActors(system, SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()),
+        NodeActors actors = new NodeActors(system, settings(), NodeSeed.of(TestStates.bytes32(2).toBytes()),
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, database, new SecureRandom(),
                         ref -> false, blind -> { }));
         join(system, address(eldest)).join();
