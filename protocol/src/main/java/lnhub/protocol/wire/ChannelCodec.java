@@ -70,7 +70,7 @@ final class ChannelCodec {
                 r.bytes32("payment_hash"),
                 r.u32("cltv_expiry"),
                 r.bytes(UpdateAddHtlc.ONION_SIZE, "onion_routing_packet"),
-                TlvCodec.read(r, ChannelTlvs.UPDATE_ADD_HTLC));
+                TlvCodec.readForwarded(r, ChannelTlvs.UPDATE_ADD_HTLC));
     }
 
     private static void write(UpdateAddHtlc m, WireWriter w) {

@@ -31,7 +31,7 @@ public final class TlvCodec {
     /** The same whatever the records mean; empty when these are none. */
     public static Optional<TlvStream> records(Bytes bytes) {
         try {
-            return Optional.of(read(WireReader.of(bytes), (type, value) -> { }));
+            return Optional.of(read(WireReader.of(bytes), (type, value) -> { }, false));
         } catch (MalformedMessage noStream) {
             return Optional.empty();
         }
@@ -39,29 +39,42 @@ public final class TlvCodec {
 
     /** Everything the reader has left, as a stream. */
     public static TlvStream read(WireReader reader, TlvNamespace namespace) throws MalformedMessage {
-        return read(reader, namespace::check);
+        return read(reader, namespace::check, false);
+    }
+
+    /**
+     * For records that the sender may have copied from anybody, and repeats until they are read: all are checked, and
+     * those beyond the limit are left out. Core Lightning forwards the odd ones of an update_add_htlc.
+     */
+    static TlvStream readForwarded(WireReader reader, TlvNamespace namespace) throws MalformedMessage {
+        return read(reader, namespace::check, true);
     }
 
     private interface Check {
         void check(long type, WireReader value) throws MalformedMessage;
     }
 
-    private static TlvStream read(WireReader reader, Check check) throws MalformedMessage {
+    private static TlvStream read(WireReader reader, Check check, boolean forwarded) throws MalformedMessage {
         if (reader.isAtEnd()) {
             return TlvStream.EMPTY;
         }
         List<Tlv> records = new ArrayList<>(2);
+        long last = 0;
         while (!reader.isAtEnd()) {
             long type = reader.bigSize("TLV type");
-            if (!records.isEmpty() && Long.compareUnsigned(type, records.getLast().type()) <= 0) {
+            if (!records.isEmpty() && Long.compareUnsigned(type, last) <= 0) {
                 throw reader.malformed("TLV types must increase strictly");
             }
-            if (records.size() == MOST_RECORDS) {
+            last = type;
+            boolean full = records.size() == MOST_RECORDS;
+            if (full && !forwarded) {
                 throw reader.malformed("more than " + MOST_RECORDS + " TLV records");
             }
             int length = length(reader);
             WireReader value = reader.slice(length, "TLV value");
-            records.add(new Tlv(type, value.copy()));
+            if (!full) {
+                records.add(new Tlv(type, value.copy()));
+            }
             check.check(type, value);
         }
         return new TlvStream(records);
