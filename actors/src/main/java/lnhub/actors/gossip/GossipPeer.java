@@ -54,6 +54,8 @@ final class GossipPeer {
 
     /** Who it is and no more, for what may outlast the connection: this one holds megabytes. */
     GossipPeer name() {
-        return new GossipPeer(connection, nodeId, queries, new EarlyChannels.Room());
+        GossipPeer name = new GossipPeer(connection, nodeId, queries, new EarlyChannels.Room());
+        name.warnedOfOthers = true; // or each name would be warned anew
+        return name;
     }
 }

@@ -320,7 +320,7 @@ public final class NetworkView {
         if (isTooLong(m.features(), m.extra())) {
             return Optional.of(IgnoreReason.TOO_LONG);
         }
-        if (!Readable.isStream(m.extra())) {
+        if (!Readable.is(m)) {
             return Optional.of(IgnoreReason.UNREADABLE);
         }
         return waiting.size() < rules.maxWaiting()

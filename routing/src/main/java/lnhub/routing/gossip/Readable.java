@@ -1,6 +1,7 @@
 package lnhub.routing.gossip;
 
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.TlvCodec;
 
@@ -14,6 +15,8 @@ final class Readable {
     /** lnd's fees for what comes in: two numbers of 4 bytes. */
     private static final long INBOUND_FEE = 55_555;
     private static final int INBOUND_FEE_BYTES = 8;
+    /** With this feature lnd looks for a taproot output, and bans who has told it of a hundred others. */
+    private static final int LNDS_TAPROOT = 180;
 
     private Readable() {
     }
@@ -21,6 +24,10 @@ final class Readable {
     /** @param extension what follows the fields that are known */
     static boolean isStream(Bytes extension) {
         return extension.isEmpty() || TlvCodec.records(extension).isPresent();
+    }
+
+    static boolean is(ChannelAnnouncement m) {
+        return isStream(m.extra()) && !m.features().supports(LNDS_TAPROOT);
     }
 
     static boolean is(ChannelUpdate m) {
