@@ -59,7 +59,7 @@ public final class BitcoindChain implements Chain {
         this(config, rates -> { });
     }
 
-    /** @param feeRates is told of fee rates as they are asked for; it may block */
+    /** @param feeRates is told of fee rates as they are asked for; other calls may wait for it */
     public BitcoindChain(BitcoindConfig config, Consumer<FeeRates> feeRates) {
         this.feeRates = feeRates;
         this.config = config;

@@ -11,6 +11,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import lnhub.actors.chain.FeeRates;
 import lnhub.ops.access.DataFiles;
+import lnhub.ops.access.ImpatientDisk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,21 +24,27 @@ public final class LastFeeRates {
     private static final String MINIMUM = "minimum";
 
     private final Path file;
+    private final ImpatientDisk disk;
 
     /** @param folder the node's data folder */
     public LastFeeRates(Path folder) {
+        this(folder, new ImpatientDisk());
+    }
+
+    LastFeeRates(Path folder, ImpatientDisk disk) {
+        this.disk = disk;
         this.file = folder.resolve("fee-rates");
     }
 
     /** In satoshi per 1000 weight units, by the blocks within which a transaction should confirm. */
-    public synchronized void keep(FeeRates rates) {
+    public void keep(FeeRates rates) {
         Properties lines = new Properties();
         rates.perKwByTarget().forEach((blocks, perKw) -> lines.setProperty(blocks.toString(), perKw.toString()));
         lines.setProperty(MINIMUM, Integer.toString(rates.minimumPerKw()));
         try {
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             lines.store(text, null);
-            DataFiles.write(file, text.toByteArray(), false);
+            disk.write(() -> DataFiles.write(file, text.toByteArray(), false));
         } catch (IOException notKept) {
             LOG.warn("the fee rates could not be written down, a later start may have to wait for some: {}",
                     notKept.toString());

@@ -24,6 +24,7 @@ import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.messages.Entities;
 import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.ops.access.DataFiles;
+import lnhub.ops.access.ImpatientDisk;
 import lnhub.persistence.journal.LatestDatabase;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Epoch.Seen;
@@ -56,6 +57,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     private static final String MADE = "made=";
 
     private final Path file;
+    private final ImpatientDisk disk = new ImpatientDisk();
     private final DataSource tables;
     private final Optional<Identity.Owner> owner;
     private final Set<String> lost;
@@ -290,7 +292,7 @@ public final class DatabaseEpoch implements AutoCloseable {
                 return;
             }
             last = new Noted(next.get(), last.adopted(), ++advances < LASTING, last.made());
-            write(file, last);
+            disk.write(() -> write(file, last));
         } catch (SQLException away) {
             // Membership asks more often, and tells of it.
             LOG.debug("The database's epoch did not advance", away);
@@ -307,7 +309,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     synchronized void withdraw() {
         withdrawn = true;
         try {
-            write(file, beforeStart);
+            disk.write(() -> write(file, beforeStart));
         } catch (IOException failed) {
             LOG.warn("Delete {} before this folder is given another database: {}", file, failed.toString());
         }

@@ -1,0 +1,56 @@
+package lnhub.ops.access;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** For a file that is written again and again by whoever has more urgent work. A disk may hang instead of failing. */
+public final class ImpatientDisk {
+    private static final String HANGS = "the disk does not answer";
+
+    private final Duration patience;
+    private Future<?> last = CompletableFuture.completedFuture(null);
+
+    /** What may hang. */
+    public interface Write {
+        void run() throws IOException;
+    }
+
+    public ImpatientDisk() {
+        this(Duration.ofSeconds(20));
+    }
+
+    public ImpatientDisk(Duration patience) {
+        this.patience = patience;
+    }
+
+    /** @throws IOException also when it takes too long, and may still be done; until then no other is begun */
+    public synchronized void write(Write write) throws IOException {
+        if (!last.isDone()) {
+            throw new IOException(HANGS);
+        }
+        FutureTask<Void> task = new FutureTask<>(() -> {
+            write.run();
+            return null;
+        });
+        Thread writer = Thread.ofPlatform().daemon().name("disk").start(task);
+        last = task;
+        try {
+            task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException late) {
+            throw new IOException(HANGS, late);
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof IOException told ? told : new IOException(failed.getCause());
+        } catch (InterruptedException stopping) {
+            writer.interrupt();
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the process stops");
+        }
+    }
+}
