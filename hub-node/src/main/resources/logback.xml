@@ -2,7 +2,7 @@
   <turboFilter class="lnhub.node.command.OutageFilter"/>
   <turboFilter class="lnhub.node.command.FenceFilter"/>
   <!-- Standard error: what a command answers goes to standard output. -->
-  <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
+  <appender name="stderr" class="lnhub.node.command.ImpatientConsole">
     <target>System.err</target>
     <encoder>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} %msg%n</pattern>
