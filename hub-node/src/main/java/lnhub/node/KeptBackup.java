@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import lnhub.actors.NodeApi.Refused;
+import lnhub.ops.access.ImpatientDisk;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -14,6 +15,7 @@ import lnhub.protocol.units.Bytes;
  */
 final class KeptBackup implements Supplier<Bytes> {
     private final Path file;
+    private final ImpatientDisk disk = new ImpatientDisk();
     private volatile Optional<Bytes> last = Optional.empty();
 
     /** @param folder of the node's network */
@@ -25,7 +27,7 @@ final class KeptBackup implements Supplier<Bytes> {
     @Override
     public Bytes get() {
         try {
-            Bytes now = BackupFile.content(file);
+            Bytes now = disk.ask(() -> BackupFile.content(file));
             last = Optional.of(now);
             return now;
         } catch (IOException failed) {

@@ -1,5 +1,6 @@
 package lnhub.node;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -27,6 +28,8 @@ final class NodeWallet {
     private final Networks network;
     private final DataFolder folder;
     private final NodeSeed seed;
+    /** Read at the start: the folder's disk may have failed when the wallet comes here. */
+    private final Optional<Instant> seedMade;
     private final Chain chain;
     private final DataSource tables;
     private final DatabaseWalletStore.Place place;
@@ -37,11 +40,12 @@ final class NodeWallet {
      * @param changed told which transactions were written down anew
      */
     NodeWallet(NodeConfig config, DataFolder folder, NodeSeed seed, Chain chain, DataSource tables,
-            DatabaseWalletStore.Place place, Consumer<Bytes32> changed) {
+            DatabaseWalletStore.Place place, Consumer<Bytes32> changed) throws IOException {
         this.config = config;
         this.network = Networks.of(config.network());
         this.folder = folder;
         this.seed = seed;
+        this.seedMade = folder.seedMade();
         this.chain = chain;
         this.tables = tables;
         this.place = place;
@@ -56,13 +60,10 @@ final class NodeWallet {
 
     private Wallet open(Runnable takenOver) throws Exception {
         return switch (config.chain().wallet()) {
-            case SEED -> {
-                Optional<Instant> made = folder.seedMade();
-                yield SeedWallet.open(chain, seed.walletAccount(network.isMainnet()), network.bitcoin(),
-                        () -> made.map(day -> BirthHeight.of(chain, day)).orElse(0),
-                        store("seed", "wallet.dat", takenOver),
-                        TransactionLog.open(new WalletTransactions(tables), InstantSource.system(), changed));
-            }
+            case SEED -> SeedWallet.open(chain, seed.walletAccount(network.isMainnet()), network.bitcoin(),
+                    () -> seedMade.map(day -> BirthHeight.of(chain, day)).orElse(0),
+                    store("seed", "wallet.dat", takenOver),
+                    TransactionLog.open(new WalletTransactions(tables), InstantSource.system(), changed));
             case BITCOIND -> {
                 // Who looked for a payment in the list of the seed's wallet would not find it, and pay again.
                 new WalletTransactions(tables).end();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import lnhub.ops.access.DataFiles;
+import lnhub.ops.access.ImpatientDisk;
 import lnhub.persistence.tables.WalletStates;
 import lnhub.protocol.units.Bytes;
 import org.slf4j.Logger;
@@ -45,6 +46,16 @@ final class OldWalletFile {
         }
     }
 
+    /** The database has the wallet of the whole node by now: one process's disk must not keep it shut. */
+    private boolean isSeen() {
+        try {
+            return new ImpatientDisk().ask(this::isThere);
+        } catch (IOException hangs) {
+            LOG.warn("whether there is a wallet file {} is not known: {}", file, hangs.getMessage());
+            return false;
+        }
+    }
+
     /**
      * Never to be read again. After a crash it may be there though its content was taken over, so a file beside a row
      * that is older is no reason to stop.
@@ -52,7 +63,7 @@ final class OldWalletFile {
      * @param taken whether its content was taken over just now
      */
     void retire(boolean taken) {
-        if (!Files.exists(file)) {
+        if (!isSeen()) {
             return;
         }
         Path retired = file.resolveSibling(file.getFileName() + (taken ? ".taken-over" : ".not-used"));
