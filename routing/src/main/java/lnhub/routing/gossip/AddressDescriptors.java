@@ -1,5 +1,6 @@
 package lnhub.routing.gossip;
 
+import java.util.stream.IntStream;
 import lnhub.protocol.units.Bytes;
 
 /** The form of a node_announcement's addresses (BOLT 7, "The node_announcement Message"). */
@@ -25,13 +26,17 @@ final class AddressDescriptors {
 
     /** How many DNS hostnames there are; a node MUST NOT announce more than one. */
     static int hostnames(Bytes addresses) {
-        int count = 0;
-        int length = 1;
-        for (int at = 0; at < addresses.length() && length > 0; at += length) {
-            length = length(addresses, at);
-            count += addresses.at(at) == DNS_HOSTNAME ? 1 : 0;
-        }
-        return count;
+        return (int) hostnamesAt(addresses).count();
+    }
+
+    static boolean areHostnamesAscii(Bytes addresses) {
+        return hostnamesAt(addresses).flatMap(at -> IntStream.range(at + 2, at + length(addresses, at) - PORT))
+                .allMatch(letter -> letter >= addresses.length() || addresses.at(letter) >= 0);
+    }
+
+    private static IntStream hostnamesAt(Bytes addresses) {
+        return IntStream.iterate(0, at -> at < addresses.length() && length(addresses, at) > 0,
+                at -> at + length(addresses, at)).filter(at -> addresses.at(at) == DNS_HOSTNAME);
     }
 
     /** Of the descriptor at this index, its type included; 0 if the type is not known. */

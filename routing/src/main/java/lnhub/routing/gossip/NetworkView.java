@@ -355,7 +355,7 @@ public final class NetworkView {
         if (future.isPresent() || !isNews(node, m, nowSeconds)) {
             return Optional.of(future.orElse(IgnoreReason.NOT_NEWER));
         }
-        return Readable.isStream(m.extra()) ? Optional.empty() : Optional.of(IgnoreReason.UNREADABLE);
+        return Readable.is(m) ? Optional.empty() : Optional.of(IgnoreReason.UNREADABLE);
     }
 
     static boolean isNews(Node node, NodeAnnouncement m, long nowSeconds) {
