@@ -25,7 +25,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import lnhub.persistence.journal.CountedJournal;
-import lnhub.persistence.tables.Epoch.Seen;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Row;
 import lnhub.persistence.tables.Processes.Stage;
@@ -73,8 +72,7 @@ public final class Membership implements AutoCloseable {
     /** While this one joins: at how many looks a heartbeat of another was its last. */
     private final Map<Map.Entry<String, Instant>, Integer> looks = new HashMap<>();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
-    private Supplier<Optional<Seen>> seen = Optional::empty;
-    private Runnable neverLetIn = () -> { };
+    private volatile Optional<DatabaseEpoch> epoch = Optional.empty();
     private Runnable outdone = () -> { };
     private int besideHearing;
     private boolean hasHeard;
@@ -93,8 +91,7 @@ public final class Membership implements AutoCloseable {
 
     /** From now on it is heard of in no older database: whoever starts there would take it for the latest. */
     public synchronized void vouchBy(DatabaseEpoch epoch) {
-        seen = () -> Optional.of(epoch.seen());
-        neverLetIn = epoch::withdraw;
+        this.epoch = Optional.of(epoch);
     }
 
     /**
@@ -182,7 +179,7 @@ public final class Membership implements AutoCloseable {
         // Not beside a heartbeat, which would say once more that it starts.
         synchronized (this) {
             stage = Stage.MEMBER;
-            processes.heard(id, stage, seen.get());
+            processes.heard(id, stage, epoch.map(DatabaseEpoch::seen));
             joined = Optional.of(system);
         }
     }
@@ -193,7 +190,7 @@ public final class Membership implements AutoCloseable {
             return database.sharedWith(others);
         } catch (IllegalStateException refused) {
             if (asked.isEmpty()) {
-                neverLetIn.run();
+                epoch.ifPresent(DatabaseEpoch::withdraw);
             }
             throw refused;
         }
@@ -203,9 +200,25 @@ public final class Membership implements AutoCloseable {
     public boolean isListed() throws SQLException {
         boolean listed = processes.all().stream().anyMatch(row -> row.id().equals(id));
         if (!listed) {
-            excluded.run();
+            notListed();
         }
         return listed;
+    }
+
+    /** A backup from before this start lacks the row too: then that is why the process ends. */
+    private void notListed() throws SQLException {
+        try {
+            markIfOlder();
+        } finally {
+            excluded.run();
+        }
+    }
+
+    /** Who ends may be the only one to know, and the epoch's own look is up to ten seconds away. */
+    private void markIfOlder() throws SQLException {
+        if (epoch.isPresent() && !processes.follows(epoch.get().seen())) {
+            epoch.get().advance();
+        }
     }
 
     /** Whether the last heartbeat has failed. */
@@ -278,12 +291,12 @@ public final class Membership implements AutoCloseable {
         try {
             // An idle node writes nothing else.
             CountedJournal.asked(this);
-            boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage, seen.get());
+            boolean listed = processes.heard(id, deaf ? Stage.DEAF : stage, epoch.map(DatabaseEpoch::seen));
             CountedJournal.answered(this);
             if (listed) {
                 listedNanos = System.nanoTime();
             } else {
-                excluded.run();
+                notListed();
             }
             if (away) {
                 LOG.warn("the database answers again");
@@ -367,6 +380,7 @@ public final class Membership implements AutoCloseable {
         timer.shutdownNow();
         if (begun) {
             try {
+                markIfOlder();
                 processes.gone(id);
             } catch (SQLException failed) {
                 LOG.warn("the database does not hear that this process ends: elsewhere the node can start in {} s: {}",

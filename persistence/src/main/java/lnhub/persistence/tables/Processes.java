@@ -219,6 +219,13 @@ public final class Processes {
         }
     }
 
+    /** See {@link Epoch#follows}. */
+    public boolean follows(Epoch.Seen seen) throws SQLException {
+        try (Connection connection = dataSource.getConnection()) {
+            return Epoch.follows(connection, seen);
+        }
+    }
+
     /** This process has ended. */
     public void gone(String id) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
