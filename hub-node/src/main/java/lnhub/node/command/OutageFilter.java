@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import lnhub.actors.BriefFailure;
 import lnhub.node.membership.Membership;
 import org.slf4j.Marker;
@@ -23,6 +24,8 @@ import org.slf4j.Marker;
 public final class OutageFilter extends TurboFilter {
     /** What fails so soon after another is of the same outage. */
     static final Duration SAME_OUTAGE = Duration.ofMinutes(1);
+    /** What sharding says, without a cause, when it cannot remember an entity: for each shard, again and again. */
+    private static final Pattern NOT_REMEMBERED = Pattern.compile("[Rr]emember entities store|^Async write timed out");
 
     private final LongSupplier nanos;
     private final AtomicLong failedAt;
@@ -39,16 +42,20 @@ public final class OutageFilter extends TurboFilter {
     @Override
     public FilterReply decide(Marker marker, Logger logger, Level level, String format, Object[] arguments,
             Throwable thrown) {
+        if (!level.isGreaterOrEqual(Level.WARN)) {
+            return FilterReply.NEUTRAL;
+        }
         Object last = arguments == null || arguments.length == 0 ? null : arguments[arguments.length - 1];
         Throwable why = last instanceof BriefFailure brief ? brief.failure()
                 : last instanceof Throwable failure ? failure : thrown;
         while (why != null && !isOutage(why)) {
             why = why.getCause();
         }
-        if (why == null || !level.isGreaterOrEqual(Level.WARN)) {
-            return FilterReply.NEUTRAL;
-        }
         long now = nanos.getAsLong();
+        if (why == null) {
+            return now - failedAt.get() < SAME_OUTAGE.toNanos() && NOT_REMEMBERED.matcher(String.valueOf(format)).find()
+                    ? FilterReply.DENY : FilterReply.NEUTRAL;
+        }
         if (now - failedAt.getAndSet(now) >= SAME_OUTAGE.toNanos()) {
             logger.getLoggerContext().getLogger(OutageFilter.class).warn("the database was lost amid some work, "
                     + "which is done again when it is back: {}", reason(why));

@@ -59,6 +59,22 @@ class OutageFilterTest {
         return new HikariDataSource(config);
     }
 
+    @Test
+    void shardsThatCannotRememberAreSilentOnlyInAnOutage() {
+        List<String> akkas = List.of("Remember entities store [Actor[payment/0/RememberEntitiesStore]] crashed",
+                "payment: Failed to load initial entity ids from remember entities store within [10.00 s]",
+                "Async write timed out after 10.00 s");
+        assertThat(isTold(new CircuitBreakerOpenException(Duration.Zero(), "open"))).isFalse();
+        lines.list.clear();
+
+        akkas.forEach(logs.getLogger("shard")::error);
+        assertThat(lines.list).isEmpty();
+
+        nanos += OutageFilter.SAME_OUTAGE.toNanos();
+        akkas.forEach(logs.getLogger("shard")::error);
+        assertThat(lines.list).hasSameSizeAs(akkas);
+    }
+
     /** By what the pool really says: its words may change with its version. */
     @Test
     void onlyADatabaseThatIsAwayIsLeftToWhoTellsOfItOnce() throws SQLException {
