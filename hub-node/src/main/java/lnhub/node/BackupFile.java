@@ -13,6 +13,7 @@ import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Subscription;
 import lnhub.actors.NodeApi.Updates;
 import lnhub.ops.access.DataFiles;
+import lnhub.ops.access.ImpatientDisk;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
     private static final long ANSWER_SECONDS = 60;
 
     private final Path file;
+    private final ImpatientDisk disk = new ImpatientDisk();
     private final ChannelBackupApi channels;
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("channel-backup").unstarted(task));
@@ -81,12 +83,12 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
     private void write() {
         try {
             Backups made = latest;
-            Bytes before = content(file);
+            Bytes before = disk.ask(() -> content(file));
             keepUnreadable(before);
             Backup now = before.isEmpty() ? made.all() : channels.with(made.all(), before).toCompletableFuture()
                     .orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).join();
             if (!now.bytes().equals(before)) {
-                DataFiles.write(file, now.bytes().unsafeArray(), true);
+                disk.write(() -> DataFiles.write(file, now.bytes().unsafeArray(), true));
             }
             tell(made.lost() + now.channels().size() - made.all().channels().size());
             if (failing) {
@@ -111,7 +113,7 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
             // However often it is tried there is one copy.
             Path aside = file.resolveSibling(NAME + "." + Hashes.sha256(before.unsafeArray()).toHex().substring(0, 8));
             LOG.warn("{} is kept as {}: {}", file, aside.getFileName(), unreadable.getMessage());
-            DataFiles.write(aside, before.unsafeArray(), true);
+            disk.write(() -> DataFiles.write(aside, before.unsafeArray(), true));
         }
     }
 

@@ -2,11 +2,17 @@ package lnhub.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,8 +26,11 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
 
 /** Nothing that may be all that is left of a channel is ever lost from the file. */
+@Isolated("it reads the log, which all tests share")
 class BackupFileTest {
     private static final String ENDED = "x";
 
@@ -114,5 +123,35 @@ class BackupFileTest {
         Files.writeString(folder.resolve(BackupFile.NAME), "=ab?");
         keep("c", "=cab");
         requireAside("=ab?");
+    }
+
+    /** It may be a link to another machine's disk: then no other file hangs, and warns. */
+    @Test
+    void aFileThatHangsIsToldOf() {
+        CompletableFuture<FileSystem> disk = new CompletableFuture<>();
+        Path hanging = (Path) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Path.class},
+                (self, method, _) -> switch (method.getName()) {
+                    case "getFileSystem" -> disk.join();
+                    case "toString" -> BackupFile.NAME;
+                    default -> self;
+                });
+        CompletableFuture<Void> told = new CompletableFuture<>();
+        AppenderBase<ILoggingEvent> lines = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                if (line.getFormattedMessage().contains("the disk does not answer")) {
+                    told.complete(null);
+                }
+            }
+        };
+        lines.start();
+        Logger log = (Logger) LoggerFactory.getLogger(BackupFile.class);
+        log.addAppender(lines);
+        try (BackupFile _ = BackupFile.keep(hanging, new Letters("a"))) {
+            assertThat(told).succeedsWithin(Duration.ofMinutes(1));
+        } finally {
+            log.detachAppender(lines);
+            disk.cancel(false);
+        }
     }
 }

@@ -20,12 +20,21 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class ImpatientConsole extends ConsoleAppender<ILoggingEvent> {
     private static final long PATIENCE_MS = 1_000;
+    private static final long PATIENCE_AT_THE_END_MS = 10_000;
     private static final int MOST_LINES = 1_000;
 
     private final Executor writer = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MOST_LINES), Thread.ofPlatform().daemon().name("log").factory());
     private final AtomicLong lost = new AtomicLong();
     private volatile CountDownLatch overdue = new CountDownLatch(0);
+    private volatile CountDownLatch last = overdue;
+
+    @Override
+    public void start() {
+        super.start();
+        // The last line says why the process ends.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> await(last, PATIENCE_AT_THE_END_MS), "last lines"));
+    }
 
     @Override
     protected void subAppend(ILoggingEvent line) {
@@ -33,13 +42,21 @@ public final class ImpatientConsole extends ConsoleAppender<ILoggingEvent> {
         CountDownLatch written = new CountDownLatch(1);
         try {
             writer.execute(() -> write(line, written));
-            if (overdue.getCount() == 0 && !written.await(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
+            last = written;
+            if (overdue.getCount() == 0 && !await(written, PATIENCE_MS)) {
                 overdue = written;
             }
         } catch (RejectedExecutionException full) {
             lost.incrementAndGet();
+        }
+    }
+
+    private static boolean await(CountDownLatch written, long ms) {
+        try {
+            return written.await(ms, TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 

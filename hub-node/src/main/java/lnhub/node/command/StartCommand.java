@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -65,14 +66,19 @@ final class StartCommand implements Callable<Integer> {
         }
         new NodeFile(node.nodeId(), node.lightningAddress(), node.grpcAddress(), node.restAddress(),
                 ProcessHandle.current().pid(), folder).write();
-        spec.commandLine().getOut().println("Node " + node.nodeId() + " listens on "
-                + NodeFile.text(node.lightningAddress()) + ", its API on " + NodeFile.text(node.grpcAddress())
-                + " (gRPC) and " + NodeFile.text(node.restAddress()) + " (REST)");
-        spec.commandLine().getOut().flush();
+        // Standard output may be a full pipe.
+        Thread.ofPlatform().daemon().start(() -> sayWhere(node)).join(Duration.ofSeconds(STOP_SECONDS));
         int status = await(node);
         NodeFile.delete(folder);
         exit.complete(status);
         return status;
+    }
+
+    private void sayWhere(RunningNode node) {
+        spec.commandLine().getOut().println("Node " + node.nodeId() + " listens on "
+                + NodeFile.text(node.lightningAddress()) + ", its API on " + NodeFile.text(node.grpcAddress())
+                + " (gRPC) and " + NodeFile.text(node.restAddress()) + " (REST)");
+        spec.commandLine().getOut().flush();
     }
 
     private static int await(RunningNode node) throws InterruptedException {
