@@ -12,6 +12,9 @@ import lnhub.actors.NodeApi.Invoice;
  * none is told twice or left out, whatever became of the news, and none waits in memory for a client that is slow.
  */
 final class InvoiceTail {
+    /** A payer can give an invoice a hundred, of 1.4 KB each, and a stream ends when 256 KB wait for its client. */
+    private static final int PARTS_AT_ONCE = 50;
+
     private final LongFunction<CompletionStage<List<Invoice>>> after;
     private final ToLongFunction<Invoice> number;
     private final Consumer<Invoice> listener;
@@ -55,7 +58,7 @@ final class InvoiceTail {
                 // It is looked at again soon.
                 ends(true);
             } else if (!page.isEmpty()) {
-                page.forEach(this::tell);
+                tellFirstOf(page);
                 whenRead.accept(this::read);
             } else if (!ends(false)) {
                 read();
@@ -71,6 +74,13 @@ final class InvoiceTail {
     private synchronized boolean ends(boolean anyway) {
         reading = grown && !anyway;
         return !reading;
+    }
+
+    private void tellFirstOf(List<Invoice> page) {
+        for (int i = 0, parts = 0; i < page.size() && parts < PARTS_AT_ONCE; i++) {
+            tell(page.get(i));
+            parts += page.get(i).htlcs().size();
+        }
     }
 
     private void tell(Invoice invoice) {

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class LedgerList<T> implements OperatorList<T> {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerList.class);
     private static final int MOST_AT_ONCE = 200;
-    private static final int SLICE = 500;
+    private static final int SLICE = 100;
     /** Of records in one answer, which becomes some tens of megabytes on its way. */
     private static final int MOST_BYTES = 4 << 20;
 
@@ -158,12 +158,16 @@ final class LedgerList<T> implements OperatorList<T> {
             int limit = Math.min(SLICE, query.limit() - rows.size());
             List<Ledger.Row> next = ledger.page(new Ledger.Query(query.states(), offset, query.backwards(),
                     query.fromMs(), query.toMs(), limit));
-            rows.addAll(query.backwards() ? 0 : rows.size(), next);
-            bytes += next.stream().mapToLong(row -> row.record().length).sum();
+            for (Ledger.Row row : query.backwards() ? next.reversed() : next) {
+                if (bytes < MOST_BYTES) {
+                    rows.add(row);
+                    bytes += row.record().length;
+                }
+            }
             more = next.size() == limit && rows.size() < query.limit() && bytes < MOST_BYTES;
-            offset = !more ? 0 : query.backwards() ? next.getFirst().number() : next.getLast().number();
+            offset = !more ? 0 : rows.getLast().number();
         }
-        return rows;
+        return query.backwards() ? rows.reversed() : rows;
     }
 
     /** In the order in which they succeeded. @param after the number in it that the page follows */
