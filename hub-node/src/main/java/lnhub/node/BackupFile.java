@@ -3,7 +3,9 @@ package lnhub.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.ChannelBackupApi;
@@ -40,6 +42,7 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
     /** Whether the operator has been told of channels that only the file knows. */
     private boolean told;
     private boolean failing;
+    private Future<?> retry = CompletableFuture.completedFuture(null);
 
     private BackupFile(Path file, ChannelBackupApi channels) {
         this.file = file;
@@ -99,7 +102,8 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
             failing = true;
             LOG.error("the latest channels are in no backup, and would be lost with the database. It is tried again; "
                     + "until then copy what \"hub exportchanbackup --all\" gives: {}", failed.toString());
-            writer.schedule(this::write, RETRY_SECONDS, TimeUnit.SECONDS);
+            retry.cancel(false);
+            retry = writer.schedule(this::write, RETRY_SECONDS, TimeUnit.SECONDS);
         }
     }
 

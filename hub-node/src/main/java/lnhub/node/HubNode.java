@@ -371,7 +371,7 @@ public final class HubNode implements RunningNode {
 
     /** This process was away for so long that another one keeps the wallet, or there are two clusters of one node. */
     private void outOfDate(Throwable why) {
-        stop("another process keeps this node's wallet, since this one was away: start it again");
+        stop("another process keeps this node's wallet, or a backup was restored: start this one again");
     }
 
     /** Last opened, first closed; every one, whatever the others say. */

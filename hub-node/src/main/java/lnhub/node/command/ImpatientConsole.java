@@ -22,18 +22,16 @@ public final class ImpatientConsole extends ConsoleAppender<ILoggingEvent> {
     private static final long PATIENCE_MS = 1_000;
     private static final long PATIENCE_AT_THE_END_MS = 10_000;
     private static final int MOST_LINES = 1_000;
+    private static volatile CountDownLatch last = new CountDownLatch(0);
 
     private final Executor writer = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MOST_LINES), Thread.ofPlatform().daemon().name("log").factory());
     private final AtomicLong lost = new AtomicLong();
     private volatile CountDownLatch overdue = new CountDownLatch(0);
-    private volatile CountDownLatch last = overdue;
 
-    @Override
-    public void start() {
-        super.start();
-        // The last line says why the process ends.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> await(last, PATIENCE_AT_THE_END_MS), "last lines"));
+    /** For a process that ends: that line says why. */
+    static void awaitLastLine() {
+        await(last, PATIENCE_AT_THE_END_MS);
     }
 
     @Override

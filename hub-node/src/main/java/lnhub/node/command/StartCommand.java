@@ -54,7 +54,10 @@ final class StartCommand implements Callable<Integer> {
         var hooked = new CompletableFuture<Void>();
         CompletableFuture<? extends RunningNode> started = hooked.thenCompose(_ -> nodes.start(config));
         var exit = new CompletableFuture<Integer>();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(started, exit), "stop"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            stopOnSignal(started, exit);
+            ImpatientConsole.awaitLastLine();
+        }, "stop"));
         hooked.complete(null);
         RunningNode node;
         try {

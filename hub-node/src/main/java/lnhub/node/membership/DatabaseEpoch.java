@@ -55,6 +55,9 @@ public final class DatabaseEpoch implements AutoCloseable {
     private static final String BRIEF = "brief";
     private static final String AT = "at=";
     private static final String MADE = "made=";
+    private static final String OLDER = "the database lacks what this process had written to it: a standby that was "
+            + "behind has taken over, or a backup was restored. Bring the latest database, or see "
+            + "hub.journal.older-database";
 
     private final Path file;
     private final ImpatientDisk disk = new ImpatientDisk();
@@ -280,9 +283,7 @@ public final class DatabaseEpoch implements AutoCloseable {
             Optional<Seen> next = Epoch.advanceOrMark(tables, owner, last.seen(), last.seen().run());
             if (next.isEmpty()) {
                 timer.shutdown();
-                older.accept("the database lacks what this process had written to it: a standby that was behind has "
-                        + "taken over, or a backup was restored. Bring the latest database, or see "
-                        + "hub.journal.older-database");
+                older.accept(OLDER);
                 return;
             }
             if (Epoch.wasAccepted(last.seen().epoch(), next.get().epoch())) {
@@ -299,6 +300,14 @@ public final class DatabaseEpoch implements AutoCloseable {
         } catch (IOException | RuntimeException | Error failed) {
             LOG.warn("The database's epoch is not noted in {}, so that an older one may not be recognised: {}", file,
                     failed.toString());
+        }
+    }
+
+    /** The process is told also where no mark can be made: a dump brings its keys last. */
+    synchronized void foundOlder() {
+        advance();
+        if (!withdrawn && !timer.isShutdown()) {
+            older.accept(OLDER);
         }
     }
 

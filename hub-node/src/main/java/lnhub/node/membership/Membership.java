@@ -217,7 +217,7 @@ public final class Membership implements AutoCloseable {
     /** Who ends may be the only one to know, and the epoch's own look is up to ten seconds away. */
     private void markIfOlder() throws SQLException {
         if (epoch.isPresent() && !processes.follows(epoch.get().seen())) {
-            epoch.get().advance();
+            epoch.get().foundOlder();
         }
     }
 

@@ -37,33 +37,46 @@ class EndBesideAStalledLogTest {
 
     @Test
     void whoWasStartedBesideAFullPipeEndsWhenItIsStruckOff() throws IOException {
-        start(Duration.ofDays(1), true);
+        start(Duration.ofDays(1), true, false);
         assertThat(hub.onExit()).succeedsWithin(PATIENCE);
         assertThat(hub.exitValue()).isEqualTo(1);
     }
 
     @Test
     void aLogThatIsThreeSecondsLateLearnsWhy() throws IOException {
-        start(Duration.ofSeconds(3), false);
+        start(Duration.ofSeconds(3), false, false);
         assertThat(hub.onExit()).succeedsWithin(PATIENCE);
         assertThat(Files.readString(folder.resolve("log"))).contains(WHY);
     }
 
-    private void start(Duration stall, boolean starts) throws IOException {
+    @Test
+    void itLearnsOfASignalToo() throws IOException {
+        start(Duration.ofSeconds(3), true, true);
+        assertThat(hub.inputReader().readLine()).contains("listens on");
+        hub.toHandle().destroy();
+        assertThat(hub.onExit()).succeedsWithin(PATIENCE);
+        assertThat(Files.readString(folder.resolve("log"))).contains("the process ends: it was sent SIGTERM");
+    }
+
+    private void start(Duration stall, boolean starts, boolean runs) throws IOException {
         Path config = Files.writeString(folder.resolve("node.conf"),
                 "hub { data-folder = \"" + folder.resolve("data") + "\", chain { user = u, password = p } }");
         hub = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1",
                 "-Dlogback.configurationFile=logback.xml", "-Dstall=" + stall.toSeconds(), "-Dstarts=" + starts,
-                "-cp", System.getProperty("java.class.path"), getClass().getName(), "start", "--config",
-                config.toString()).redirectError(folder.resolve("log").toFile()).start();
+                "-Druns=" + runs, "-cp", System.getProperty("java.class.path"), getClass().getName(), "start",
+                "--config", config.toString()).redirectError(folder.resolve("log").toFile()).start();
     }
 
     public static void main(String[] arguments) {
         PrintStream pipe = stalled(System.err);
-        System.setOut(pipe);
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        if (!Boolean.getBoolean("runs")) {
+            System.setOut(pipe);
+            end.completeExceptionally(new IllegalStateException(HubNode.CUT_OFF));
+        }
         System.setErr(pipe);
         CompletableFuture<RunningNode> node = Boolean.getBoolean("starts")
-                ? CompletableFuture.completedFuture(struckOff())
+                ? CompletableFuture.completedFuture(until(end))
                 : CompletableFuture.failedFuture(new IllegalStateException(WHY));
         System.exit(HubCommand.toStart(_ -> node).execute(arguments));
     }
@@ -80,12 +93,12 @@ class EndBesideAStalledLogTest {
         });
     }
 
-    private static RunningNode struckOff() {
+    private static RunningNode until(CompletableFuture<Void> end) {
         return (RunningNode) Proxy.newProxyInstance(RunningNode.class.getClassLoader(),
                 new Class<?>[] {RunningNode.class}, (_, method, _) -> switch (method.getName()) {
                     case "nodeId" -> PublicKey.wrap(HexFormat.of().parseHex("02".repeat(PublicKey.SIZE)));
-                    case "terminated", "stop" ->
-                            CompletableFuture.failedFuture(new IllegalStateException(HubNode.CUT_OFF));
+                    case "terminated" -> end;
+                    case "stop" -> end.completeAsync(() -> null);
                     default -> new InetSocketAddress("127.0.0.1", 9735);
                 });
     }
