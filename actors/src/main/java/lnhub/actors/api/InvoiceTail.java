@@ -1,7 +1,9 @@
 package lnhub.actors.api;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
@@ -19,6 +21,7 @@ final class InvoiceTail {
     private final ToLongFunction<Invoice> number;
     private final Consumer<Invoice> listener;
     private final Consumer<Runnable> whenRead;
+    private final AtomicReference<CompletableFuture<Void>> turn;
     private long last;
     private boolean reading;
     private boolean grown;
@@ -28,9 +31,12 @@ final class InvoiceTail {
      * @param number   of an invoice in this list
      * @param whenRead runs something once the listener's client has read what it was told
      * @param last     the number that it knows
+     * @param turn     the end of the latest one: the tails of one stream share its room
      */
     InvoiceTail(LongFunction<CompletionStage<List<Invoice>>> after, ToLongFunction<Invoice> number,
-            Consumer<Invoice> listener, Consumer<Runnable> whenRead, long last) {
+            Consumer<Invoice> listener, Consumer<Runnable> whenRead, long last,
+            AtomicReference<CompletableFuture<Void>> turn) {
+        this.turn = turn;
         this.after = after;
         this.number = number;
         this.listener = listener;
@@ -53,14 +59,19 @@ final class InvoiceTail {
     }
 
     private void read() {
-        after.apply(next()).whenComplete((page, failure) -> {
-            if (failure != null) {
-                // It is looked at again soon.
-                ends(true);
-            } else if (!page.isEmpty()) {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        turn.getAndSet(over).thenCompose(_ -> after.apply(next())).whenComplete((page, failure) -> {
+            if (failure == null && !page.isEmpty()) {
                 tellFirstOf(page);
-                whenRead.accept(this::read);
-            } else if (!ends(false)) {
+                whenRead.accept(() -> {
+                    over.complete(null);
+                    read();
+                });
+                return;
+            }
+            over.complete(null);
+            // After a failure it is looked at again soon.
+            if (!ends(failure != null)) {
                 read();
             }
         });

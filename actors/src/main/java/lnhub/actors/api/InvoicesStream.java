@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import lnhub.actors.LedgerApi;
 import lnhub.actors.LedgerApi.Pages;
 import lnhub.actors.NodeApi.Invoice;
@@ -23,6 +25,8 @@ final class InvoicesStream {
     private final Updates<Invoice> updates;
     private final Optional<InvoiceTail> added;
     private final LedgerApi ledger;
+    private final AtomicReference<CompletableFuture<Void>> turn =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
     /** For who has named no number: from when it is known where the list ends. No paid one may get lost. */
     private volatile Optional<InvoiceTail> settled;
     /** For him: those up to this number are told as their news comes. One may be paid while the end is looked up. */
@@ -34,14 +38,14 @@ final class InvoicesStream {
         this.updates = updates;
         this.added = added == 0 ? Optional.empty() : Optional.of(new InvoiceTail(
                 after -> ledger.invoices(new Pages(after, false, Optional.empty(), Optional.empty(), PAGE), false),
-                Invoice::addIndex, this::tell, updates::whenRead, added));
+                Invoice::addIndex, this::tell, updates::whenRead, added, turn));
         this.ledger = ledger;
         this.settled = settled == 0 ? Optional.empty() : Optional.of(settledAfter(settled));
     }
 
     private InvoiceTail settledAfter(long last) {
         return new InvoiceTail(after -> ledger.settledInvoices(after, PAGE), Invoice::settleIndex, this::tell,
-                updates::whenRead, last);
+                updates::whenRead, last, turn);
     }
 
     static Subscription start(ApiServices services, long added, long settled, Updates<Invoice> updates) {

@@ -2,6 +2,7 @@ package lnhub.actors.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -12,11 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import lnhub.actors.LedgerApi;
 import lnhub.actors.LedgerApi.InvoiceHtlc;
 import lnhub.actors.NodeApi.Invoice;
 import lnhub.actors.NodeApi.InvoiceState;
+import lnhub.actors.NodeApi.Updates;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
@@ -31,13 +36,42 @@ class TailOfLargeInvoicesTest {
         Queue<Runnable> whenRead = new ArrayDeque<>();
 
         new InvoiceTail(after -> CompletableFuture.completedStage(paid.subList((int) after, paid.size())),
-                Invoice::settleIndex, invoice -> told.add(invoice.settleIndex()), whenRead::add, 0).look();
+                Invoice::settleIndex, invoice -> told.add(invoice.settleIndex()), whenRead::add, 0,
+                new AtomicReference<>(CompletableFuture.completedFuture(null))).look();
 
         assertThat(told).as("before the client could read").containsExactly(1L);
         while (!whenRead.isEmpty()) {
             whenRead.remove().run();
         }
         assertThat(told).containsExactly(1L, 2L, 3L, 4L);
+    }
+
+    /** Who comes back names both numbers, and what was made and paid meanwhile is in both lists. */
+    @Test
+    void norOfBothListsTogether() throws ReflectiveOperationException {
+        List<Invoice> paid = List.of(paidInCrumbs(1), paidInCrumbs(2), paidInCrumbs(3));
+        List<Object> told = new ArrayList<>();
+        Queue<Runnable> whenRead = new ArrayDeque<>();
+        LedgerApi ledger = fake(LedgerApi.class, after -> CompletableFuture.completedStage(paid.subList(
+                (int) (after instanceof LedgerApi.Pages pages ? pages.offset() : (long) after), paid.size())));
+        Object client = fake(Updates.class, it -> it instanceof Runnable next ? whenRead.add(next) : told.add(it));
+        var stream = InvoicesStream.class.getDeclaredConstructors()[0];
+        var look = InvoicesStream.class.getDeclaredMethod("look");
+        stream.setAccessible(true);
+        look.setAccessible(true);
+
+        look.invoke(stream.newInstance(ledger, 1L, 1L, client));
+
+        assertThat(told.size()).as("before the client could read").isOne();
+        while (!whenRead.isEmpty()) {
+            whenRead.remove().run();
+        }
+        assertThat(told.size()).isEqualTo(4);
+    }
+
+    private static <T> T fake(Class<T> type, Function<Object, Object> byFirstArgument) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+                (_, _, arguments) -> byFirstArgument.apply(arguments[0])));
     }
 
     private static Invoice paidInCrumbs(int n) {
