@@ -11,8 +11,10 @@ import java.util.function.Supplier;
 import lnhub.actors.gossip.GossipCommand.LocalChannelUpdate;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.protocol.wire.GossipSigning;
 import lnhub.routing.gossip.GossipRules;
 import lnhub.routing.gossip.LocalGossip;
 import lnhub.routing.graph.Channel;
@@ -209,6 +211,12 @@ final class OwnChannels {
         ShortChannelId id = services.channelIds().apply(ofPeer.shortChannelId());
         return isNewer(ofPeer, Optional.ofNullable(channels.get(id)).map(OwnChannel::peerUpdate)
                 .orElseGet(() -> unannounced.theirs(id)));
+    }
+
+    /** Whether the other end has signed it, and has not merely passed it on. */
+    boolean isWordOf(PublicKey sender, ChannelUpdate m) {
+        return peerOf(m).filter(sender::equals).isPresent() && isNews(m)
+                && Secp256k1.verify(GossipSigning.signedHash(m), m.signature(), sender);
     }
 
     private boolean isNewer(ChannelUpdate m, Optional<ChannelUpdate> known) {

@@ -174,7 +174,10 @@ public final class NetworkView {
         if (unusable.isPresent()) {
             return new Ignored(unusable.get());
         }
-        return GossipSignatures.isValid(m, peer) ? new Accepted(this, List.of()) : invalidSignature(m);
+        // A peer that asks no chain passes on what a stranger says of our channel, unless it is for us alone.
+        return GossipSignatures.isValid(m, peer) ? new Accepted(this, List.of())
+                : (m.messageFlags() & DONT_FORWARD) == 0 ? outcome
+                : new Rejected("channel_update " + m.shortChannelId() + ": invalid signature", true);
     }
 
     /** BOLT 7, "The node_announcement Message". @param nowSeconds since the epoch */
@@ -381,10 +384,6 @@ public final class NetworkView {
     /** Our own messages are not limited, so they may find the bucket empty. */
     private static UpdateBudget spent(UpdateBudget budget) {
         return budget.isEmpty() ? budget : budget.spent();
-    }
-
-    private static Rejected invalidSignature(ChannelUpdate m) {
-        return new Rejected("channel_update " + m.shortChannelId() + ": invalid signature", true);
     }
 
     /** Whatever lets the graph grow comes through here. What gives way may be what has just come. */
