@@ -47,6 +47,11 @@ public record HoldingRelay(Relay rules, BooleanSupplier programs, BooleanSupplie
     }
 
     @Override
+    public int minimumBlocksLeft() {
+        return rules.minimumBlocksLeft();
+    }
+
+    @Override
     public boolean haveSamePeer(ChannelRef one, ChannelRef other) {
         return rules.haveSamePeer(one, other);
     }

@@ -102,6 +102,11 @@ public final class HubRelay implements Relay {
 
     /** Names that are alike prove nothing: a peer could be counted with another, and take what is left to that one. */
     @Override
+    public int minimumBlocksLeft() {
+        return limits.minimumBlocksLeft();
+    }
+
+    @Override
     public boolean haveSamePeer(ChannelRef one, ChannelRef other) {
         return one.equals(other) || one.isOfSamePeer(other)
                 && channels.get(one).map(NodeChannel::peer).equals(channels.get(other).map(NodeChannel::peer));

@@ -35,6 +35,11 @@ public record NotingRelay(Relay rules, ForwardCounts counts) implements Relay {
     }
 
     @Override
+    public int minimumBlocksLeft() {
+        return rules.minimumBlocksLeft();
+    }
+
+    @Override
     public boolean haveSamePeer(ChannelRef one, ChannelRef other) {
         return rules.haveSamePeer(one, other);
     }

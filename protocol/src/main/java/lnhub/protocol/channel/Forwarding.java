@@ -52,7 +52,7 @@ final class Forwarding {
             return draft.decision();
         }
         if (!(state instanceof Normal normal) || !link.takesHtlcs() || normal.funded().isShuttingDown()
-                || context.nowMs() >= offer.untilMs()) {
+                || offer.isLate(context)) {
             refuse(state, origin, BUSY, draft);
             return draft.decision();
         }

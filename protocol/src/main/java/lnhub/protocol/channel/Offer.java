@@ -14,6 +14,8 @@ import lnhub.protocol.units.Bytes32;
  */
 public record Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion,
         long untilMs) {
+    /** So many may come between its choice and its arrival, or be known sooner where it arrives. */
+    private static final int BLOCKS_ON_ITS_WAY = 2;
 
     /** Of somebody else's payment, of which we know no more than when the HTLC expires. */
     public Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion) {
@@ -28,6 +30,12 @@ public record Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentH
     /** Of a payment of our own. */
     public Offer sentAt(long nowMs) {
         return new Offer(origin, nowMs, amountMsat, paymentHash, cltvExpiry, onion, untilMs);
+    }
+
+    /** A lost forward is repeated when its payer is back, who so chooses how few blocks the next peer would have. */
+    boolean isLate(Context context) {
+        return context.nowMs() >= untilMs || origin instanceof Origin.Forwarded
+                && cltvExpiry - context.blockHeight() + BLOCKS_ON_ITS_WAY < context.relay().minimumBlocksLeft();
     }
 
     /** Whether a payment of our own says that it has sent this before then. */

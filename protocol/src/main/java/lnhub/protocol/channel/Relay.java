@@ -16,7 +16,12 @@ public interface Relay {
      */
     Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused, int blockHeight);
 
-    /** The same for what comes by one channel, which may have terms of its own. */
+    /** With fewer until its outgoing expiry an HTLC is declined. */
+    default int minimumBlocksLeft() {
+        return 0;
+    }
+
+    /** The same rules for what comes by one channel, which may have terms of its own. */
     default Relay from(ChannelRef incoming) {
         return this;
     }
