@@ -67,14 +67,16 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
         if (staying.isEmpty()) {
             return Future.successful(requester);
         }
+        Map<String, ActorRef> regions = preferSettled(staying);
+        return Future.successful(regions.get(placement(regions.keySet()).host(Integer.parseInt(shardId))));
+    }
+
+    /** For where a shard goes, and whether it does, alike: else it would be let go only to come back. */
+    private Map<String, ActorRef> preferSettled(Map<String, ActorRef> staying) {
         Set<Address> able = settled.get();
         Map<String, ActorRef> regions = new HashMap<>(staying);
         regions.values().removeIf(region -> !able.contains(address(region)));
-        if (regions.isEmpty()) {
-            regions = staying;
-        }
-        return Future.successful(regions.get(
-                placement(regions.keySet()).host(Integer.parseInt(shardId))));
+        return regions.isEmpty() ? staying : regions;
     }
 
     @Override
@@ -89,7 +91,7 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
         boolean allThere = regions.size() == current.size() && cluster.state().getUnreachable().isEmpty();
         regions.values().removeAll(stuck());
         SortedSet<Integer> misplaced = allThere && inProgress.isEmpty() && !regions.isEmpty()
-                ? misplaced(regions, current) : Collections.emptySortedSet();
+                ? misplaced(preferSettled(regions), current) : Collections.emptySortedSet();
         return Future.successful(moves.next(misplaced, most(regions.values(), current)).stream().map(String::valueOf)
                 .collect(Collectors.toSet()));
     }
