@@ -57,6 +57,18 @@ class ForgeryThatOurPeerPassesOnTest extends GossipFixture {
         assertThat(alice.awaitsClose()).isEqualTo("the test is over");
     }
 
+    /** The forger chooses the flags, and LDK has long passed on what says dont_forward. */
+    @Test
+    void norIfItSaysThatItIsForUsAlone() {
+        alice.sends(FORGER.updates(ID, ACCOMPLICE, NOW + 1, false));
+        alice.sends(ACCOMPLICE.updates(ID, FORGER, NOW + 1, false));
+        flushed(witness);
+
+        alice.connection().tell(new ConnectionCommand.Close("the test is over"));
+        assertThat(alice.awaitsClose()).isEqualTo("the test is over");
+        assertThat(node.graph.peerUpdate(ID)).contains(TERMS);
+    }
+
     /** One of them is of her direction. Who is sent away gets no answers, so the witness waits. */
     private void passesOnUpdates(long timestamp) {
         alice.sends(FORGER.updates(ID, ACCOMPLICE, timestamp));

@@ -239,7 +239,7 @@ class OwnGossipTest extends GossipFixture {
     }
 
     @Test
-    void aForgedUpdateOfAnUnannouncedChannelCostsTheConnection() {
+    void aForgedUpdateOfAnUnannouncedChannelIsIgnored() {
         usable(Party.POLICY, false);
         other.settled();
         // Signed by another, for the direction of the peer.
@@ -251,8 +251,7 @@ class OwnGossipTest extends GossipFixture {
                 forged.messageFlags(), sign < 0 ? 0 : 1, forged.cltvExpiryDelta(), forged.htlcMinimumMsat(),
                 forged.feeBaseMsat(), forged.feeProportionalMillionths(), forged.htlcMaximumMsat(), forged.extra());
         other.sends(turned);
-        other.awaits(Warning.class);
-        assertThat(other.awaitsClose()).contains("invalid signature");
+        assertThat(other.settled()).noneMatch(Warning.class::isInstance);
         assertThat(us.graph.peerUpdate(ID)).isEmpty();
     }
 

@@ -174,10 +174,8 @@ public final class NetworkView {
         if (unusable.isPresent()) {
             return new Ignored(unusable.get());
         }
-        // A peer that asks no chain passes on what a stranger says of our channel, unless it is for us alone.
-        return GossipSignatures.isValid(m, peer) ? new Accepted(this, List.of())
-                : (m.messageFlags() & DONT_FORWARD) == 0 ? outcome
-                : new Rejected("channel_update " + m.shortChannelId() + ": invalid signature", true);
+        // A peer that asks no chain passes on what a stranger says of our channel, even with dont_forward.
+        return GossipSignatures.isValid(m, peer) ? new Accepted(this, List.of()) : outcome;
     }
 
     /** BOLT 7, "The node_announcement Message". @param nowSeconds since the epoch */

@@ -247,7 +247,7 @@ class NetworkViewTest {
                 Party.CHAIN, ID, A.nodeKey(), US.id(), Party.POLICY, true, false, NOW);
         relays(EMPTY.receive(theirs, A.id(), NOW));
         relays(known().receive(theirs, A.id(), NOW));
-        assertThat(EMPTY.receive(theirs, B.id(), NOW)).isInstanceOf(Outcome.Rejected.class);
+        assertThat(EMPTY.receive(theirs, B.id(), NOW)).isEqualTo(ignored(IgnoreReason.NOT_FOR_US));
         assertThat(EMPTY.receive(theirs, A.id(), NOW + 1_209_601)).isEqualTo(ignored(IgnoreReason.STALE));
         relays(known().receive(A.updates(ID, B, NOW), A.id(), NOW), AB, A.updates(ID, B, NOW));
     }
