@@ -100,12 +100,12 @@ public final class HubRelay implements Relay {
         return new FailureMessage.TemporaryChannelFailure(update(named).orElse(Bytes.EMPTY));
     }
 
-    /** Names that are alike prove nothing: a peer could be counted with another, and take what is left to that one. */
     @Override
     public int minimumBlocksLeft() {
         return limits.minimumBlocksLeft();
     }
 
+    /** Names that are alike prove nothing: a peer could be counted with another, and take what is left to that one. */
     @Override
     public boolean haveSamePeer(ChannelRef one, ChannelRef other) {
         return one.equals(other) || one.isOfSamePeer(other)

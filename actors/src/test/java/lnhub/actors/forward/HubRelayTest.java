@@ -51,6 +51,13 @@ class HubRelayTest {
         channels.update(TestStates.ref(1), TestStates.normal(1), true, 1);
     }
 
+    @Test
+    void aChannelIsToldHowManyBlocksMustBeLeft() {
+        Relay ofNode = new HoldingRelay(new NotingRelay(relay, channels.forwards()), () -> false, () -> false);
+
+        assertThat(ofNode.from(TestStates.ref(1)).minimumBlocksLeft()).isEqualTo(6);
+    }
+
     private static RelayPolicy fee(long baseMsat) {
         return new RelayPolicy(baseMsat, 0, 40, 1, Long.MAX_VALUE);
     }

@@ -35,7 +35,7 @@ public record Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentH
     /** A lost forward is repeated when its payer is back, who so chooses how few blocks the next peer would have. */
     boolean isLate(Context context) {
         return context.nowMs() >= untilMs || origin instanceof Origin.Forwarded
-                && cltvExpiry - context.blockHeight() + BLOCKS_ON_ITS_WAY < context.relay().minimumBlocksLeft();
+                && cltvExpiry - context.heightForDeadlines() + BLOCKS_ON_ITS_WAY < context.relay().minimumBlocksLeft();
     }
 
     /** Whether a payment of our own says that it has sent this before then. */

@@ -31,6 +31,14 @@ class OfferRepeatedInItsLastBlockTest extends ForwardFixture {
         assertThat(out.alice.commitments().nextOfferedId()).isOne();
     }
 
+    @Test
+    void blocksThatASilentChainMayHaveCount() {
+        in.bob.node.silentBlocks = 12;
+        repeatWith(13);
+
+        assertThat(out.alice.commitments().nextOfferedId()).as("HTLCs signed").isZero();
+    }
+
     private record Demanding(Relay rules, int minimumBlocksLeft) implements Relay {
         @Override
         public Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused, int height) {
