@@ -26,14 +26,6 @@ class HalfToldChannelTest extends GossipFixture {
         stranger.settled();
         stranger.leaves();
         started.connect(kit, honest);
-        RawPeer watcher = new RawPeer(kit, started, Party.of(6), false);
-        for (int hours = 0; hours < 3; hours++) {
-            for (int turns = 0; turns < 3; turns++) {
-                flushed(source);
-                flushed(watcher);
-            }
-            passes(TestNode.LIMITS.resync());
-        }
-        assertKnown(started, ID);
+        eventually(() -> assertKnown(started, ID));
     }
 }

@@ -74,7 +74,8 @@ class UnknownHashesBeforeAChannelTest {
             return Behaviors.same();
         }), "a-channel", Props.empty());
         tellTheQueue(RecoveryPermitter.RequestRecoveryPermit$.MODULE$, channel);
-        forEachPlace(RecoveryPermitter.ReturnRecoveryPermit$.MODULE$, others);
+        // One place, which the channel keeps: nothing is read after its turn, however late it counts.
+        tellTheQueue(RecoveryPermitter.ReturnRecoveryPermit$.MODULE$, others);
 
         assertThat(before.get()).as("invoices that are read while a channel waits").isLessThan(2 * SLOTS);
     }

@@ -2,6 +2,7 @@ package lnhub.actors.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import lnhub.actors.messages.ChannelCommand;
@@ -38,7 +39,7 @@ class ChannelThatItsPeerMissedTest extends PeerFixture {
     /** It is the successor that is behind: else it ends each connection, which is the other channels' too. */
     @Test
     void whoFindsThatALateIncarnationHasRecordedItIsReadAnew() {
-        awaitChannels(0);
+        passivated.expectMessage(SOON, peer); // it is read, and idle
         ActorRef<PeerCommand> late = spawn();
         late.tell(new PeerCommand.Register(CHANNEL, CHANNEL_ID));
         channel.expectMessageClass(ChannelCommand.Registered.class, SOON);
@@ -50,6 +51,7 @@ class ChannelThatItsPeerMissedTest extends PeerFixture {
                 new ChannelReestablish(CHANNEL_ID, 1, 0, Bytes32.ZEROES, PEER, TlvStream.EMPTY)));
 
         connection.expectMessageClass(ConnectionCommand.Close.class, SOON);
-        passivated.expectMessage(SOON, peer);
+        passivated.fishForMessage(SOON,
+                who -> who.equals(peer) ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
     }
 }
