@@ -335,11 +335,9 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         LookUp lookUp = begin(ref, fresh);
         CompletionStage<Optional<Integer>> gone = first ? SpendSearch.firstGone(chain, request.seen(), view.height())
                 : CompletableFuture.completedFuture(Optional.empty());
-        // What the channel knows to be taken, in blocks that are still there, needs no search: it may be months old.
-        Set<OutPoint> untaken = new HashSet<>(fresh);
-        untaken.removeAll(request.taken());
+        Set<OutPoint> unknown = lookUp.inquiry().unknown(fresh, request.taken());
         // What blocks that are gone have created may be in none: pruned ones must not keep the channel from hearing so.
-        tellSelf(lookUp, gone.thenCompose(undone -> withMempool(lookUp, spent.find(first && undone.isEmpty() ? untaken
+        tellSelf(lookUp, gone.thenCompose(undone -> withMempool(lookUp, spent.find(first && undone.isEmpty() ? unknown
                         : fresh, request.fromHeight(), undone.isEmpty() ? request.taken() : fresh))
                 // The tip last: what has left the mempool may be in a new block.
                 .thenCompose(spends -> atTip(lookUp, undone, spends))));

@@ -1,6 +1,8 @@
 package lnhub.actors.chain;
 
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import lnhub.protocol.transactions.OutPoint;
 
 /**
@@ -16,6 +18,7 @@ final class Inquiry {
     /** Whether it has to ask: it was told of a close or of blocks that are gone, or a look-up came to nothing. */
     private boolean mustAsk;
     private boolean compared;
+    private boolean toldUndone;
     private int lookUps;
     /** Whether the mempool could not be asked for some of its outputs, and has not been since. */
     private boolean lacksMempool;
@@ -49,6 +52,14 @@ final class Inquiry {
         return first;
     }
 
+    /**
+     * Of these outputs, those that need a search although the blocks that it has seen are there. What it knows to be
+     * taken may be months old. But a question that has crossed the news of undone blocks names what it then forgets.
+     */
+    Set<OutPoint> unknown(Set<OutPoint> outputs, Set<OutPoint> taken) {
+        return outputs.stream().filter(output -> toldUndone || !taken.contains(output)).collect(Collectors.toSet());
+    }
+
     void lookingUp() {
         lookUps++;
         mustAsk = false;
@@ -58,6 +69,7 @@ final class Inquiry {
     void lookedUp(int height, boolean undone) {
         lookUps--;
         mustAsk |= undone;
+        toldUndone |= undone;
         reached = OptionalInt.of(Math.max(height, reached.orElse(height)));
     }
 
