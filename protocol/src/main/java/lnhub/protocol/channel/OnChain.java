@@ -82,14 +82,17 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     }
 
     /**
-     * A mutual close, or the peer's commitment, does no harm and may be all that can end the channel. No commitment has
-     * the lock time of the former.
+     * A mutual close, or the peer's commitment, does no harm and may be all that can end the channel.
      */
     OnChain losing() {
-        Optional<Bytes> close = transaction.filter(raw -> reason.equals(REPEATED)
-                || raw.length() > NO_LOCK_TIME.length()
-                && raw.slice(raw.length() - NO_LOCK_TIME.length(), raw.length()).equals(NO_LOCK_TIME));
+        Optional<Bytes> close = transaction.filter(raw -> reason.equals(REPEATED) || publishesMutualClose());
         return new OnChain(funded, close, reason, true, facts, resolved, failed, claims, coins);
+    }
+
+    /** No commitment has its lock time. */
+    private boolean publishesMutualClose() {
+        return transaction.filter(raw -> raw.length() > NO_LOCK_TIME.length()
+                && raw.slice(raw.length() - NO_LOCK_TIME.length(), raw.length()).equals(NO_LOCK_TIME)).isPresent();
     }
 
     /** The transaction in the chain that spends the funding output. */
@@ -210,7 +213,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
      */
     private Decision answer(ChannelReestablish theirs, Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        if (ReestablishNumbers.provesLoss(funded.commitments(), theirs, context.signer())) {
+        boolean provesLoss = ReestablishNumbers.provesLoss(funded.commitments(), theirs, context.signer());
+        if (provesLoss) {
             if (!lost) {
                 draft.event(new Event.DataLost("the peer has the secret of our commitment: data is lost"));
             }
@@ -218,7 +222,9 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 draft.effect(new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())));
             }
         }
-        if (!isMutual()) {
+        // Its block is undone. An error would have the peer publish its commitment against it (BOLT 1).
+        boolean agreed = facts.spend().isEmpty() && publishesMutualClose() && !lost && !provesLoss;
+        if (!isMutual() && !agreed) {
             draft.effect(new Effect.Send(Channel.error(funded.params().channelId(), "the channel is closed on chain")));
         }
         return link.chain().spend()
