@@ -327,17 +327,17 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private void watchOutputs(ChannelRef ref, Effect.WatchOutputs request) {
         fundings.paid(ref);
         boolean first = inquiries.asks(ref, request.funding()).asksForOutputs();
-        Set<OutPoint> fresh = new HashSet<>(request.outputs());
-        fresh.removeIf(output -> outputs.isWatched(ref, output));
+        Set<OutPoint> fresh = inquiries.get(ref).fresh(request, output -> outputs.isWatched(ref, output));
         if (fresh.isEmpty() && !first) {
             return;
         }
         LookUp lookUp = begin(ref, fresh);
         CompletionStage<Optional<Integer>> gone = first ? SpendSearch.firstGone(chain, request.seen(), view.height())
                 : CompletableFuture.completedFuture(Optional.empty());
-        Set<OutPoint> unknown = lookUp.inquiry().unknown(fresh, request.taken());
+        Set<OutPoint> untaken = new HashSet<>(fresh);
+        untaken.removeAll(request.taken());
         // What blocks that are gone have created may be in none: pruned ones must not keep the channel from hearing so.
-        tellSelf(lookUp, gone.thenCompose(undone -> withMempool(lookUp, spent.find(first && undone.isEmpty() ? unknown
+        tellSelf(lookUp, gone.thenCompose(undone -> withMempool(lookUp, spent.find(first && undone.isEmpty() ? untaken
                         : fresh, request.fromHeight(), undone.isEmpty() ? request.taken() : fresh))
                 // The tip last: what has left the mempool may be in a new block.
                 .thenCompose(spends -> atTip(lookUp, undone, spends))));

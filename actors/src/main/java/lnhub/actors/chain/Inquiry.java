@@ -2,7 +2,10 @@ package lnhub.actors.chain;
 
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import lnhub.protocol.channel.Effect;
 import lnhub.protocol.transactions.OutPoint;
 
 /**
@@ -18,7 +21,8 @@ final class Inquiry {
     /** Whether it has to ask: it was told of a close or of blocks that are gone, or a look-up came to nothing. */
     private boolean mustAsk;
     private boolean compared;
-    private boolean toldUndone;
+    /** Watched without a search, on its word that they are taken. */
+    private Set<OutPoint> believed = Set.of();
     private int lookUps;
     /** Whether the mempool could not be asked for some of its outputs, and has not been since. */
     private boolean lacksMempool;
@@ -53,11 +57,17 @@ final class Inquiry {
     }
 
     /**
-     * Of these outputs, those that need a search although the blocks that it has seen are there. What it knows to be
-     * taken may be months old. But a question that has crossed the news of undone blocks names what it then forgets.
+     * What it knows to be taken needs no search: that may be months old. But its question may have crossed the news of
+     * undone blocks, and name what it forgets a moment later.
+     *
+     * @return the outputs that are not watched yet, or only on a word that it has taken back
      */
-    Set<OutPoint> unknown(Set<OutPoint> outputs, Set<OutPoint> taken) {
-        return outputs.stream().filter(output -> toldUndone || !taken.contains(output)).collect(Collectors.toSet());
+    Set<OutPoint> fresh(Effect.WatchOutputs question, Predicate<OutPoint> isWatched) {
+        Set<OutPoint> fresh = question.outputs().stream().filter(output -> !isWatched.test(output)
+                || believed.contains(output) && !question.taken().contains(output)).collect(Collectors.toSet());
+        believed = Stream.concat(believed.stream().filter(output -> !fresh.contains(output)),
+                fresh.stream().filter(question.taken()::contains)).collect(Collectors.toSet());
+        return fresh;
     }
 
     void lookingUp() {
@@ -69,7 +79,7 @@ final class Inquiry {
     void lookedUp(int height, boolean undone) {
         lookUps--;
         mustAsk |= undone;
-        toldUndone |= undone;
+        compared &= !undone;
         reached = OptionalInt.of(Math.max(height, reached.orElse(height)));
     }
 

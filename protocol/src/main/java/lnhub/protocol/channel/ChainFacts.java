@@ -95,7 +95,9 @@ public record ChainFacts(Optional<Spend> spend, Map<OutPoint, Taken> taken) {
     Map<Integer, Bytes32> blocks() {
         Map<Integer, Bytes32> blocks = new TreeMap<>();
         spend.ifPresent(s -> blocks.put(s.height(), s.blockHash()));
-        taken.values().forEach(how -> blocks.put(how.height(), how.blockHash()));
+        // Of two blocks at one height one is gone: it is named by a hash that no chain has.
+        taken.values().forEach(how -> blocks.merge(how.height(), how.blockHash(),
+                (one, other) -> one.equals(other) ? one : Bytes32.ZEROES));
         return blocks;
     }
 

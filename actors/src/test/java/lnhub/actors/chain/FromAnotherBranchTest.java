@@ -11,15 +11,78 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.transactions.OutPoint;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A channel moves here that has seen an output taken in a block that is gone. While blocks are searched for it the next
- * one takes that output again. The end of the search undoes this too, so it has to be told once more.
- */
-class MinedAgainDuringALookUpTest extends ChainWatcherHarness {
-    /** @param crosses whether the channel was still recording the new block when the search ended */
+/** A channel on chain moves here from a process that has followed other blocks. */
+class FromAnotherBranchTest extends ChainWatcherHarness {
+
+    /** Its branch wins. Its first question waits behind a write while this process changes over. */
+    @Test
+    void whatItForgetsWithAnOrphanOfThisProcessIsToldAgain() throws Exception {
+        chain.add(funding);
+        Block closed = chain.add(close);
+        chain.add();
+        start();
+        chain.undo();
+        Block won = chain.add(claim);
+        chain.connect(won);
+        assertThat(next()).isEqualTo(new Command.BlocksUndone(won.height()));
+
+        watchTaken(closed, won);
+        watchSpent(closed, close.outPoint(0));
+        awaitTurn();
+        watchSpent(closed, close.outPoint(0));
+
+        assertThat(toldSince()).contains(
+                new Command.OutputSpent(close.outPoint(0), claim.raw(), won.height(), won.hash()));
+    }
+
+    /** This bitcoind has the first of its two blocks, which is orphaned before it is followed. */
+    @Test
+    void aBlockBelowOneThatIsGoneIsComparedUntilItIsFollowed() throws Exception {
+        chain.add(funding);
+        start();
+        Block closed = chain.add(close);
+        Block taken = chain.add(claim);
+        chain.drop();
+        watchTaken(closed, taken);
+        assertThat(next()).isEqualTo(new Command.BlocksUndone(taken.height()));
+        watchSpent(closed, close.outPoint(0));
+        assertThat(toldSince()).isEmpty();
+        chain.drop();
+        chain.mine();
+
+        watchSpent(closed, close.outPoint(0));
+
+        assertThat(toldSince()).contains(new Command.BlocksUndone(closed.height()));
+    }
+
+    /** It would give up an HTLC whose preimage is in a block that nobody has searched yet. */
+    @Test
+    void itDoesNotCatchUpByALateQuestionForACloseThatIsGone() throws Exception {
+        chain.add(funding);
+        chain.add();
+        Block seen = chain.add(close);
+        chain.drop();
+        chain.drop();
+        chain.add(close, claim);
+        chain.add();
+        start();
+        watchSpent(seen, close.outPoint(0));
+        assertThat(next()).isEqualTo(new Command.BlocksUndone(seen.height()));
+
+        watchSpent(seen, close.outPoint(0));
+
+        assertThat(toldSince()).noneMatch(Command.CaughtUp.class::isInstance);
+    }
+
+    /**
+     * While blocks are searched the next one takes the output again. The end of the search undoes this too.
+     *
+     * @param crosses whether the channel was still recording the new block when the search ended
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void whatTheSearchHasUndoneIsToldAgain(boolean crosses) throws Exception {
