@@ -2,9 +2,11 @@ package lnhub.actors.peer;
 
 import akka.actor.typed.ActorRef;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -59,6 +61,8 @@ final class ChannelTraffic {
     }
 
     private final Map<ChannelRef, Counts> channels = new HashMap<>();
+    /** Asked next time, even if nothing was counted for them. */
+    private final Set<ChannelRef> woken = new HashSet<>();
     private final BooleanSupplier hasOpenChannel;
     private final AtomicLong ofAll;
     private final Allowance ofStrangers;
@@ -144,6 +148,7 @@ final class ChannelTraffic {
     /** @return whom to stop watching */
     Optional<ActorRef<ChannelCommand>> leaves(ChannelRef ref) {
         stranger = true; // until it is asked again: that may have been its last open channel
+        woken.remove(ref);
         Counts counts = channels.remove(ref);
         if (counts == null) {
             return Optional.empty();
@@ -197,6 +202,11 @@ final class ChannelTraffic {
         }
     }
 
+    /** It may know nothing of this connection, while the peer waits for it in silence. */
+    void woke(ChannelRef ref) {
+        woken.add(ref);
+    }
+
     /** Asks the channels that have said or heard something since they last agreed whether they count the same. */
     void count(BiConsumer<ChannelRef, Long> ask) {
         boolean all = ++rounds % ALL_EVERY == 0;
@@ -205,6 +215,8 @@ final class ChannelTraffic {
                 ask.accept(ref, counts.sent);
             }
         });
+        woken.stream().filter(ref -> !channels.containsKey(ref)).forEach(ref -> ask.accept(ref, 0L));
+        woken.clear();
     }
 
     /** A channel's answer. @return whether nothing was lost on the way here */

@@ -238,6 +238,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** A channel is awake. If it could not be read when it was told of the connection, it knows nothing of it. */
     private void route(ConnectionCommand.Route route) {
         routes.put(route.channelId(), route.ref());
+        traffic.woke(route.ref());
         takeStockSoon();
         resumeIfRoom();
     }
