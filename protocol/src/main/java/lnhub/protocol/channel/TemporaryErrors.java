@@ -46,11 +46,12 @@ final class TemporaryErrors {
     /**
      * The peer's channel_reestablish has come and fits, and nothing was signed since. Errors come by way of the peer's
      * entity, so the end of that connection may be heard first, and the next one: another channel has hung up for the
-     * same words.
+     * same words. Nor are they counted, so the numbers before one may be late, or lost between processes.
      */
     private static boolean mayBeResuming(Link link) {
+        boolean unheard = link.features().isEmpty() || link.phase() == Link.Phase.SYNCING;
         return link.patience().resuming()
-                || link.features().isEmpty() && link.acks().vouchForPeersWord() && !Reestablish.wasBehind(link);
+                || unheard && link.acks().vouchForPeersWord() && !Reestablish.wasBehind(link);
     }
 
     /** Whether the chain is about to show how the channel has ended. */

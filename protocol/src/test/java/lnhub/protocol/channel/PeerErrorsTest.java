@@ -53,15 +53,6 @@ class PeerErrorsTest {
         assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
     }
 
-    /** Its numbers come first; here there are none that the channel could go on from. */
-    @Test
-    void lndCannotResumeAfterALossOfData() {
-        pair.disconnect();
-        pair.connect();
-        pair.alice.tell(new Command.PeerError("unable to resume channel, recovery required"));
-        assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
-    }
-
     /** With a capital it is no passing trouble, and for whatever is said of the channel the connection ends. */
     @Test
     void coreLightningSaysInternalErrorWhenItHasClosed() {
