@@ -164,7 +164,7 @@ public final class RemoteChannels {
 
     /** As the member that hosts it has told, or as the last of those that say so. */
     Optional<HostedChannel> get(ChannelRef ref) {
-        return claims.getOrDefault(ref, List.of()).stream().max(LATEST).map(Claim::channel);
+        return Optional.ofNullable(claims.get(ref)).flatMap(all -> all.stream().max(LATEST)).map(Claim::channel);
     }
 
     /** Until the host tells the same. */

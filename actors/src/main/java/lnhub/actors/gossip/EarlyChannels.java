@@ -88,8 +88,11 @@ final class EarlyChannels {
 
     /** Everything is to be judged again, in the order in which it came. What is still too early will come back. */
     List<GossipMessage> take() {
-        List<GossipMessage> due = new ArrayList<>(held);
         underWay.clear();
+        if (held.isEmpty()) {
+            return List.of(); // as for nearly each of thousands of peers, at every flush
+        }
+        List<GossipMessage> due = new ArrayList<>(held);
         heldChannels().forEach(underWay::add);
         held.clear();
         count(-bytes);

@@ -76,6 +76,9 @@ final class EarlyUpdates {
 
     /** Takes out those whose channel is known by now: they are to be judged again. */
     List<ChannelUpdate> take(Predicate<ChannelUpdate> isKnown) {
+        if (held.isEmpty()) {
+            return List.of();
+        }
         List<ChannelUpdate> due = held.values().stream().filter(isKnown).toList();
         due.forEach(m -> held.remove(m.shortChannelId()));
         count();

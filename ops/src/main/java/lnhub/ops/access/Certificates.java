@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -14,7 +15,6 @@ import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECPublicKey;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
 import java.security.spec.ECPoint;
@@ -70,7 +70,9 @@ final class Certificates {
         BigInteger number = new BigInteger(1, secret.unsafeArray()).mod(curve.getN().subtract(BigInteger.ONE))
                 .add(BigInteger.ONE);
         var point = curve.getG().multiply(number).normalize();
-        ECParameterSpec parameters = ((ECPublicKey) newKey().getPublic()).getParams();
+        AlgorithmParameters named = AlgorithmParameters.getInstance("EC");
+        named.init(new ECGenParameterSpec("secp256r1"));
+        ECParameterSpec parameters = named.getParameterSpec(ECParameterSpec.class);
         KeyFactory keys = KeyFactory.getInstance("EC");
         return new KeyPair(keys.generatePublic(new ECPublicKeySpec(new ECPoint(
                 point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger()), parameters)),
