@@ -26,8 +26,12 @@ public record AwaitingReady(Funded funded) implements Live {
     @Override
     public Decision decide(Command command, Link link, Context context) {
         Decision decision = Live.super.decide(command, link, context);
-        return command instanceof Command.PayDebts ? decision.and(Reestablish.askAgain(this, decision.link(), context))
-                : decision;
+        return command instanceof Command.PayDebts ? decision.and(waited(decision.link(), context)) : decision;
+    }
+
+    private Decision waited(Link link, Context context) {
+        return TemporaryErrors.last(link) ? CommitmentDance.waited(new Normal(funded), link, context)
+                : Reestablish.askAgain(this, link, context);
     }
 
     @Override

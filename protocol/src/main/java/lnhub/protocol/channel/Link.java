@@ -129,7 +129,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     Link resumed() {
         return new Link(Phase.RESUMED, features, proposed, received, signing, shutdown, acks.assured(Assurance.NUMBERS),
-                negotiation, closingFees, chain, half, patience.afterNumbers(true));
+                negotiation, closingFees, chain, half, patience);
     }
 
     /** The peer sends channel_ready first, and channel_reestablish only once it has ours. */
@@ -160,7 +160,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     /** The peer's channel_reestablish does not fit: it may hold HTLCs of which we know nothing. */
     Link contradicted() {
-        return with(acks.contradicted()).with(patience.afterNumbers(false));
+        return with(acks.contradicted());
     }
 
     /** The peer has signed what we take. */

@@ -9,11 +9,9 @@ import java.util.Optional;
  * @param refusal how what the peer repeats was last refused, until updates are accepted
  * @param answer that the peer owes us, once that was noticed
  * @param lowerFee until when no lower fee rate is proposed again: the peer may have objected to the last one
- * @param resuming the peer's last numbers have fitted, over whichever connection, and it has signed nothing since
  */
-public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Optional<Awaited> lowerFee,
-        boolean resuming) {
-    static final Patience NEW = new Patience(Optional.empty(), Optional.empty(), Optional.empty(), false);
+public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Optional<Awaited> lowerFee) {
+    static final Patience NEW = new Patience(Optional.empty(), Optional.empty(), Optional.empty());
     static final String PEERS_ERROR = "the peer sent an error: ";
     private static final long DAY_MS = 24 * 3_600_000L;
 
@@ -75,7 +73,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
         Refusal next = refusal.filter(last -> last.reason.equals(reason))
                 .map(last -> new Refusal(reason, last.times + 1, last.sinceMs, last.recent))
                 .orElse(new Refusal(reason, 1, nowMs, true));
-        return new Patience(Optional.of(next), answer, lowerFee, resuming);
+        return new Patience(Optional.of(next), answer, lowerFee);
     }
 
     boolean hasLastedADay(long nowMs) {
@@ -84,19 +82,15 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
 
     Patience overANewConnection() {
         return new Patience(refusal.map(last -> new Refusal(last.reason, last.times, last.sinceMs, false)), answer,
-                lowerFee, resuming);
+                lowerFee);
     }
 
     Patience accepting() {
-        return new Patience(Optional.empty(), answer, lowerFee, false);
-    }
-
-    Patience afterNumbers(boolean fitted) {
-        return new Patience(refusal, answer, lowerFee, fitted);
+        return new Patience(Optional.empty(), answer, lowerFee);
     }
 
     Patience awaiting(Optional<Awaited> next) {
-        return new Patience(refusal, next, lowerFee, resuming);
+        return new Patience(refusal, next, lowerFee);
     }
 
     /** An error was the peer's answer to what we have said of a channel that ends. */
@@ -118,7 +112,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
 
     /** Until it is signed, a lower fee rate may be what ends the connection. */
     Patience loweringFee(long nowMs) {
-        return new Patience(refusal, answer, Optional.of(longer(lowerFee, nowMs)), resuming);
+        return new Patience(refusal, answer, Optional.of(longer(lowerFee, nowMs)));
     }
 
     boolean isLoweringFee() {
@@ -126,7 +120,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
     }
 
     Patience withoutObjection() {
-        return new Patience(refusal, answer, Optional.empty(), resuming);
+        return new Patience(refusal, answer, Optional.empty());
     }
 
     boolean mayLowerFee(long nowMs) {

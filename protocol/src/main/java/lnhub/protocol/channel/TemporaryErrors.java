@@ -19,7 +19,8 @@ final class TemporaryErrors {
     private static final String NO_ADDRESS = "unable to parse addr: ";
     /**
      * lnd has lost data, or could not write while it took our channel_reestablish, which it does for a channel at rest
-     * too. In the first case its own, which comes before, has numbers that nobody can go on from.
+     * too. In the first case its own, which comes before, has numbers that nobody can go on from. Nothing else tells
+     * them apart: errors go uncounted by way of the peer's entity, and may be heard at any time.
      */
     private static final String NO_RESUMPTION = "unable to resume channel, recovery required";
     /** What lnd before 0.18 answers to a shutdown while there are HTLCs. It forgets that, and goes on with them. */
@@ -40,18 +41,12 @@ final class TemporaryErrors {
      */
     static boolean contain(String text, Link link) {
         return isOneOf(TEXTS, text) || postponeShutdown(text) || text.contains(NO_ADDRESS)
-                || mayBeResuming(link) && isOneOf(List.of(NO_RESUMPTION), text);
+                || !Reestablish.wasBehind(link) && isOneOf(List.of(NO_RESUMPTION), text);
     }
 
-    /**
-     * The peer's channel_reestablish has come and fits, and nothing was signed since. Errors come by way of the peer's
-     * entity, so the end of that connection may be heard first, and the next one: another channel has hung up for the
-     * same words. Nor are they counted, so the numbers before one may be late, or lost between processes.
-     */
-    private static boolean mayBeResuming(Link link) {
-        boolean unheard = link.features().isEmpty() || link.phase() == Link.Phase.SYNCING;
-        return link.patience().resuming()
-                || unheard && link.acks().vouchForPeersWord() && !Reestablish.wasBehind(link);
+    /** Whether new connections have not helped, and this one is left to the other channels. */
+    static boolean last(Link link) {
+        return link.phase() == Link.Phase.SYNCING && Channel.isRefusedForEver(link);
     }
 
     /** Whether the chain is about to show how the channel has ended. */

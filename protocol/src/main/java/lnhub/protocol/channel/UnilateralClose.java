@@ -100,7 +100,7 @@ final class UnilateralClose {
      */
     private static Decision peerInTrouble(Live state, Link link, String text) {
         DecisionDraft draft = Reestablish.dropped(state, link);
-        if (state instanceof Normal && link.features().isPresent() && Channel.isRefusedForEver(link)) {
+        if (link.features().isPresent() && Channel.isRefusedForEver(link)) {
             draft.link(draft.link().connected(Link.Phase.SYNCING, link.features().get()));
         } else {
             draft.effect(new Effect.Send(new Warning(state.funded().params().channelId(),

@@ -46,8 +46,7 @@ class PeerErrorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sync error", "invalid commitment", "unable to resume channel, recovery required", "",
-        "internal error: not"})
+    @ValueSource(strings = {"sync error", "invalid commitment", "", "internal error: not"})
     void otherErrorsMeanIt(String text) {
         pair.alice.tell(new Command.PeerError(text));
         assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
