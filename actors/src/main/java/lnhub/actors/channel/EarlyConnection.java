@@ -86,6 +86,9 @@ final class EarlyConnection {
     /** @return whether no answer is waited for any more */
     boolean keep(ChannelCommand.FromPeer message, ChannelState state) {
         bytes += MessageCodec.encode(message.message()).length;
+        if (needsNoAnswer(state, message)) {
+            said.removeIf(ChannelCommand.Count.class::isInstance); // it would come behind what it has not counted
+        }
         if (said.size() < MOST_SAID && bytes <= MOST_BYTES) {
             // An error that has overtaken them must not publish what they show to be revoked.
             said.add(needsNoAnswer(state, message) ? 0 : said.size(), message);
