@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The preimages that a program has given shortly before its stream ends. One may be lost with the process that hosted
- * its channel, or with a failed write, and nobody hears that channel ask any more. So they are told again for as long
- * as channels wait for the program. One that has its preimage does nothing.
+ * The preimages that a program has given lately. One may be lost with the process that hosted its channel, or with a
+ * failed write. That channel may never ask for it: its time to wait is over, or it has lost data. And when the stream
+ * has ended nobody hears it ask. So they are told again for as long as channels wait for a program, and as long once
+ * more after the stream's end. One that has its preimage does nothing.
  */
 final class LastPreimages {
     private static final Logger LOG = LoggerFactory.getLogger(LastPreimages.class);
@@ -51,21 +53,42 @@ final class LastPreimages {
 
     /** @param channel empty where this process does not know it: it has no host now, or closes in another one */
     synchronized void given(Place place, Optional<ChannelRef> channel, Bytes32 preimage) {
+        if (given.isEmpty()) {
+            remindLater();
+        }
         given.add(new Given(place, channel, preimage, System.nanoTime()));
         if (given.size() > ForwardDecider.MOST) {
             given.remove();
         }
     }
 
+    private void remindLater() {
+        system.scheduler().scheduleOnce(LONGEST_PAUSE, this::remind, system.executionContext());
+    }
+
+    private synchronized void remind() {
+        recent().forEach(some -> withChannels(some).thenAccept(this::tell));
+        if (!given.isEmpty() && !system.whenTerminated().isCompleted()) {
+            remindLater();
+        }
+    }
+
     /** The stream has ended. */
     synchronized void repeat() {
-        long now = System.nanoTime();
-        Map<Boolean, List<Given>> known = given.stream()
-                .filter(each -> now - each.atNanos() < HoldingRelay.BACK_WITHIN.toNanos())
-                .collect(Collectors.partitioningBy(each -> each.channel().isPresent()));
+        recent().forEach(some -> repeat(some, FIRST_PAUSE, HoldingRelay.BACK_WITHIN));
         given.clear();
-        // Apart, so that those that need no database do not wait for it.
-        known.values().forEach(some -> repeat(some, FIRST_PAUSE, HoldingRelay.BACK_WITHIN));
+    }
+
+    /** Forgets the others. Those that need no database are apart, so that they do not wait for it. */
+    private Collection<List<Given>> recent() {
+        long now = System.nanoTime();
+        given.removeIf(each -> now - each.atNanos() >= HoldingRelay.BACK_WITHIN.toNanos());
+        return given.stream().collect(Collectors.partitioningBy(each -> each.channel().isPresent())).values();
+    }
+
+    private void tell(List<Given> all) {
+        all.forEach(each -> each.channel().ifPresent(channel -> tell.accept(channel,
+                new Command.EndHeld(each.place().htlcId(), new Settlement.Fulfilled(each.preimage())))));
     }
 
     private void repeat(List<Given> all, Duration pause, Duration left) {
@@ -73,8 +96,7 @@ final class LastPreimages {
             return;
         }
         system.scheduler().scheduleOnce(pause, () -> withChannels(all).thenAccept(found -> {
-            found.forEach(each -> each.channel().ifPresent(channel -> tell.accept(channel,
-                    new Command.EndHeld(each.place().htlcId(), new Settlement.Fulfilled(each.preimage())))));
+            tell(found);
             Duration twice = pause.multipliedBy(2);
             repeat(found, twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE, left.minus(pause));
         }), system.executionContext());

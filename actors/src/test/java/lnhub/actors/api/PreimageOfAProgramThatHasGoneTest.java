@@ -31,6 +31,13 @@ class PreimageOfAProgramThatHasGoneTest extends HubFixture {
         theNextHostGetsIt(Decider::cancel);
     }
 
+    /** No channel asks from auto_fail_height on, nor one that has lost data. Both can still claim the HTLC. */
+    @Test
+    void unaskedAlsoFromOneThatStays() throws Exception {
+        givesOneThatIsLost();
+        assertThat(told()).isEqualTo(PAID);
+    }
+
     /** It had spoken to the process that is killed, and dials one that has never hosted the channel. */
     @Test
     void alsoWhereNobodyHostedTheChannelWhenItWasGiven() {
@@ -57,7 +64,7 @@ class PreimageOfAProgramThatHasGoneTest extends HubFixture {
         assertThat(told()).isEqualTo(PAID);
     }
 
-    private void theNextHostGetsIt(Consumer<Decider> end) throws Exception {
+    private Decider givesOneThatIsLost() throws Exception {
         RecordedUpdates<HeldForward> forwards = new RecordedUpdates<>();
         Decider decider = hub.api.plugins().decideForwards(forwards);
         HeldForward question = PluginCallsTest.held(0);
@@ -65,13 +72,17 @@ class PreimageOfAProgramThatHasGoneTest extends HubFixture {
         forwards.expect(question);
         decider.settle(new Place(TestStates.id(1), 0), TestStates.PREIMAGE);
         assertThat(told()).as("what is lost with the process").isEqualTo(PAID);
-        end.accept(decider);
+        return decider;
+    }
 
-        hub.feeds.held().tell(question);
+    private void theNextHostGetsIt(Consumer<Decider> end) throws Exception {
+        end.accept(givesOneThatIsLost());
+        hub.feeds.held().tell(PluginCallsTest.held(0));
+
         assertThat(told()).isEqualTo(PAID);
     }
 
     private Command told() {
-        return hub.channel.expectMessageClass(ChannelCommand.Tell.class, Duration.ofSeconds(20)).command();
+        return hub.channel.expectMessageClass(ChannelCommand.Tell.class, Duration.ofSeconds(60)).command();
     }
 }
