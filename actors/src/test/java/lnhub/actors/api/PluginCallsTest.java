@@ -297,9 +297,10 @@ class PluginCallsTest {
         hub.feeds.held().tell(held(0));
         forwards.expect(held(0));
         decider.settle(place(0), TestStates.PREIMAGE);
-        expectTold(new Command.EndHeld(0, new Settlement.Fulfilled(TestStates.PREIMAGE)));
-        hub.feeds.held().tell(held(0));
-        expectTold(new Command.EndHeld(0, new Settlement.Fulfilled(TestStates.PREIMAGE)));
+        for (int i = 0; i < 20; i++) { // more often than it is repeated unasked
+            expectTold(new Command.EndHeld(0, new Settlement.Fulfilled(TestStates.PREIMAGE)));
+            hub.feeds.held().tell(held(0));
+        }
     }
 
     /**

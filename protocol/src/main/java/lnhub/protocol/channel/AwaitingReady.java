@@ -30,7 +30,7 @@ public record AwaitingReady(Funded funded) implements Live {
     }
 
     private Decision waited(Link link, Context context) {
-        return TemporaryErrors.last(link) ? CommitmentDance.waited(new Normal(funded), link, context)
+        return link.phase() == Link.Phase.TROUBLED ? CommitmentDance.waited(new Normal(funded), link, context)
                 : Reestablish.askAgain(this, link, context);
     }
 

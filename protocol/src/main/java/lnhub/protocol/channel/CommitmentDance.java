@@ -203,7 +203,7 @@ final class CommitmentDance {
         boolean waits = closes ? isHeldUp(commitments, link) : switch (link.phase()) {
             case DOWN -> Reestablish.wasJustBehind(link);
             case SYNCING -> !commitments.isQuiet() || Channel.isRefusedForEver(link);
-            case READY_FIRST -> true;
+            case READY_FIRST, TROUBLED -> true;
             case RESUMED, UP -> commitments.remote().awaitingRevocation() || onlyFeeLacks;
         };
         if (!waits) {

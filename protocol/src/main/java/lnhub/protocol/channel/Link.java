@@ -40,9 +40,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     /**
      * DOWN: no connection. SYNCING: waiting for the peer's channel_reestablish. READY_FIRST: the same, of a peer that
      * has sent channel_ready instead and waits for ours. RESUMED: messages may flow, but the peer has signed none since
-     * its channel_reestablish. UP: messages flow.
+     * its channel_reestablish. UP: messages flow. TROUBLED: the peer has given the channel up until the next
+     * connection, and this one is left to the others.
      */
-    public enum Phase { DOWN, SYNCING, READY_FIRST, RESUMED, UP }
+    public enum Phase { DOWN, SYNCING, READY_FIRST, RESUMED, UP, TROUBLED }
 
     /**
      * NONE: it was not asked for. GATHERING: when updates had time to gather. NOW: at once. UNOPPOSED: when the peer

@@ -151,7 +151,7 @@ public record NegotiatingClose(Funded funded) implements Live {
         if (link.isSilent()) {
             return Reestablish.askAgain(this, link, context);
         }
-        if (link.phase() == Link.Phase.DOWN && Reestablish.wasBehind(link) || TemporaryErrors.last(link)) {
+        if (link.phase() == Link.Phase.DOWN && Reestablish.wasBehind(link) || link.phase() == Link.Phase.TROUBLED) {
             return CommitmentDance.waited(new Normal(funded), link, context);
         }
         ClosingFees fees = link.closingFees().ticking();

@@ -19,8 +19,9 @@ final class TemporaryErrors {
     private static final String NO_ADDRESS = "unable to parse addr: ";
     /**
      * lnd has lost data, or could not write while it took our channel_reestablish, which it does for a channel at rest
-     * too. In the first case its own, which comes before, has numbers that nobody can go on from. Nothing else tells
-     * them apart: errors go uncounted by way of the peer's entity, and may be heard at any time.
+     * too. In the first case its own, which comes before, has numbers that nobody can go on from, unless it has lost
+     * only its last signature. Nothing else tells them apart: errors go uncounted by way of the peer's entity, and may
+     * be heard at any time.
      */
     private static final String NO_RESUMPTION = "unable to resume channel, recovery required";
     /** What lnd before 0.18 answers to a shutdown while there are HTLCs. It forgets that, and goes on with them. */
@@ -42,11 +43,6 @@ final class TemporaryErrors {
     static boolean contain(String text, Link link) {
         return isOneOf(TEXTS, text) || postponeShutdown(text) || text.contains(NO_ADDRESS)
                 || !Reestablish.wasBehind(link) && isOneOf(List.of(NO_RESUMPTION), text);
-    }
-
-    /** Whether new connections have not helped, and this one is left to the other channels. */
-    static boolean last(Link link) {
-        return link.phase() == Link.Phase.SYNCING && Channel.isRefusedForEver(link);
     }
 
     /** Whether the chain is about to show how the channel has ended. */

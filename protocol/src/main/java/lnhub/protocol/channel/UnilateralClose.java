@@ -101,7 +101,7 @@ final class UnilateralClose {
     private static Decision peerInTrouble(Live state, Link link, String text) {
         DecisionDraft draft = Reestablish.dropped(state, link);
         if (link.features().isPresent() && Channel.isRefusedForEver(link)) {
-            draft.link(draft.link().connected(Link.Phase.SYNCING, link.features().get()));
+            draft.link(draft.link().connected(Link.Phase.TROUBLED, link.features().get()));
         } else {
             draft.effect(new Effect.Send(new Warning(state.funded().params().channelId(),
                     Channel.text("your error sounds like passing trouble: the channel stays open"))));
