@@ -68,9 +68,8 @@ final class SeedFollower implements BlockListener {
         }
         if (caughtUp && !ready.isDone()) {
             mempool.publishAgain();
-            mempool.look();
-            // Else the first claim would be told that there is no coin.
-            mempool.lookForLost().thenRun(() -> ready.completeAsync(() -> null));
+            // Else the first claim would be told that there is no coin, or get another than it waits with.
+            mempool.look().runAfterBoth(mempool.lookForLost(), () -> ready.completeAsync(() -> null));
         }
     }
 

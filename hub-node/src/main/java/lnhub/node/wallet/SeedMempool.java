@@ -105,11 +105,13 @@ final class SeedMempool {
         }
     }
 
-    /** About all coins. Nobody waits for it. */
-    void look() {
+    /** About all coins. Never fails: it is asked again with the next block. */
+    CompletionStage<Void> look() {
         Map<OutPoint, Bytes32> spent = coins.spentUnconfirmed();
-        chain.unconfirmedSpends(coins.watched()).thenAccept(all -> seeUnlessOvertaken(all, spent));
+        CompletionStage<Void> seen = chain.unconfirmedSpends(coins.watched())
+                .thenAccept(all -> seeUnlessOvertaken(all, spent));
         forgetGone(spent);
+        return seen.exceptionally(unknown -> null);
     }
 
     /** What was told while the answer was on its way may have replaced these, and is not told a second time. */
