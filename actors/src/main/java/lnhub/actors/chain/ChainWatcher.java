@@ -303,7 +303,8 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     }
 
     private void tellSelf(LookUp lookUp, CompletionStage<LookedUp> result) {
-        result.whenComplete((found, failure) -> {
+        result.thenCompose(found -> SpendSearch.requireFollowed(chain, view.tip(), found.height())
+                .thenApply(same -> found)).whenComplete((found, failure) -> {
             if (failure != null) {
                 // Of an outage one line tells, not one for each channel.
                 boolean away = ChainException.is(failure, ChainException.Kind.UNREACHABLE, ChainException.Kind.BUSY);

@@ -112,6 +112,23 @@ final class SpendSearch {
         });
     }
 
+    /**
+     * Fails where the chain has left the block that was followed last. Should it come back before its follower looks,
+     * nobody would hear that it has answered from another branch. Only a longer one wins: else nothing is asked.
+     *
+     * @param height of the chain that has answered
+     */
+    static CompletionStage<Void> requireFollowed(Chain chain, Tip followed, int height) {
+        if (height <= followed.height()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return chain.blockHash(followed.height()).thenAccept(hash -> {
+            if (!hash.equals(Optional.of(followed.hash()))) {
+                throw new ChainException(ChainException.Kind.BUSY, "the chain has left block " + followed.height());
+            }
+        });
+    }
+
     /** In a loop where the answers are there already: a search over many blocks must not need many stack frames. */
     private void from(int height) {
         int next = height;
