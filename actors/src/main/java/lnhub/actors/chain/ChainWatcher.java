@@ -377,6 +377,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
 
     private void connected(Block block) {
         view.advance(block.tip());
+        mempool.newBlock();
         if (view.isSilent()) {
             inquiries.missed(block.height(), mempool.rounds());
         }

@@ -80,6 +80,11 @@ final class MempoolLookups {
         known.updateAndGet(txids -> txids.contains(spend.txid()) ? txids : Set.of());
     }
 
+    /** A channel that was given other coins takes its waiting claim for gone, until it is told of that again. */
+    void newBlock() {
+        known.set(Set.of());
+    }
+
     private void compare(List<ChainTransaction> spends) {
         Set<Bytes32> before = known.getAndSet(spends.stream().map(ChainTransaction::txid).collect(Collectors.toSet()));
         spends.stream().filter(spend -> !before.contains(spend.txid())).forEach(found);

@@ -34,6 +34,18 @@ class MempoolLookupsTest {
         assertThat(told).containsExactly(first, second);
     }
 
+    @Test
+    void whatStillWaitsAfterABlockIsToldOnceMore() {
+        MempoolLookups lookups = new MempoolLookups(chain, told::add, Duration.ZERO);
+        ChainTransaction claim = ScriptedChain.transaction("claim", OUTPUT);
+        chain.untold(claim);
+        lookups.lookAgain(() -> Set.of(OUTPUT));
+        lookups.newBlock();
+        lookups.lookAgain(() -> Set.of(OUTPUT));
+        lookups.lookAgain(() -> Set.of(OUTPUT));
+        assertThat(told).containsExactly(claim, claim);
+    }
+
     /** Between two looks another took its place, and the message that it is back was lost. */
     @Test
     void whatIsBackAfterAnotherWasToldIsToldAgain() {

@@ -2,9 +2,12 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,9 +26,10 @@ class ClaimThatStillWaitsTest {
     private final ChainEnd hub = chained.bob;
 
     @ParameterizedTest
-    @CsvSource({"1, 73000, 7, 18000, 11457, 17185, 12", "2, 90000, 13, 14000, 13652, 24573, 4"})
+    @CsvSource({"1, 73000, 7, 18000, 11457, 17185, 12, false", "2, 90000, 13, 14000, 13652, 24573, 4, false",
+        "1, 73000, 7, 18000, 11457, 17185, 12, true", "2, 90000, 13, 14000, 13652, 24573, 4, true"})
     void theLargeHtlcsAreSaved(int large, long largeSat, int small, long smallSat, int firstPerKw, int laterPerKw,
-            int blocksLeft) {
+            int blocksLeft, boolean anotherCoin) {
         chained.pair.hold = true;
         for (int id = 0; id < large + small; id++) {
             chained.pair.pay(chained.alice.end, id + 1, (id < large ? largeSat : smallSat) * 1000, EXPIRY);
@@ -37,12 +41,30 @@ class ClaimThatStillWaitsTest {
         assertThat(hub.keepsCoinsFor()).isEmpty();
         assertThat(state().claims()).isNotEmpty().allMatch(claim -> ledger.isKnown(claim.txid()));
 
+        hub.walletIsBusy = anotherCoin;
         chained.mine(() -> blocksAsk(laterPerKw));
-        chained.mine(blocksLeft);
+        if (anotherCoin) {
+            answerWithAnotherCoin();
+        }
+        chained.mine(EXPIRY - ledger.height());
 
         assertThat(state().facts().taken().values().stream().flatMap(taken -> taken.created().stream())
                 .filter(output -> output.amountSat() == largeSat).count()).as("large HTLCs that were saved")
                 .isEqualTo(large);
+    }
+
+    /** As a wallet that does not know the mempool. After the next block the watcher tells again what waits there. */
+    private void answerWithAnotherCoin() {
+        OutPoint coin = ledger.pay(hub.end.node.coinScript(), 500_000, 1).getFirst();
+        chained.book.paid(coin, 500_000, hub.end.node.coinScript());
+        List<OutPoint> outputs = state().claims().getFirst().outputs();
+        hub.walletIsBusy = false;
+        hub.tell(new Command.CoinsReserved(ClaimBatch.purpose(outputs.getFirst()),
+                List.of(new FeeInput(coin, 500_000, FeeInput.P2WPKH_WITNESS_SIZE))));
+        hub.tell(new Command.PayDebts());
+        chained.mine(1);
+        outputs.forEach(output -> ledger.waitingSpends(List.of(output))
+                .forEach(spend -> hub.tell(new Command.OutputSpentUnconfirmed(output, spend.raw()))));
     }
 
     private void close(int htlcs) {
