@@ -66,6 +66,19 @@ final class OldClaim {
                         && !rivals.displace(claim));
     }
 
+    /** The same of a penalty for HTLCs, which needs no coins. For a rival it would part, and no part outbid it. */
+    static boolean isReplacedPenalty(ChainTransaction seen, OnChain state, Rivals rivals, Context context) {
+        Set<OutPoint> inputs = seen.inputs().stream().map(ChainTransaction.Input::outPoint).collect(Collectors.toSet());
+        if (state.claims().stream().noneMatch(claim -> claim.coins().isEmpty() && !claim.txid().equals(seen.txid())
+                && !rivals.hasAny(claim.outputs()) && Set.copyOf(claim.outputs()).containsAll(inputs))) {
+            return false;
+        }
+        List<Claim> penalties = ChainClaims.of(state, context.signer()).map(ChainClaims::open).orElse(List.of())
+                .stream().filter(claim -> claim.kind() == Claim.Kind.PENALTY_HTLC && inputs.contains(claim.outPoint()))
+                .toList();
+        return penalties.size() == inputs.size() && isSignedByUs(seen, penalties);
+    }
+
     /**
      * By its fee and by its rate: after a reorganisation it may have more outputs than the old one. A part may have
      * given its coins back: with others it is made anew, for what its own outputs are worth.

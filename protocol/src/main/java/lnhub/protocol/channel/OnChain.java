@@ -271,7 +271,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 .noneMatch(claim -> claim.txid().equals(transaction.txid()) && !rivals.divide(claim.outputs()));
         // Each of its inputs is told: one will do.
         boolean first = transaction.inputs().getFirst().outPoint().equals(spent.output());
-        boolean replaced = unknown && OldClaim.isReplaced(transaction, this, rivals);
+        boolean replaced = unknown && (OldClaim.isReplaced(transaction, this, rivals)
+                || OldClaim.isReplacedPenalty(transaction, this, rivals, context));
         boolean news = replaced ? first : unknown;
         // A known rival may have been our claim once, and be none any more.
         Optional<Event.ClaimPublished> old =
