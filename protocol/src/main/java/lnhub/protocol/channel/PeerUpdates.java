@@ -49,7 +49,8 @@ final class PeerUpdates {
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, receiving.received());
         Limits.checkReceived(add, commitments.params(), next, expected);
         // No violation: one that is repeated closes the channel, and this is no fault of the peer's.
-        return context.room().hears(state, receiving) ? Decision.none(receiving)
+        boolean fits = state.funded().debts().revoked().pending().size() < RevokedQueue.MAX_HEARD;
+        return fits && context.room().hears(state, receiving) ? Decision.none(receiving)
                 : Channel.hangUp(state, link, "this node has no memory for another HTLC now");
     }
 

@@ -16,6 +16,8 @@ public record RevokedQueue(long stored, List<RevokedHtlc> pending) {
     public static final int CHUNK = 64;
     /** Above it no HTLC is taken on until the store has caught up. */
     static final int MAX_PENDING = 64 * CHUNK;
+    /** Those that are failed back for that come here too. Above it none is heard any more. */
+    static final int MAX_HEARD = 4 * MAX_PENDING;
 
     static final RevokedQueue EMPTY = new RevokedQueue(0, List.of());
 
