@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,6 +16,7 @@ import lnhub.actors.NodeApi.Updates;
 import lnhub.actors.StageFailure;
 import lnhub.actors.news.ChannelNews;
 import lnhub.actors.news.Source;
+import lnhub.protocol.transactions.OutPoint;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +46,8 @@ final class BackupFeed {
     private boolean again;
     /** How often none could be made since the last ones were. */
     private int failures;
+    /** The channels of the last ones. */
+    private volatile Set<OutPoint> saved = Set.of();
 
     /** @param source empty: there is nothing to tell yet */
     BackupFeed(ActorSystem<?> system, Source<ChannelNews> news, Supplier<CompletionStage<Optional<Backups>>> source) {
@@ -80,9 +84,9 @@ final class BackupFeed {
         }
     }
 
-    /** Peers come and go all the time. */
+    /** Peers come and go all the time. But a channel may wake up with a record of which nobody was told. */
     private void heard(ChannelNews told) {
-        if (!(told instanceof ChannelNews.Active)) {
+        if (!(told instanceof ChannelNews.Active(OutPoint funding, boolean active) && saved.contains(funding))) {
             changed();
         }
     }
@@ -110,6 +114,7 @@ final class BackupFeed {
         CompletableFuture.completedFuture(source).thenCompose(all -> all.get()).whenComplete((backups, failure) -> {
             try {
                 if (failure == null) {
+                    backups.ifPresent(made -> saved = Set.copyOf(made.all().channels()));
                     backups.ifPresent(made -> readers.forEach(reader -> reader.tell(made)));
                 } else {
                     tell(StageFailure.cause(failure));

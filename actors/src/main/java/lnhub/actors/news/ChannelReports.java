@@ -44,6 +44,10 @@ public final class ChannelReports {
 
     private void changed(ChannelStateChanges.Change change) {
         if (change.before().isEmpty()) {
+            // Nobody may have heard that it was recorded, and it publishes its funding now: a backup must have it.
+            if (change.after() instanceof AwaitingReady woken && woken.funded().params().funder()) {
+                feed.accept(new ChannelNews.Pending(woken.funded().params().funding()));
+            }
             return;
         }
         ChannelState before = change.before().get();
