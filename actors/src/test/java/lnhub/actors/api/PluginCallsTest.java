@@ -139,8 +139,6 @@ class PluginCallsTest {
         expectTold(new Command.ResumeHeld(0, 5));
         assertThatThrownBy(() -> decider.settle(place(1), TestStates.bytes32(3))).isInstanceOf(Refused.class)
                 .hasMessage("preimage does not match hash");
-        decider.settle(place(1), TestStates.PREIMAGE);
-        expectTold(new Command.EndHeld(1, new Settlement.Fulfilled(TestStates.PREIMAGE)));
         decider.fail(place(2), FailureMessage.UPDATE | 7);
         expectTold(new Command.EndHeld(2, new Settlement.Rejected(BUSY)));
         decider.fail(place(3), FailureMessage.INVALID_ONION_KEY);
@@ -150,6 +148,8 @@ class PluginCallsTest {
         expectTold(new Command.EndHeld(4, new Settlement.Failed(BUSY)));
         decider.resume(place(4), 0);
         hub.channel.expectNoMessage(Duration.ofMillis(50));
+        decider.settle(place(1), TestStates.PREIMAGE);
+        expectTold(new Command.EndHeld(1, new Settlement.Fulfilled(TestStates.PREIMAGE)));
         assertThatThrownBy(() -> decider.resume(place(5), 0)).isInstanceOf(Refused.class)
                 .hasMessage("forward does not exist");
     }
