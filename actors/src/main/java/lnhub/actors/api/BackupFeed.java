@@ -91,8 +91,13 @@ final class BackupFeed {
         }
     }
 
-    void changed() {
-        makeAfter(GATHER);
+    /** Those that are being made may fail: then the next try is not so soon. */
+    synchronized void changed() {
+        if (making) {
+            again = true;
+        } else {
+            makeAfter(GATHER);
+        }
     }
 
     private synchronized void makeAfter(Duration pause) {

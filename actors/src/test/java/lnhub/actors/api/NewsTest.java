@@ -84,7 +84,8 @@ class NewsTest extends HubFixture {
         events.expect(new ChannelEvent.Resolved(TestStates.funding(1), true));
         hub.show(2, TestStates.awaitingReady(2));
         hub.show(2, TestStates.awaitingReady(2).apply(new Event.FundingAbandoned("too late")));
-        events.expect(new ChannelEvent.Resolved(TestStates.funding(2), false));
+        events.expect(new ChannelEvent.Pending(TestStates.funding(2)),
+                new ChannelEvent.Resolved(TestStates.funding(2), false));
     }
 
     private static Invoice invoice(InvoiceState state) {
