@@ -61,7 +61,7 @@ public final class AllMembers {
 
     /** Of a member that is the only one and stays so. */
     public static AllMembers alone(NodeChannels channels, Connections connections) {
-        return new AllMembers(new Hosted(channels, connections), Optional.empty(), PAGE_WITHIN);
+        return new AllMembers(new Hosted(channels, connections, ProcessorUse.HERE), Optional.empty(), PAGE_WITHIN);
     }
 
     /**
@@ -78,7 +78,7 @@ public final class AllMembers {
     /** @param pageWithin how long one member may take for one page */
     public static AllMembers start(ActorSystem<?> system, NodeChannels channels, Connections connections,
             KryoCodec codec, Duration pageWithin) {
-        Hosted hosted = new Hosted(channels, connections);
+        Hosted hosted = new Hosted(channels, connections, ProcessorUse.HERE);
         AllMembers all = new AllMembers(hosted, Optional.of(new Asking(system, codec)), pageWithin);
         system.systemActorOf(ThisMember.create(hosted, codec, all::found), "this-process", Props.empty());
         return all;

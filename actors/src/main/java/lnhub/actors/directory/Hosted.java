@@ -8,7 +8,7 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.transactions.OutPoint;
 
 /** What this process has: the channels that it hosts, and its connections. */
-record Hosted(NodeChannels channels, Connections connections) {
+record Hosted(NodeChannels channels, Connections connections, ProcessorUse processors) {
 
     /** @param next what to ask for to go on after it */
     record Item(QueryResult answered, MemberQuery next) {
@@ -26,7 +26,7 @@ record Hosted(NodeChannels channels, Connections connections) {
             case MemberQuery.Connections some -> connections.after(some.after())
                     .map(open -> new Item(ShownConnection.of(open), new MemberQuery.Connections(open.number())));
             case MemberQuery.Load load -> Stream.of(new Item(
-                    MemberLoad.now((int) connections.after(0).count()), load));
+                    MemberLoad.now((int) connections.after(0).count(), processors), load));
         };
     }
 

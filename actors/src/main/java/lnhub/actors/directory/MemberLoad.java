@@ -1,6 +1,5 @@
 package lnhub.actors.directory;
 
-import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import lnhub.persistence.journal.CountedJournal;
@@ -14,11 +13,8 @@ import lnhub.persistence.journal.CountedJournal;
 public record MemberLoad(int connections, double processors, long heapUsedBytes, long heapMaxBytes, long journalLagMs)
         implements QueryResult {
 
-    static MemberLoad now(int connections) {
+    static MemberLoad now(int connections, ProcessorUse use) {
         MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
-        double share = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? Math.max(0, system.getProcessCpuLoad()) : 0;
-        return new MemberLoad(connections, share * Runtime.getRuntime().availableProcessors(), heap.getUsed(),
-                heap.getMax(), CountedJournal.lagMs());
+        return new MemberLoad(connections, use.processors(), heap.getUsed(), heap.getMax(), CountedJournal.lagMs());
     }
 }
