@@ -9,19 +9,21 @@ import java.util.Comparator;
 import java.util.List;
 import lnhub.node.command.Hub;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The demonstration on several processes, the first of which is killed in the middle of the payments. */
+/** The demonstration on several processes, the first of which is killed or stopped in the middle of the payments. */
 @Tag("proof")
 @Timeout(1_200)
 @Isolated("a process that starves beside another test is taken for dead")
 class ClusterDemoIT {
     private static final String SOME_PAYMENTS = "payments: 40 of 400";
 
-    @Test
-    void theStoryGoesOnWhenAProcessOfTheHubDies() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theStoryGoesOnWhenAProcessOfTheHubDies(boolean killed) throws Exception {
         Process demo = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Hub.class.getName(),
@@ -32,7 +34,7 @@ class ClusterDemoIT {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 said.add(line);
                 if (line.contains(SOME_PAYMENTS)) {
-                    assertThat(first(demo).destroyForcibly()).isTrue();
+                    assertThat(killed ? first(demo).destroyForcibly() : first(demo).destroy()).isTrue();
                 }
             }
         } finally {

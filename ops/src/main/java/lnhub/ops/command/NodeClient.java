@@ -35,7 +35,7 @@ public final class NodeClient implements AutoCloseable {
     /** A minute's worth: for the others of a cluster to take over, or for its only process to start again. */
     private static final int ATTEMPTS = 16;
     private static final Map<String, ?> ASK_AGAIN = Map.of("maxAttempts", (double) ATTEMPTS, "initialBackoff", "1s",
-            "maxBackoff", "5s", "backoffMultiplier", 2.0, "retryableStatusCodes", List.of("UNAVAILABLE"));
+            "maxBackoff", "5s", "backoffMultiplier", 2.0, "retryableStatusCodes", List.of("UNAVAILABLE", "CANCELLED"));
     /** To ask again does no harm: who closes a channel that closes already is told how that goes on. */
     private static final Map<String, List<String>> REPEATABLE = Map.of(
             LightningGrpc.SERVICE_NAME, List.of("GetInfo", "ListChannels", "ListPeers", "PendingChannels",

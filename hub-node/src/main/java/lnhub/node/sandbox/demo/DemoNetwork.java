@@ -25,8 +25,8 @@ import lnhub.ops.command.NodeClient;
 final class DemoNetwork implements AutoCloseable {
     private static final long START_SECONDS = 120;
     private static final long STOP_SECONDS = 15;
-    /** A process loses its connections before anybody is told of its end. */
-    private static final long END_KNOWN_SECONDS = 2;
+    /** A process loses its connections before anybody is told of its end; one that hands over, long before. */
+    static final long END_KNOWN_SECONDS = 20;
     private static final List<String> HUB_OPTIONS = List.of("-Xmx1g");
 
     private final List<RunningNode> here = new ArrayList<>();

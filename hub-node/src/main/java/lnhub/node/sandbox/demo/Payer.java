@@ -76,14 +76,24 @@ final class Payer implements Flood.Sender {
                 ended.accept(outcome);
                 return;
             }
-            // Judged after the pause: a process loses its connections before anybody is told of its end.
-            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
-                if (network.hasLostProcess() && System.nanoTime() - started < TAKEN_OVER_WITHIN.toNanos()) {
+            afterALoss(DemoNetwork.END_KNOWN_SECONDS, lost -> {
+                if (lost && System.nanoTime() - started < TAKEN_OVER_WITHIN.toNanos()) {
                     send(order, request, started, ended);
                 } else {
                     ended.accept(outcome);
                 }
             });
+        });
+    }
+
+    /** @param lost told, after a second at least, whether a process has ended within so many */
+    private void afterALoss(long seconds, Consumer<Boolean> lost) {
+        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
+            if (network.hasLostProcess() || seconds <= 1) {
+                lost.accept(network.hasLostProcess());
+            } else {
+                afterALoss(seconds - 1, lost);
+            }
         });
     }
 
