@@ -51,7 +51,7 @@ public final class HubCommand implements Runnable {
     private static int failed(Exception e, CommandLine command, CommandLine.ParseResult parsed) {
         PrintWriter err = command.getErr();
         if (e instanceof IllegalArgumentException || e instanceof IOException) {
-            err.println(e.getMessage());
+            err.println(Reason.of(e));
         } else {
             e.printStackTrace(err);
         }

@@ -63,7 +63,7 @@ final class StartCommand implements Callable<Integer> {
         try {
             node = started.get();
         } catch (ExecutionException e) {
-            LOG.error("The node did not start: {}", reason(e.getCause()));
+            LOG.error("The node did not start: {}", Reason.of(e.getCause()));
             LOG.debug("The node did not start", e.getCause());
             return ExitCode.SOFTWARE;
         }
@@ -91,12 +91,6 @@ final class StartCommand implements Callable<Integer> {
         } catch (ExecutionException e) {
             return ExitCode.SOFTWARE;
         }
-    }
-
-    /** In our own refusals the text says all; of what nobody foresaw the kind matters too. */
-    private static String reason(Throwable why) {
-        return why instanceof IllegalStateException || why instanceof IllegalArgumentException
-                || why instanceof IOException ? why.getMessage() : why.toString();
     }
 
     /** Java tells of a signal only by the name of its thread. Akka ends Java too, on a fatal error. */

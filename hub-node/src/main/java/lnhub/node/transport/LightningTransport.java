@@ -132,7 +132,8 @@ public final class LightningTransport implements Transport {
                 .bind(host, port)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new UncheckedIOException(new IOException("cannot listen on " + host + ":" + port, bound.cause()));
+            throw new UncheckedIOException(new IOException("cannot listen on " + host + ":" + port + " ("
+                    + bound.cause().getMessage() + "): stop what is there, or change hub.listen", bound.cause()));
         }
         channels.add(bound.channel());
         return (InetSocketAddress) bound.channel().localAddress();

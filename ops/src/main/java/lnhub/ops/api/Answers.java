@@ -7,6 +7,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import lnhub.actors.NodeApi.Refused;
@@ -68,6 +69,9 @@ final class Answers {
             case Refused refused -> OwnRefusal.of(Status.fromCode(Status.Code.valueOf(refused.code().name()))
                     .withDescription(refused.getMessage()));
             case StatusRuntimeException status -> status;
+            // Not logged: in an outage it is so for each call, and its trace shows only a timer.
+            case TimeoutException late -> Status.INTERNAL.withDescription("the node has no answer in time: its"
+                    + " database, or one of its processes, may be away").asRuntimeException();
             default -> {
                 LOG.error("A call of the API failed", cause);
                 yield Status.INTERNAL.withDescription("the node failed to answer (" + cause.getClass().getSimpleName()

@@ -178,9 +178,9 @@ public enum Dialect {
                 }
             }
             if (!Sql.query(connection, LATE_STANDBY, row -> true).isEmpty()) {
-                warnings.add("PostgreSQL has a standby that may lack the latest commits: if it takes over, a channel's "
-                        + "balance can be lost. Wait for it (synchronous_standby_names, synchronous_commit = on), or "
-                        + "never let it take over.");
+                warnings.add("PostgreSQL has a standby that may lack the latest commits: an asynchronous one is "
+                        + "unsafe. If it takes over, a channel's balance can be lost. Wait for it "
+                        + "(synchronous_standby_names, synchronous_commit = on), or never let it take over.");
             }
             return warnings;
         }
