@@ -36,7 +36,7 @@ class AskedInAnOutageIT {
             }
             try (NodeClient shop = hub.client()) {
                 assertThatThrownBy(() -> shop.lightning().addInvoice(Invoice.newBuilder().setValueMsat(1_000).build()))
-                        .isInstanceOf(StatusRuntimeException.class);
+                        .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("no answer in time");
             }
             assertThat(log.list).noneMatch(line -> line.getThrowableProxy() != null);
         } finally {

@@ -25,7 +25,8 @@ public final class OutageFilter extends TurboFilter {
     /** What fails so soon after another is of the same outage. */
     static final Duration SAME_OUTAGE = Duration.ofMinutes(1);
     /** What sharding says, without a cause, when it cannot remember an entity: for each shard, again and again. */
-    private static final Pattern NOT_REMEMBERED = Pattern.compile("[Rr]emember entities store|^Async write timed out");
+    private static final Pattern NOT_REMEMBERED = Pattern.compile("[Rr]emember entit(y|ies) store|remembered shard"
+            + "|Requested shard homes|Trying to register to coordinator|^Async write timed out");
 
     private final LongSupplier nanos;
     private final AtomicLong failedAt;

@@ -63,6 +63,7 @@ class OutageFilterTest {
     void shardsThatCannotRememberAreSilentOnlyInAnOutage() {
         List<String> akkas = List.of("Remember entities store [Actor[payment/0/RememberEntitiesStore]] crashed",
                 "payment: Failed to load initial entity ids from remember entities store within [10.00 s]",
+                "payment: Requested shard homes [7] from coordinator", "payment: Trying to register to coordinator at",
                 "Async write timed out after 10.00 s");
         assertThat(isTold(new CircuitBreakerOpenException(Duration.Zero(), "open"))).isFalse();
         lines.list.clear();

@@ -58,8 +58,9 @@ class WhyNoStartTest {
                 LightningTransport transport = new LightningTransport(NodeSeed.of(Bytes.wrap(random.generateSeed(32)))
                         .nodeKey(), connection -> null, TransportSettings.DEFAULT, random)) {
             String host = taken.getInetAddress().getHostAddress();
-            assertThat(lineOf(catchException(() -> transport.listen(host, taken.getLocalPort()))))
-                    .contains("already in use", "hub.listen").doesNotContain("Exception");
+            Exception failed = catchException(() -> transport.listen(host, taken.getLocalPort()));
+            assertThat(lineOf(failed)).contains(failed.getCause().getCause().getMessage(), "hub.listen")
+                    .doesNotContain("Exception");
         }
     }
 }

@@ -69,9 +69,12 @@ final class Answers {
             case Refused refused -> OwnRefusal.of(Status.fromCode(Status.Code.valueOf(refused.code().name()))
                     .withDescription(refused.getMessage()));
             case StatusRuntimeException status -> status;
-            // Not logged: in an outage it is so for each call, and its trace shows only a timer.
-            case TimeoutException late -> Status.INTERNAL.withDescription("the node has no answer in time: its"
-                    + " database, or one of its processes, may be away").asRuntimeException();
+            // In an outage it is so for each call, and its trace shows only a timer.
+            case TimeoutException late -> {
+                LOG.debug("A call of the API got no answer: {}", late.getMessage());
+                yield Status.INTERNAL.withDescription("the node has no answer in time: its database, or one of its"
+                        + " processes, may be away").asRuntimeException();
+            }
             default -> {
                 LOG.error("A call of the API failed", cause);
                 yield Status.INTERNAL.withDescription("the node failed to answer (" + cause.getClass().getSimpleName()
