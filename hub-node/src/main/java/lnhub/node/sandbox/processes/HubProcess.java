@@ -24,6 +24,7 @@ public final class HubProcess implements AutoCloseable {
 
     private final Process process;
     private final Path folder;
+    private volatile boolean frozen;
 
     private HubProcess(Process process, Path folder) {
         this.process = process;
@@ -150,12 +151,14 @@ public final class HubProcess implements AutoCloseable {
 
     /** SIGSTOP: it does nothing more, and neither says so nor loses anything. */
     public void freeze() throws IOException, InterruptedException {
+        frozen = true;
         Signal.STOP.send(List.of(process.toHandle()));
     }
 
     /** SIGCONT: it goes on as if no time had passed. */
     public void wake() throws IOException, InterruptedException {
         Signal.CONT.send(List.of(process.toHandle()));
+        frozen = false;
     }
 
     /** SIGKILL, and nothing after it. */
@@ -167,6 +170,9 @@ public final class HubProcess implements AutoCloseable {
     /** SIGTERM; SIGKILL when that does not help. */
     @Override
     public void close() {
+        if (frozen) {
+            process.destroyForcibly();
+        }
         process.destroy();
         try {
             if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {

@@ -152,7 +152,12 @@ public final class LocalPostgres implements AutoCloseable {
         all.addAll(command);
         Process process = new ProcessBuilder(all).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("postgres.log").toFile())).start();
-        new Await(START_SECONDS).until("PostgreSQL to answer", () -> answers(port));
+        try {
+            new Await(START_SECONDS).until("PostgreSQL to answer", () -> answers(port));
+        } catch (IOException | InterruptedException givenUp) {
+            process.destroyForcibly().onExit().join();
+            throw givenUp;
+        }
         return new Server(process.toHandle(), command, port);
     }
 
