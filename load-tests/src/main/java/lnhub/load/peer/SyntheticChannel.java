@@ -1,7 +1,9 @@
 package lnhub.load.peer;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -221,7 +223,7 @@ public final class SyntheticChannel {
     void message(ChannelMessage message) {
         switch (message) {
             case UpdateMessage update -> update(update);
-            case CommitmentSigned signed -> signed(signed);
+            case CommitmentSigned signed -> signed(signed).forEach((hash, why) -> payments.ended(this, hash, why));
             case RevokeAndAck revocation -> revoked(revocation);
             case ChannelReestablish numbers -> resume(numbers);
             case ChannelReady again -> { }
@@ -252,10 +254,19 @@ public final class SyntheticChannel {
             paymentHash = commitments.offered().get(id).orElseThrow(() ->
                     new IllegalStateException("the hub ends HTLC " + id + ", which is none")).paymentHash();
         }
-        payments.ended(this, paymentHash, settlement);
+        if (settlement.isFulfilled()) {
+            payments.ended(this, paymentHash, settlement);
+        }
     }
 
-    private synchronized void signed(CommitmentSigned message) {
+    /** @return the failures that count now: unsigned they end with the connection, and the HTLC may yet go on */
+    private synchronized Map<Bytes32, Settlement> signed(CommitmentSigned message) {
+        Map<Bytes32, Settlement> failed = new HashMap<>();
+        for (Update update : heard) {
+            if (update instanceof Update.Remove(long id, Settlement settlement) && !settlement.isFulfilled()) {
+                failed.put(commitments.offered().get(id).orElseThrow().paymentHash(), settlement);
+            }
+        }
         if (signaturesHeard++ % habits.checkEvery == 0) {
             CommitmentTransactions.faultIn(commitments.proposing(List.of(), heard), signer, message)
                     .ifPresent(fault -> {
@@ -268,6 +279,7 @@ public final class SyntheticChannel {
         heard = new ArrayList<>();
         send(revocation());
         signSoon();
+        return failed;
     }
 
     private RevokeAndAck revocation() {

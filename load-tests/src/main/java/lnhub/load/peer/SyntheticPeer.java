@@ -1,6 +1,8 @@
 package lnhub.load.peer;
 
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +56,7 @@ public final class SyntheticPeer {
     private final int number;
     private final PrivateKey key;
     private final Crowd crowd;
+    private final AtomicInteger turns = new AtomicInteger();
     private final LightningTransport transport;
     /** Those that are being opened or closed. */
     private final Map<Bytes32, PureChannel> changing = new ConcurrentHashMap<>();
@@ -97,6 +100,13 @@ public final class SyntheticPeer {
     /** What the hub asks for forwarding over one of this peer's channels, once it has said so. */
     public Optional<ChannelUpdate> policy(SyntheticChannel channel) {
         return Optional.ofNullable(policies.get(channel.place()));
+    }
+
+    /** Each time another one is the first. */
+    public List<SyntheticChannel> channelsInTurn() {
+        List<SyntheticChannel> all = new ArrayList<>(channels());
+        Collections.rotate(all, turns.getAndIncrement());
+        return all;
     }
 
     void remember(ChannelUpdate policy) {
