@@ -1,5 +1,6 @@
 package lnhub.load.command;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import lnhub.load.drill.Action;
@@ -29,7 +30,7 @@ public final class DrillCommand implements Callable<Integer> {
             description = "payments a second (default: ${DEFAULT-VALUE})")
     private int rate;
     @Option(names = "--for", defaultValue = "300s", paramLabel = "TIME", converter = Seconds.class,
-            description = "how long, like 300s or 5m; the actions share it evenly (default: ${DEFAULT-VALUE})")
+            description = "how long, like 300s, 5m or 1h; the actions share it evenly (default: ${DEFAULT-VALUE})")
     private int seconds;
     @Option(names = "--actions", split = ",", paramLabel = "ACTION", converter = Actions.class,
             description = "what happens, in this order: ${COMPLETION-CANDIDATES} (default: each once)")
@@ -40,14 +41,12 @@ public final class DrillCommand implements Callable<Integer> {
     private boolean json;
 
     private static final class Seconds implements ITypeConverter<Integer> {
-        private static final int MINUTE = 60;
-
         @Override
         public Integer convert(String text) {
-            if (!text.matches("[0-9]{1,5}[sm]")) {
-                throw new CommandLine.TypeConversionException("must be like 300s or 5m, is " + text);
+            if (!text.matches("[0-9]{1,5}[smh]")) {
+                throw new CommandLine.TypeConversionException("must be like 300s, 5m or 1h, is " + text);
             }
-            return Integer.parseInt(text.substring(0, text.length() - 1)) * (text.endsWith("m") ? MINUTE : 1);
+            return (int) Duration.parse("PT" + text).toSeconds();
         }
     }
 

@@ -48,7 +48,7 @@ public final class Drill {
             progress.accept("warming up");
             flood.warmUp();
             hub.settleIn();
-            Stage stage = new Stage(hub, gaps, flood.measurements(), settings.seed(), progress);
+            Stage stage = new Stage(hub, gaps, flood.measurements(), settings, progress);
             Reckoning reckoning = new Reckoning(hub, flood);
             DrillReport report = reckoning.report(settings, perform(hub, stage), stage);
             held = report.held();

@@ -19,6 +19,8 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
     public static final int CHANNELS_EACH = 8;
     private static final int MOST = 9;
     private static final int MOST_A_SECOND = 1_000;
+    /** A regtest chain has not the coins for many more. */
+    private static final int MOST_IDLE = 1_500;
 
     /** @throws IllegalArgumentException that says what is allowed */
     public DrillSettings {
@@ -31,6 +33,9 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
         }
         if (rate < 1 || rate > MOST_A_SECOND) {
             throw new IllegalArgumentException("1 to " + MOST_A_SECOND + " payments a second can leave, not " + rate);
+        }
+        if (idlePeers < 0 || idlePeers > MOST_IDLE) {
+            throw new IllegalArgumentException("0 to " + MOST_IDLE + " peers can be idle, not " + idlePeers);
         }
         if (actions.isEmpty()) {
             throw new IllegalArgumentException("nothing is to happen");

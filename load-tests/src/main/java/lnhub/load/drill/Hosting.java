@@ -1,35 +1,54 @@
 package lnhub.load.drill;
 
-import io.grpc.StatusRuntimeException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.NoSuchElementException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import lnhub.ops.hubrpc.Member;
 
-/** Whether every channel has a process that hosts it, as the hub says. While a process is silent it takes seconds. */
+/**
+ * Whether every channel has a process that hosts it, as the hub says. While a process is silent an answer takes
+ * seconds, also when the others have gone on long since: so no question waits for the one before.
+ */
 final class Hosting {
-    private final Supplier<List<Member>> members;
-    private final int channels;
-    private final LastAnswer complete = new LastAnswer(true, this::ask);
+    private static final long PAUSE_NANOS = 250_000_000;
+    private static final long LATE_NANOS = 1_000_000_000;
 
-    /** @param members asks the hub. @param channels that it has */
-    Hosting(Supplier<List<Member>> members, int channels) {
+    private record Question(long askedNanos, CompletableFuture<Boolean> answer) {
+    }
+
+    private final Supplier<CompletableFuture<List<Member>>> members;
+    private final int channels;
+    private final LongSupplier clock;
+    /** Since the last one that was answered. */
+    private final Deque<Question> open = new ArrayDeque<>();
+    private long askedNanos;
+    private boolean complete = true;
+
+    /** @param members asks the hub. @param channels that it has. @param clock in nanoseconds */
+    Hosting(Supplier<CompletableFuture<List<Member>>> members, int channels, LongSupplier clock) {
         this.members = members;
         this.channels = channels;
+        this.clock = clock;
+        this.askedNanos = clock.getAsLong();
     }
 
-    /** As the last answer had it: nobody waits for the next one. */
+    /** By the latest question that has an answer, unless the next is overdue. Nobody waits for one. */
     boolean isComplete() {
-        return complete.isYes();
+        while (open.stream().anyMatch(question -> question.answer.isDone())) {
+            complete = open.remove().answer.getNow(false);
+        }
+        long now = clock.getAsLong();
+        if (now - askedNanos >= PAUSE_NANOS) {
+            askedNanos = now;
+            open.add(new Question(now, members.get().handle((all, unknown) -> unknown == null && haveAll(all))));
+        }
+        return complete && (open.isEmpty() || now - open.getFirst().askedNanos < LATE_NANOS);
     }
 
-    private boolean ask() {
-        try {
-            List<Member> all = members.get();
-            return all.stream().allMatch(member -> member.hasHosted() && member.getHosted().getMoving() == 0)
-                    && all.stream().mapToInt(member -> member.getHosted().getChannels()).sum() == channels;
-        } catch (StatusRuntimeException | NoSuchElementException notNow) {
-            return false;
-        }
+    private boolean haveAll(List<Member> all) {
+        return all.stream().mapToInt(member -> member.getHosted().getChannels()).sum() == channels;
     }
 }

@@ -15,9 +15,9 @@ final class LastAnswer {
     private CompletableFuture<Boolean> next;
     private boolean last;
 
-    LastAnswer(boolean atFirst, Supplier<Boolean> question) {
+    LastAnswer(Supplier<Boolean> question) {
         this.question = question;
-        this.next = CompletableFuture.completedFuture(atFirst);
+        this.next = CompletableFuture.completedFuture(false);
     }
 
     boolean isYes() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -47,7 +48,7 @@ final class Stage {
      * @param gaps are told of payments
      * @param progress is told what happens, a line at a time
      */
-    Stage(FloodedHub hub, Gaps gaps, Measurements payments, long seed, Consumer<String> progress) {
+    Stage(FloodedHub hub, Gaps gaps, Measurements payments, DrillSettings settings, Consumer<String> progress) {
         this.hub = hub.hub();
         this.cluster = this.hub.cluster().orElseThrow();
         this.members = this.hub::members;
@@ -56,9 +57,10 @@ final class Stage {
         List<SyntheticChannel> busy = payers.stream().flatMap(peer -> peer.channels().stream()).toList();
         List<SyntheticChannel> channels = hub.crowd().peers().stream().flatMap(peer -> peer.channels().stream())
                 .toList();
-        this.patienceSeconds = PATIENCE_SECONDS + channels.size() / CHANNELS_A_SECOND;
+        this.patienceSeconds = PATIENCE_SECONDS + channels.size() / CHANNELS_A_SECOND
+                + 2L * busy.size() / settings.rate();
         this.gaps = gaps;
-        this.chance = new SplittableRandom(seed);
+        this.chance = new SplittableRandom(settings.seed());
         this.timeline = new Timeline(progress);
         List<SyntheticPeer> peers = hub.crowd().peers();
         timeline.watch(() -> peers.stream().allMatch(SyntheticPeer::isConnected),
@@ -68,7 +70,8 @@ final class Stage {
                 "some busy channels stand still", "every busy channel goes on");
         timeline.watch(goOn,
                 "some channels stand still", "reestablish: every channel goes on");
-        timeline.watch(new Hosting(members, channels.size())::isComplete,
+        timeline.watch(new Hosting(() -> CompletableFuture.supplyAsync(members, Thread::startVirtualThread),
+                channels.size(), System::nanoTime)::isComplete,
                 "some channels have no process, or the hub does not know",
                 "shards and recovery: every channel has a process");
     }
@@ -129,8 +132,9 @@ final class Stage {
         long retried = payments.retried();
         long failed = payments.unpaid();
         action.happen(this);
-        awaitRecovery();
-        // Else the next action would be blamed for those that fail.
+        // Else the next action would be blamed for channels that move back, or meet a process that has none.
+        awaitSettled();
+        // Or be blamed for payments that fail.
         long recovered = System.nanoTime();
         until("the payments of that time to end", () -> gaps.haveEnded(recovered));
         pause(seconds - (long) timeline.seconds());
@@ -154,7 +158,7 @@ final class Stage {
     }
 
     /** The same, with all processes there again. */
-    void awaitRecovery() throws IOException, InterruptedException {
+    private void awaitRecovery() throws IOException, InterruptedException {
         until("all processes to run", () -> cluster.running().size() == cluster.size());
         awaitPayments("payments settle over every channel, and all processes run");
         until("every channel to go on", goOn::getAsBoolean);
@@ -163,7 +167,7 @@ final class Stage {
     /** As an operator does who goes on to the next process. */
     void awaitSettled() throws IOException, InterruptedException {
         awaitRecovery();
-        LastAnswer settled = new LastAnswer(false, hub::isSettled);
+        LastAnswer settled = new LastAnswer(hub::isSettled);
         until("all processes to have settled", () -> settled.isYes() && goOn.getAsBoolean());
         note("all processes have settled");
     }

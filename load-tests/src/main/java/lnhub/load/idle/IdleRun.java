@@ -48,7 +48,7 @@ public final class IdleRun {
             flood.warmUp();
             hub.settleIn();
             flood.warmUp();
-            IdleReport report = measure(hub);
+            IdleReport report = measure(hub, flood);
             held = report.wrong().isEmpty();
             return report;
         } finally {
@@ -60,7 +60,7 @@ public final class IdleRun {
         }
     }
 
-    private IdleReport measure(FloodedHub hub) throws IOException, InterruptedException {
+    private IdleReport measure(FloodedHub hub, Flood flood) throws IOException, InterruptedException {
         progress.accept("only the busy channels are there");
         IdleReport.Rest few = rest(hub);
         progress.accept("the peers of the others connect");
@@ -71,6 +71,7 @@ public final class IdleRun {
         progress.accept("the hub is killed and started again");
         IdleReport.Start start = startAgain(hub);
         List<String> wrong = new ArrayList<>(hub.crowd().faults());
+        wrong.addAll(flood.measurements().wrong());
         wrong.addAll(hub.conservation().faults(hub.hub().channels()));
         List<SyntheticChannel> all = channels(hub.crowd().peers());
         return new IdleReport(all.size(), all.size() - channels(hub.payers()).size(), few, full, answers, start,

@@ -1,5 +1,6 @@
 package lnhub.load.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -42,6 +43,7 @@ public record IdleReport(int channels, int idle, Rest few, Rest full, List<Answe
     }
 
     /** On the heap, with its share of the peer's connection. */
+    @JsonProperty
     public double idleKb() {
         return (full.aliveBytes - few.aliveBytes) / KB / Math.max(1, idle);
     }

@@ -1,0 +1,40 @@
+package lnhub.load.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import lnhub.ops.hubrpc.Member;
+import lnhub.ops.hubrpc.MemberShards;
+import org.junit.jupiter.api.Test;
+
+class HostingTest {
+    private final List<CompletableFuture<List<Member>>> asked = new ArrayList<>();
+    private long nanos;
+    private final Hosting hosting = new Hosting(() -> {
+        asked.add(new CompletableFuture<>());
+        return asked.getLast();
+    }, 12, () -> nanos);
+
+    @Test
+    void aQuestionThatHangsHidesNeitherTheLossNorTheTakeover() {
+        assertThat(aSecondLater()).isTrue();
+        assertThat(aSecondLater()).isFalse();
+        asked.getLast().complete(hosts(8));
+        assertThat(aSecondLater()).isFalse();
+        asked.getLast().complete(hosts(12));
+        assertThat(aSecondLater()).isTrue();
+        asked.getFirst().complete(List.of());
+        assertThat(hosting.isComplete()).isTrue();
+    }
+
+    private boolean aSecondLater() {
+        nanos += 1_000_000_000;
+        return hosting.isComplete();
+    }
+
+    private static List<Member> hosts(int channels) {
+        return List.of(Member.newBuilder().setHosted(MemberShards.newBuilder().setChannels(channels)).build());
+    }
+}
