@@ -132,9 +132,12 @@ final class Stage {
         long retried = payments.retried();
         long failed = payments.unpaid();
         action.happen(this);
-        // Else the next action would be blamed for channels that move back, or meet a process that has none.
-        awaitSettled();
-        // Or be blamed for payments that fail.
+        if (seconds == 0) {
+            awaitRecovery(); // the next one is to meet a cluster that is not at rest
+        } else {
+            awaitSettled(); // else the next one is blamed for channels that move back, or meets an empty process
+        }
+        // Else the next action would be blamed for those that fail.
         long recovered = System.nanoTime();
         until("the payments of that time to end", () -> gaps.haveEnded(recovered));
         pause(seconds - (long) timeline.seconds());

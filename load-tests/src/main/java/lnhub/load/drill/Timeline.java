@@ -81,7 +81,7 @@ final class Timeline {
     void silence(Gaps.Silence still) {
         double ago = (System.nanoTime() - still.beganNanos()) / NANOS;
         steps.add(new Step(seconds() - ago, String.format(Locale.ROOT,
-                "%d gaps in payments, of up to %.1f s", still.channels(), still.longestNanos() / NANOS)));
+                "gaps in payments: %d, of up to %.1f s", still.channels(), still.longestNanos() / NANOS)));
     }
 
     void look() {

@@ -198,17 +198,13 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
 
     private boolean leave(Payment payment) {
         underWay.put(payment.hash(), payment);
-        boolean left = channelsFor(payment).stream().anyMatch(channel -> channel.offer(
+        boolean left = payment.over().stream().anyMatch(channel -> channel.offer(
                 payment.amountMsat() + payment.feeMsat(), payment.hash(), payment.firstExpiry(),
                 payment.onion().onion()));
         if (!left) {
             underWay.remove(payment.hash());
         }
         return left;
-    }
-
-    private List<SyntheticChannel> channelsFor(Payment payment) {
-        return settings.arrival().inTurn() ? payment.payer().channelsInTurn() : payment.payer().channels();
     }
 
     /** @param used retries so far. @param outcome if there is none left */

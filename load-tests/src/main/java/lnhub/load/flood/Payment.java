@@ -14,6 +14,7 @@ import lnhub.protocol.units.Bytes32;
 /**
  * One payment of a flood, from a peer through the hub to another.
  *
+ * @param over the payer's channels, in the order in which they are tried
  * @param named the payee's channel that the hub is asked for
  * @param feeMsat what the hub takes
  * @param firstExpiry block height at which the payer's HTLC ends
@@ -22,9 +23,9 @@ import lnhub.protocol.units.Bytes32;
  * @param measured whether it counts, or only warms the hub up
  * @param retries how many came before this attempt
  */
-record Payment(Kind kind, SyntheticPeer payer, SyntheticPeer payee, SyntheticChannel named, long amountMsat,
-        long feeMsat, Bytes32 preimage, Bytes32 hash, long firstExpiry, long finalExpiry, BuiltOnion onion,
-        long dueNanos, boolean measured, int retries) {
+record Payment(Kind kind, SyntheticPeer payer, List<SyntheticChannel> over, SyntheticPeer payee, SyntheticChannel named,
+        long amountMsat, long feeMsat, Bytes32 preimage, Bytes32 hash, long firstExpiry, long finalExpiry,
+        BuiltOnion onion, long dueNanos, boolean measured, int retries) {
 
     enum Kind {
         /** To be settled. */
@@ -51,7 +52,7 @@ record Payment(Kind kind, SyntheticPeer payer, SyntheticPeer payee, SyntheticCha
 
     /** The same for all its attempts. */
     Flood.Wish wish() {
-        return new Flood.Wish(payer.channels().getFirst(), named, dueNanos);
+        return new Flood.Wish(over.getFirst(), named, dueNanos);
     }
 
     Outcome outcome(Settlement settlement) {

@@ -34,8 +34,8 @@ final class Planner {
     private volatile int height;
 
     /** What all attempts of a payment have in common. */
-    private record Order(Kind kind, SyntheticPeer payer, SyntheticPeer payee, SyntheticChannel named, long amountMsat,
-            long dueNanos, boolean measured) {
+    private record Order(Kind kind, SyntheticPeer payer, List<SyntheticChannel> over, SyntheticPeer payee,
+            SyntheticChannel named, long amountMsat, long dueNanos, boolean measured) {
     }
 
     Planner(FloodSettings settings, PublicKey hubId, List<SyntheticPeer> peers) {
@@ -88,7 +88,8 @@ final class Planner {
         boolean jams = senders.indexOf(payer) >= senders.size() - settings.failures().jammers();
         Kind kind = jams ? Kind.HELD : kind(chance.nextDouble());
         SyntheticChannel named = payee.channels().get(chance.nextInt(payee.channels().size()));
-        Optional<Payment> payment = make(new Order(kind, payer, payee, named, amountMsat, dueNanos, measured), 0,
+        List<SyntheticChannel> over = settings.arrival().inTurn() ? payer.channelsInTurn() : payer.channels();
+        Optional<Payment> payment = make(new Order(kind, payer, over, payee, named, amountMsat, dueNanos, measured), 0,
                 chance);
         if (payment.isEmpty()) {
             payee.release(amountMsat);
@@ -98,8 +99,8 @@ final class Planner {
 
     /** With a hash of its own, so that no HTLC may ever arrive twice. The payee's room is still kept for it. */
     Payment again(Payment failed, int retries) {
-        return make(new Order(failed.kind(), failed.payer(), failed.payee(), failed.named(), failed.amountMsat(),
-                failed.dueNanos(), failed.measured()), retries, split()).orElseThrow();
+        return make(new Order(failed.kind(), failed.payer(), failed.over(), failed.payee(), failed.named(),
+                failed.amountMsat(), failed.dueNanos(), failed.measured()), retries, split()).orElseThrow();
     }
 
     private int popular(SplittableRandom chance) {
@@ -145,8 +146,9 @@ final class Planner {
                 Optional.empty(), Optional.empty());
         BuiltOnion onion = OnionBuilder.build(PrivateKey.wrap(random(chance).toArray()),
                 List.of(hubId, payee.nodeId()), List.of(forHub.encode(), forPayee.encode()), hash);
-        return Optional.of(new Payment(order.kind, order.payer, payee, channel, amountMsat, feeMsat, preimage, hash,
-                finalExpiry + policy.get().cltvExpiryDelta(), finalExpiry, onion, order.dueNanos, order.measured,
+        return Optional.of(new Payment(order.kind, order.payer, order.over, payee, channel, amountMsat, feeMsat,
+                preimage, hash, finalExpiry + policy.get().cltvExpiryDelta(), finalExpiry, onion, order.dueNanos,
+                order.measured,
                 retries));
     }
 

@@ -65,7 +65,7 @@ public final class SyntheticChannel {
         /** An HTLC from the hub is irrevocable: somebody must settle it, now or later. */
         void arrived(SyntheticChannel channel, Htlc.Received htlc);
 
-        /** The hub has said how an HTLC ends that came from here; it says so again over a new connection. */
+        /** The hub has said how an HTLC ends that came from here; a preimage again over a new connection. */
         void ended(SyntheticChannel channel, Bytes32 paymentHash, Settlement settlement);
     }
 

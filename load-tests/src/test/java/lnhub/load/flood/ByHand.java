@@ -14,7 +14,7 @@ import lnhub.protocol.units.Bytes;
 /** One payment of a flood, from the first of two peers to the second; the test does with it what a hub might. */
 public final class ByHand {
     public static final FloodSettings SETTINGS = FloodSettings.read(Optional.empty(),
-            List.of("senders=1", "receivers=1", "both-ways=false", "rate=1"));
+            List.of("senders=1", "receivers=1", "both-ways=false", "rate=1", "in-turn=true"));
 
     private final Flood flood;
     private final SyntheticChannel from;

@@ -21,8 +21,8 @@ class PaymentTest {
     private static final Bytes32 OF_PAYEE = Hashes.sha256(new byte[] {3});
 
     private static Payment payment(Kind kind) {
-        return new Payment(kind, null, null, null, 1_000, 1, PREIMAGE, Hashes.sha256(PREIMAGE.toArray()), 200, 100,
-                new BuiltOnion(Bytes.EMPTY, List.of(OF_HUB, OF_PAYEE)), 0, true, 0);
+        return new Payment(kind, null, null, null, null, 1_000, 1, PREIMAGE, Hashes.sha256(PREIMAGE.toArray()),
+                200, 100, new BuiltOnion(Bytes.EMPTY, List.of(OF_HUB, OF_PAYEE)), 0, true, 0);
     }
 
     private static Settlement fromHub(FailureMessage failure) {
