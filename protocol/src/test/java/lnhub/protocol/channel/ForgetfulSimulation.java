@@ -21,6 +21,7 @@ final class ForgetfulSimulation extends ChainSimulation {
     private final List<Journal> written = new ArrayList<>();
     /** Of each of its channels the latest commitment that it has ever had. */
     private final Map<ChannelRef, Long> latest = new HashMap<>();
+    private final boolean trusts;
     private boolean hasForgotten;
 
     ForgetfulSimulation(Schedule schedule, Fault fault) {
@@ -29,6 +30,7 @@ final class ForgetfulSimulation extends ChainSimulation {
 
     ForgetfulSimulation(Schedule schedule, Fault fault, SimChainFault chainFault) {
         super(schedule, fault, chainFault, Optional.of(Adversary.NONE), Optional.empty());
+        this.trusts = fault == Fault.TRUSTED_DATABASE;
         this.forgetful = schedule.pick(nodes);
         invariants.forgetful = Optional.of(forgetful.keys);
     }
@@ -59,6 +61,7 @@ final class ForgetfulSimulation extends ChainSimulation {
         for (int i = 0; i < records; i++) {
             written.removeLast().forgetLast();
         }
+        invariants.recordsLost();
         sleepers.forget(forgetful);
         forgetful.mail.clear();
         List.copyOf(forgetful.entities.values()).forEach(entity -> crash(forgetful, entity));
@@ -67,7 +70,9 @@ final class ForgetfulSimulation extends ChainSimulation {
     @Override
     void handle(SimNode node, Entity entity, Command command) {
         // An operator who closes by force before the peer has spoken has decided that the database is the latest.
-        boolean decides = command instanceof Command.ForceClose && node == forgetful && !entity.link.acks().latest();
+        // The planted fault hides whether it has, and must be noticed by what a channel does unasked.
+        boolean decides = command instanceof Command.ForceClose && node == forgetful
+                && (trusts || !entity.link.acks().latest());
         if (!decides) {
             super.handle(node, entity, command);
         }

@@ -31,8 +31,8 @@ class ForgetfulSimulationTest {
         Optional<Seeds.Failure> noticed = Seeds.firstFailure(0, MOST_SCHEDULES, number ->
                 new ForgetfulSimulation(new Schedule(number, false), Fault.TRUSTED_DATABASE).run());
         assertThat(noticed).as("TRUSTED_DATABASE within " + MOST_SCHEDULES + " schedules").isPresent();
-        System.out.println("TRUSTED_DATABASE is noticed by schedule " + noticed.get().seed() + ": "
-                + noticed.get().message());
+        assertThat(noticed.get().message()).contains("never publish a revoked commitment", "the peer sent an error");
+        new ForgetfulSimulation(new Schedule(noticed.get().seed(), false), Fault.NONE).run();
     }
 
     @Test

@@ -141,16 +141,17 @@ final class Invariants {
         if (before != null && !before.equals(outgoing)) {
             fail("one in, one out", origin + " is carried by " + before + " and by " + outgoing);
         }
-        if (origin instanceof Origin.Forwarded from) {
-            boolean open = journals.get(from.incoming()).durable() instanceof Live incoming
-                    && incoming.funded().commitments().received().get(from.htlcId())
-                    .filter(htlc -> htlc.isCommitted() && htlc.settlement().isEmpty())
-                    .flatMap(Htlc.Received::assignment).filter(assignment -> assignment
-                            instanceof Assignment.ToChannel to && to.outgoing().equals(outgoing.ref())).isPresent();
-            if (!open) {
-                fail("one in, one out", outgoing + " carries " + origin + ", which is not open and assigned to it");
-            }
+        if (origin instanceof Origin.Forwarded from && !isAssigned(from, outgoing)) {
+            fail("one in, one out", outgoing + " carries " + origin + ", which is not open and assigned to it");
         }
+    }
+
+    private boolean isAssigned(Origin.Forwarded from, HtlcKey outgoing) {
+        return journals.get(from.incoming()).durable() instanceof Live incoming
+                && incoming.funded().commitments().received().get(from.htlcId())
+                .filter(htlc -> htlc.isCommitted() && htlc.settlement().isEmpty())
+                .flatMap(Htlc.Received::assignment).filter(assignment -> assignment
+                        instanceof Assignment.ToChannel to && to.outgoing().equals(outgoing.ref())).isPresent();
     }
 
     private void failedOnlyWhenDead(ChannelRef incoming, long htlcId, Settlement settlement) {
@@ -163,10 +164,33 @@ final class Invariants {
             fail("a preimage travels up", "HTLC " + htlcId + " of " + incoming + " is failed, but " + out
                     + " was fulfilled");
         }
-        if (journals.get(out.ref()).durable() instanceof Live live && isAlive(live, out.id())) {
+        if (journals.get(out.ref()).durable() instanceof Live live
+                && (isAlive(live, out.id()) || live instanceof Normal && isForgotten(out) && peerHolds(out))) {
             fail("fail only when dead", "HTLC " + htlcId + " of " + incoming + " is failed while " + out
                     + " may still be fulfilled");
         }
+    }
+
+    /**
+     * Records were lost just now. A forgotten HTLC that no peer has got never was. Where its assignment is forgotten
+     * too nobody knows of it: a limit that the guide names.
+     */
+    void recordsLost() {
+        carried.entrySet().removeIf(each -> isForgotten(each.getValue()) && (!peerHolds(each.getValue())
+                || each.getKey() instanceof Origin.Forwarded from && !isAssigned(from, each.getValue())));
+    }
+
+    private boolean isForgotten(HtlcKey out) {
+        return journals.get(out.ref()).durable() instanceof Live live
+                && live.funded().commitments().nextOfferedId() <= out.id();
+    }
+
+    private boolean peerHolds(HtlcKey out) {
+        Journal ours = journals.get(out.ref());
+        Bytes32 channelId = ((Live) ours.durable()).funded().params().channelId();
+        return journals.values().stream().anyMatch(other -> other != ours && other.durable() instanceof Live peer
+                && peer.funded().params().channelId().equals(channelId)
+                && peer.funded().commitments().received().get(out.id()).isPresent());
     }
 
     /** On chain an HTLC is dead once its outcome was recorded, which needs depth; see {@link OfferedOutcomes}. */
