@@ -148,8 +148,7 @@ final class Planner {
                 List.of(hubId, payee.nodeId()), List.of(forHub.encode(), forPayee.encode()), hash);
         return Optional.of(new Payment(order.kind, order.payer, order.over, payee, channel, amountMsat, feeMsat,
                 preimage, hash, finalExpiry + policy.get().cltvExpiryDelta(), finalExpiry, onion, order.dueNanos,
-                order.measured,
-                retries));
+                order.measured, retries));
     }
 
     private static Bytes32 random(SplittableRandom chance) {
