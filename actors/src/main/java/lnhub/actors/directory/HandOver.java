@@ -6,6 +6,7 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Down;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -55,6 +56,19 @@ public final class HandOver {
         CoordinatedShutdown.get(system).addTask("others-have-heard", "shards", () -> new CompletableFuture<Done>()
                 .completeOnTimeout(Done.getInstance(), isAlone(system) ? 0 : ANSWERS_ON.toMillis(),
                         TimeUnit.MILLISECONDS));
+        if (Cluster.get(system).state().members().size() > 1) {
+            endWithTheOthers(system);
+        }
+    }
+
+    /** When all stop at once nobody takes the singletons. The oldest would wait ten seconds for that, unless down. */
+    private static void endWithTheOthers(ActorSystem<?> system) {
+        Cluster cluster = Cluster.get(system);
+        system.scheduler().scheduleWithFixedDelay(ANSWERS_ON, ANSWERS_ON, () -> {
+            if (!cluster.isTerminated() && cluster.selfMember().status() == MemberStatus.exiting() && isAlone(system)) {
+                cluster.manager().tell(new Down(cluster.selfMember().address()));
+            }
+        }, system.executionContext());
     }
 
     /** Completes when it is over, when there are no others, or after that time. */
