@@ -66,11 +66,14 @@ final class OldClaim {
                         && !rivals.displace(claim));
     }
 
-    /** The same of a penalty for HTLCs, which needs no coins. For a rival it would part, and no part outbid it. */
+    /**
+     * The same of a penalty for HTLCs, which needs no coins. For a rival it would part, and no part outbid it. What has
+     * replaced it may have left out the HTLCs that are not worth the new fee.
+     */
     static boolean isReplacedPenalty(ChainTransaction seen, OnChain state, Rivals rivals, Context context) {
         Set<OutPoint> inputs = seen.inputs().stream().map(ChainTransaction.Input::outPoint).collect(Collectors.toSet());
         if (state.claims().stream().noneMatch(claim -> claim.coins().isEmpty() && !claim.txid().equals(seen.txid())
-                && !rivals.hasAny(claim.outputs()) && Set.copyOf(claim.outputs()).containsAll(inputs))) {
+                && !rivals.hasAny(claim.outputs()) && claim.outputs().stream().anyMatch(inputs::contains))) {
             return false;
         }
         List<Claim> penalties = ChainClaims.of(state, context.signer()).map(ChainClaims::open).orElse(List.of())
@@ -90,7 +93,8 @@ final class OldClaim {
 
     /** Where it pays says nothing: the wallet gives another address whenever the channel is read from the database. */
     private static boolean isSignedByUs(ChainTransaction seen, List<Claim> claims) {
-        return claims.stream().allMatch(claim ->
-                claim.isOurs(seen.inputs().get(seen.inputSpending(claim.outPoint()).orElseThrow()).witness()));
+        Map<OutPoint, ChainTransaction.Input> inputs = seen.inputs().stream()
+                .collect(Collectors.toMap(ChainTransaction.Input::outPoint, input -> input, (input, same) -> input));
+        return claims.stream().allMatch(claim -> claim.isOurs(inputs.get(claim.outPoint()).witness()));
     }
 }
