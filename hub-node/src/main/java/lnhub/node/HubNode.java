@@ -33,7 +33,6 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.shared.SharedWallet;
 import lnhub.actors.cluster.Settled;
 import lnhub.actors.cluster.Survivors;
-import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.node.NodeSettings;
 import lnhub.actors.node.Rehearsal;
@@ -59,7 +58,6 @@ import lnhub.persistence.tables.Compaction;
 import lnhub.persistence.tables.Durability;
 import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Processes;
-import lnhub.protocol.channel.ClaimWeight;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
@@ -152,10 +150,12 @@ public final class HubNode implements RunningNode {
             membership.inCluster(system);
         }
         NodeSettings settings = network.settings(config);
+        int slots = settings.channels().maxAcceptedHtlcs();
         assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, random, chain, view, wallet,
                 tables, acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT,
                         random).yielding(membership::mayBeReplaced)), epoch::isLost, this::blind);
-        keepReserve(wallet, config.chain(), network.isMainnet(), view, settings.channels().maxAcceptedHtlcs());
+        wallet.feeReserve(() -> NodeWallet.reserveSat(assembly.actors().directory(), config.chain(),
+                network.isMainnet(), view.feerateWithin(FeePolicy.SECURITY_DELAY), slots));
         membership.follow(() -> Duration.between(view.reliableAt(chain), Instant.now()), () -> stop(DEAF));
         membership.join(system);
         listen(config, seed, tables);
@@ -185,20 +185,6 @@ public final class HubNode implements RunningNode {
         });
         ChainTrial trial = new ChainTrial(chain, view);
         settled.after(SETTLING, () -> trial.isPassed() && !rehearsal.isAlive());
-    }
-
-    private void keepReserve(Wallet wallet, NodeConfig.Chain config, boolean mainnet, ChainView view, int slots) {
-        NodeChannels channels = assembly.actors().directory();
-        wallet.feeReserve(() ->
-                reserveSat(channels, config, mainnet, view.feerateWithin(FeePolicy.SECURITY_DELAY), slots));
-    }
-
-    /** What channels were promised for the HTLCs that they have taken is not spent meanwhile, see WalletShare. */
-    static long reserveSat(NodeChannels channels, NodeConfig.Chain config, boolean mainnet, int feeratePerKw,
-            int slots) {
-        long weight = mainnet && config.feeReservePerChannelSat() > 0 ? channels.promisedWeight() : 0;
-        return Math.max(config.feeReserveSat(channels.withAnchors()),
-                weight == 0 ? 0 : (weight + ClaimWeight.ofSlots(slots)) * feeratePerKw / 1000);
     }
 
     /** The wallet is opened once the process has joined its cluster: there are actors by then. */

@@ -10,6 +10,7 @@ import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.shared.SharedWallet;
 import lnhub.actors.chain.shared.WalletTimes;
+import lnhub.actors.forward.NodeChannels;
 import lnhub.node.config.Networks;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.wallet.Addresses;
@@ -19,6 +20,7 @@ import lnhub.node.wallet.DatabaseWalletStore;
 import lnhub.node.wallet.SeedWallet;
 import lnhub.node.wallet.TransactionLog;
 import lnhub.persistence.tables.WalletTransactions;
+import lnhub.protocol.channel.ClaimWeight;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.units.Bytes32;
 
@@ -56,6 +58,14 @@ final class NodeWallet {
     SharedWallet.Setup setup(Consumer<Throwable> takenOver) {
         return new SharedWallet.Setup("wallet", this::open, new Addresses(network.bitcoin())::script, takenOver,
                 WalletTimes.STANDARD);
+    }
+
+    /** What channels were promised for the HTLCs that they have taken is not spent meanwhile, see WalletShare. */
+    static long reserveSat(NodeChannels channels, NodeConfig.Chain config, boolean mainnet, int feeratePerKw,
+            int slots) {
+        long weight = mainnet && config.feeReservePerChannelSat() > 0 ? channels.promisedWeight() : 0;
+        return Math.max(config.feeReserveSat(channels.withAnchors()),
+                weight == 0 ? 0 : (weight + ClaimWeight.ofSlots(slots)) * feeratePerKw / 1000);
     }
 
     private Wallet open(Runnable takenOver) throws Exception {

@@ -29,8 +29,8 @@ class FeeReserveTest {
     }
 
     private long reserveSat(boolean mainnet, long perChannelSat, int feeratePerKw) {
-        return HubNode.reserveSat(channels, new NodeConfig.Chain(URI.create("http://localhost"), Optional.empty(), "",
-                "", Optional.empty(), Optional.empty(), 253, 125_000, NodeConfig.WalletKind.SEED, "hub",
+        return NodeWallet.reserveSat(channels, new NodeConfig.Chain(URI.create("http://localhost"), Optional.empty(),
+                "", "", Optional.empty(), Optional.empty(), 253, 125_000, NodeConfig.WalletKind.SEED, "hub",
                 Duration.ofHours(1), LEAST_SAT, perChannelSat, MOST_SAT), mainnet, feeratePerKw, SLOTS);
     }
 
