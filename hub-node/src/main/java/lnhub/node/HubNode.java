@@ -101,11 +101,17 @@ public final class HubNode implements RunningNode {
     private HubNode() {
     }
 
-    /** Starts on a thread of its own: opening files, migrating tables and asking the chain all block. */
     public static CompletionStage<HubNode> start(Config config) {
+        return start(config, new CompletableFuture<>());
+    }
+
+    /** Starts on a thread of its own: opening files, migrating tables and asking the chain all block. */
+    public static CompletionStage<HubNode> start(Config config, CompletionStage<?> signal) {
         CompletableFuture<HubNode> started = new CompletableFuture<>();
+        HubNode node = new HubNode();
+        // That thread may wait for minutes, and this be a member meanwhile, which the others would take for dead.
+        signal.thenCompose(_ -> node.stop()).whenComplete((_, _) -> started.completeExceptionally(stoppedEarly()));
         Thread.ofPlatform().name("start").start(() -> {
-            HubNode node = new HubNode();
             try {
                 node.run(NodeConfig.of(config), config);
                 started.complete(node);
@@ -249,9 +255,13 @@ public final class HubNode implements RunningNode {
     private synchronized <T extends AutoCloseable> T own(T resource) {
         resources.push(resource);
         if (stopping.get()) {
-            throw new IllegalStateException("the node was stopped while it started; the log says why");
+            throw stoppedEarly();
         }
         return resource;
+    }
+
+    private static IllegalStateException stoppedEarly() {
+        return new IllegalStateException("the node was stopped while it started; the log says why");
     }
 
     /**

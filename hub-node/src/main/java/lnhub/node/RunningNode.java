@@ -40,8 +40,9 @@ public interface RunningNode {
     interface Starter {
         /**
          * @param config with all of reference.conf below it; its {@code hub} is read by {@link NodeConfig#of}
+         * @param signal completes when the node is to stop: a start then fails, once it has undone what it did
          * @return completes when the node listens and follows the chain
          */
-        CompletionStage<? extends RunningNode> start(Config config);
+        CompletionStage<? extends RunningNode> start(Config config, CompletionStage<?> signal);
     }
 }

@@ -53,7 +53,6 @@ class PlannedStopsIT {
 
     /** The lock only holds the start where it spends a while anyway: a member that takes peers, and has no API yet. */
     @Test
-    @Tag("found")
     void aMemberThatStillStartsLeavesInOrder() throws Exception {
         try (EmbeddedPostgres postgres = DurablePostgres.start(folder.resolve("postgres"));
                 TestNetwork network = new TestNetwork(folder); NodeProcess eldest = start(network, postgres, ELDEST);
@@ -71,6 +70,25 @@ class PlannedStopsIT {
                 Await.get(ended);
             }
             assertThat(listed(postgres)).hasSize(1);
+            assertThat(log(network, ELDEST)).doesNotContain("this process goes on without");
+        }
+    }
+
+    /** The lock stands for a start that would take long. */
+    @Test
+    void whoIsStoppedBeforeItJoinsDoesNotDieAsAMember() throws Exception {
+        try (EmbeddedPostgres postgres = DurablePostgres.start(folder.resolve("postgres"));
+                TestNetwork network = new TestNetwork(folder); NodeProcess eldest = start(network, postgres, ELDEST);
+                Connection holding = postgres.getPostgresDatabase().getConnection();
+                Statement lock = holding.createStatement()) {
+            eldest.awaitStarted();
+            holding.setAutoCommit(false);
+            lock.execute("LOCK TABLE macaroon_key");
+            try (NodeProcess younger = start(network, postgres, "younger")) {
+                Await.until("it to be listed, before it makes its actors", () -> listed(postgres).size() == 2);
+                younger.stop();
+                assertThat(listed(postgres)).filteredOn(Processes.Row::isMember).hasSize(1);
+            }
         }
     }
 

@@ -50,30 +50,31 @@ final class StartCommand implements Callable<Integer> {
         Path folder = NodeConfig.of(config).dataFolder();
         Files.createDirectories(folder);
         NodeFile.deleteIfLeftBehind(folder);
-        // Not before a signal would stop it in order.
-        var hooked = new CompletableFuture<Void>();
-        CompletableFuture<? extends RunningNode> started = hooked.thenCompose(_ -> nodes.start(config));
+        var signal = new CompletableFuture<Void>();
         var exit = new CompletableFuture<Integer>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            stopOnSignal(started, exit);
+            stopOnSignal(signal, exit);
             ImpatientConsole.awaitLastLine();
         }, "stop"));
-        hooked.complete(null);
-        RunningNode node;
         try {
-            node = started.get();
+            exit.complete(run(nodes.start(config, signal).toCompletableFuture().get(), folder));
         } catch (ExecutionException e) {
-            LOG.error("The node did not start: {}", Reason.of(e.getCause()));
+            if (!signal.isDone()) {
+                LOG.error("The node did not start: {}", Reason.of(e.getCause()));
+            }
             LOG.debug("The node did not start", e.getCause());
-            return ExitCode.SOFTWARE;
+            exit.complete(ExitCode.SOFTWARE);
         }
+        return exit.join();
+    }
+
+    private int run(RunningNode node, Path folder) throws IOException, InterruptedException {
         new NodeFile(node.nodeId(), node.lightningAddress(), node.grpcAddress(), node.restAddress(),
                 ProcessHandle.current().pid(), folder).write();
         // Standard output may be a full pipe.
         Thread.ofPlatform().daemon().start(() -> sayWhere(node)).join(Duration.ofSeconds(STOP_SECONDS));
         int status = await(node);
         NodeFile.delete(folder);
-        exit.complete(status);
         return status;
     }
 
@@ -102,16 +103,12 @@ final class StartCommand implements Callable<Integer> {
     }
 
     /** Keeps the JVM, which is going down, alive until the node has stopped in order. */
-    private static void stopOnSignal(CompletableFuture<? extends RunningNode> started,
-            CompletableFuture<Integer> exit) {
-        if (exit.isDone() || started.isCompletedExceptionally()) {
+    private static void stopOnSignal(CompletableFuture<Void> signal, CompletableFuture<Integer> exit) {
+        if (exit.isDone()) {
             return;
         }
         LOG.warn("the process ends: {}", whyJavaEnds());
-        if (!started.isDone()) {
-            return;
-        }
-        started.thenAccept(RunningNode::stop);
+        signal.complete(null);
         try {
             exit.get(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {

@@ -78,7 +78,10 @@ class EndBesideAStalledLogTest {
         CompletableFuture<RunningNode> node = Boolean.getBoolean("starts")
                 ? CompletableFuture.completedFuture(until(end))
                 : CompletableFuture.failedFuture(new IllegalStateException(WHY));
-        System.exit(HubCommand.toStart(_ -> node).execute(arguments));
+        System.exit(HubCommand.toStart((_, signal) -> {
+            signal.thenRun(() -> node.thenAccept(RunningNode::stop));
+            return node;
+        }).execute(arguments));
     }
 
     /** From its first byte on. */

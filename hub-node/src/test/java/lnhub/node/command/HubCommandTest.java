@@ -95,7 +95,7 @@ class HubCommandTest {
     @Test
     void startsTellsWhereItListensAndCleansUp() throws IOException {
         terminated.complete(null);
-        assertThat(run(config -> {
+        assertThat(run((config, _) -> {
             started.set(config);
             return CompletableFuture.completedFuture(new ShortLived());
         }, "start", "--config", config("hub.alias = test"))).as(err.toString()).isZero();
@@ -107,7 +107,7 @@ class HubCommandTest {
     @Test
     void aStartThatIsRefusedLeavesTheFileOfAnotherProcessThatRuns() throws IOException {
         Path data = Files.createDirectories(folder.resolve("data"));
-        RunningNode.Starter refused = config -> CompletableFuture.failedFuture(new IllegalStateException("in use"));
+        RunningNode.Starter refused = (_, _) -> CompletableFuture.failedFuture(new IllegalStateException("in use"));
         var address = new InetSocketAddress("127.0.0.1", 9735);
         new NodeFile(ID, address, address, address, ProcessHandle.current().parent().orElseThrow().pid(), data).write();
         assertThat(run(refused, "start", "--config", config(""))).isEqualTo(1);
@@ -121,7 +121,7 @@ class HubCommandTest {
     @Test
     void aNodeThatDiesOfAnErrorHasExitStatusOne() throws IOException {
         terminated.completeExceptionally(new IllegalStateException("the journal is gone"));
-        assertThat(run(config -> CompletableFuture.completedFuture(new ShortLived()), "start", "--config", config("")))
+        assertThat(run((_, _) -> CompletableFuture.completedFuture(new ShortLived()), "start", "--config", config("")))
                 .isEqualTo(1);
     }
 
@@ -132,7 +132,7 @@ class HubCommandTest {
         log.start();
         logger.addAppender(log);
         try {
-            assertThat(run(config -> CompletableFuture.failedFuture(new IllegalStateException("stop the other one")),
+            assertThat(run((_, _) -> CompletableFuture.failedFuture(new IllegalStateException("stop the other one")),
                     "start", "--config", config(""))).isEqualTo(1);
         } finally {
             logger.detachAppender(log);
@@ -145,7 +145,7 @@ class HubCommandTest {
 
     @Test
     void aWrongSettingIsOneLineAndNothingIsStarted() throws IOException {
-        assertThat(run(config -> {
+        assertThat(run((_, _) -> {
             throw new AssertionError("must not start");
         }, "start", "--config", config("hub.listen.port = -1"))).isEqualTo(1);
         assertThat(err.toString().lines()).singleElement().asString().contains("hub.listen.port must be");

@@ -64,13 +64,13 @@ class HungLogTest {
                 new CompletableFuture<Void>().join();
             }
         }));
-        HubCommand.toStart(_ -> {
+        HubCommand.toStart((_, signal) -> {
             System.out.println("it starts");
             for (int line = 0; line < LINES; line++) {
                 LoggerFactory.getLogger(HungLogTest.class).error("the peer's revoked commitment {}", line);
             }
             System.out.println("it goes on");
-            return new CompletableFuture<>();
+            return signal.thenCompose(_ -> CompletableFuture.failedFuture(new IllegalStateException("stopped")));
         }).execute(arguments);
     }
 }

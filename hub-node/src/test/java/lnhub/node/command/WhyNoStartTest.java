@@ -37,7 +37,7 @@ class WhyNoStartTest {
         log.start();
         logger.addAppender(log);
         try {
-            HubCommand.toStart(_ -> CompletableFuture.failedFuture(why))
+            HubCommand.toStart((_, _) -> CompletableFuture.failedFuture(why))
                     .execute("start", "--config", config.toString());
         } finally {
             logger.detachAppender(log);

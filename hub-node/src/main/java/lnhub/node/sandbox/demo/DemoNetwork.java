@@ -64,7 +64,7 @@ final class DemoNetwork implements AutoCloseable {
             List<CompletableFuture<? extends RunningNode>> starting = new ArrayList<>();
             for (String alias : List.of("alice", "bob", "carol")) {
                 Path file = HubProcess.configure(alias, folder.resolve(alias), chain.settings());
-                starting.add(starter.start(NodeConfig.read(file)).toCompletableFuture());
+                starting.add(starter.start(NodeConfig.read(file), new CompletableFuture<>()).toCompletableFuture());
             }
             network.addHere("alice", starting.get(0));
             if (processes.isPresent()) {
