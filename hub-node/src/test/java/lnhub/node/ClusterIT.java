@@ -102,10 +102,9 @@ class ClusterIT {
             // Until then shards move, and a peer whose entity does is hung up on: without a channel it stays away.
             Await.until("all processes to have settled", () -> cluster.isSettled(client));
         }
-        for (String alias : List.of("alice", "bob", "carol")) {
-            HubNode peer = network.start(alias);
-            peers.add(peer);
-            network.fund(peer, 2);
+        List.of("alice", "bob", "carol").forEach(alias -> peers.add(network.start(alias)));
+        network.fund(peers, 2);
+        for (HubNode peer : peers) {
             network.connect(peer, hub, cluster.address());
             for (int i = 0; i < 2; i++) {
                 fundings.add(network.open(peer, hub, CAPACITY_SAT, CAPACITY_SAT * 1000 / 2));

@@ -14,8 +14,8 @@ record HubBetween(HubNode alice, HubNode bob, HubNode hub) {
 
     /** Ends when payments can go through. */
     void openChannels(TestNetwork network) {
+        network.fund(List.of(alice, bob), 1);
         for (HubNode node : List.of(alice, bob)) {
-            network.fund(node, 1);
             network.connect(node, hub.nodeId(), hub.lightningAddress());
             network.open(node, hub.nodeId(), CAPACITY_SAT, CAPACITY_SAT * 1000 / 2);
         }

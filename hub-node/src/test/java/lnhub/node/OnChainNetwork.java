@@ -71,9 +71,8 @@ final class OnChainNetwork implements AutoCloseable {
         this.bobOperator = new Operator(bob.client());
         this.config = hubConfig("");
         startHub(config);
-        network.fund(alice, 2);
-        network.fund(bob, 3);
-        network.fund(hub().newAddress(), 3);
+        network.reward(hub().newAddress(), 3);
+        network.fund(List.of(alice, bob), 3);
         Await.until("the hub's coins", () -> hub().balance().getConfirmedBalance() > 0);
         for (HubNode node : List.of(alice, bob)) {
             network.connect(node, hub.nodeId(), hub.lightning());

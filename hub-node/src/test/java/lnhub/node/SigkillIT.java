@@ -61,8 +61,8 @@ class SigkillIT {
         config = network.configure("hub", "listen { host = \"127.0.0.1\", port = " + FreePort.find() + " }");
         process = NodeProcess.start(config, network.folder("hub"));
         NodeFile hub = process.awaitStarted();
+        network.fund(List.of(alice, bob), 2);
         for (HubNode node : List.of(alice, bob)) {
-            network.fund(node, 2);
             network.connect(node, hub.nodeId(), hub.lightning());
             for (int i = 0; i < 2; i++) {
                 fundings.add(network.open(node, hub.nodeId(), CAPACITY_SAT, CAPACITY_SAT * 1000 / 2));

@@ -151,10 +151,9 @@ final class TestNetwork implements AutoCloseable {
                 .allMatch(node -> node.assembly().view().height() >= height));
     }
 
-    /** Mines so many rewards for an address, until they can be spent. */
-    void fund(String address, int coins) {
+    /** Mines so many rewards for an address: they ripen with those of whoever is funded next. */
+    void reward(String address, int coins) {
         mine(coins, address);
-        mine(COINBASE_MATURITY);
     }
 
     /** Hands over a transaction, which must be accepted. */
@@ -185,10 +184,19 @@ final class TestNetwork implements AutoCloseable {
 
     /** Mines so many rewards for a node, until it can spend them. */
     void fund(HubNode node, int coins) {
+        fund(List.of(node), coins);
+    }
+
+    /** Together, since every node reads the hundred blocks in which rewards ripen. */
+    void fund(List<HubNode> funded, int coins) {
         for (int i = 0; i < coins; i++) {
-            mine(1, Await.get(node.assembly().wallet().newAddress()));
+            funded.forEach(node -> mine(1, Await.get(node.assembly().wallet().newAddress())));
         }
         mine(COINBASE_MATURITY);
+        funded.forEach(node -> awaitCoins(node, coins));
+    }
+
+    private static void awaitCoins(HubNode node, int coins) {
         Await.until("the wallet to see " + coins + " coins", () ->
                 Await.get(node.assembly().wallet().utxos()).stream()
                         .filter(coin -> coin.output().confirmations() >= COINBASE_MATURITY).count() >= coins
