@@ -13,9 +13,7 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.entity.Backlog;
@@ -33,7 +31,6 @@ import lnhub.actors.payment.PaymentCommand.Wake;
 import lnhub.actors.payment.PaymentCommand.WatcherGone;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentEvent.AttemptStarted;
-import lnhub.actors.payment.PaymentEvent.PaymentFailed;
 import lnhub.actors.payment.PaymentEvent.PaymentStarted;
 import lnhub.actors.payment.PaymentEvent.PaymentSucceeded;
 import lnhub.protocol.channel.Command;
@@ -161,12 +158,12 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         if (asked.filter(pay::isOf).isPresent() || state.runs().anyMatch(pay::isOf) || nowMs >= pay.untilMs()) {
             return track(state, new Track(-1, pay.replyTo()));
         }
-        boolean free = asked.isEmpty() && !state.isInFlight() && state.preimage().isEmpty();
-        if (!free || !order.paymentHash().equals(paymentHash)) {
-            return run(() -> {
-                pay.replyTo().tell(state.refusal());
-                rest(state);
-            });
+        if (state.refuses(order) || !order.paymentHash().equals(paymentHash)) {
+            return run(() -> pay.replyTo().tell(state.refusal())).thenRun(this::rest);
+        }
+        if (isBusy(state)) {
+            return Effect().persist(new PaymentEvent.OrderRefused(order.requestId(), pay.untilMs(), nowMs))
+                    .thenReply(pay.replyTo(), PaymentState::refusal);
         }
         return run(() -> {
             asked = Optional.of(pay.start(nowMs));
@@ -221,11 +218,8 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     /** Whether it only waits for the parts that are still under way. */
     private boolean isGivenUp(PaymentState state) {
-        return asked.isEmpty() && !state.open().isEmpty() && end(state).isPresent();
-    }
-
-    private Optional<PaymentFailure> end(PaymentState state) {
-        return FailureInterpretation.end(state, ports.clock().millis(), ports.settings().maxAttempts());
+        return asked.isEmpty() && !state.open().isEmpty()
+                && FailureInterpretation.end(state, ports.clock().millis(), ports.settings().maxAttempts()).isPresent();
     }
 
     private Effect<PaymentEvent, PaymentState> routeFound(PaymentState state, RouteFound found) {
@@ -335,12 +329,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         long nowMs = ports.clock().millis();
         PaymentOrder order = asked.or(state::start).orElseThrow().order();
         AttemptFailed failed = AttemptOnion.read(order, attempt.start(), settlement, nowMs);
-        List<PaymentEvent> events = new ArrayList<>(List.of(failed));
-        PaymentState then = state.apply(failed);
-        if (then.isInFlight() && then.open().isEmpty()) {
-            end(then).ifPresent(reason -> events.add(new PaymentFailed(reason, nowMs)));
-        }
-        return Effect().persist(events).thenRun(after -> {
+        return Effect().persist(state.failing(failed, ports.settings().maxAttempts())).thenRun(after -> {
             acknowledge.run();
             forgetOffer(failed.number());
             if (after.isInFlight()) {

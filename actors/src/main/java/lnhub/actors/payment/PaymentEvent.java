@@ -79,6 +79,14 @@ public sealed interface PaymentEvent {
     record Resumed() implements PaymentEvent {
     }
 
+    /**
+     * An order came while another was under way. Its client hears that it has paid nothing, so a copy of it must not.
+     *
+     * @param untilMs when its time is over anyway
+     */
+    record OrderRefused(Bytes32 requestId, long untilMs, long atMs) implements PaymentEvent {
+    }
+
     /** A channel has told how an attempt ended that a failover has lost: no later one gets that number. */
     record NumberUsed(long number) implements PaymentEvent {
     }

@@ -149,6 +149,7 @@ public final class PaymentRegistrations {
         table.register(538, PaymentEvent.PaymentFailed.class, 1);
         table.register(539, PaymentEvent.Resumed.class, 1);
         table.register(953, PaymentEvent.NumberUsed.class, 1);
+        table.register(954, PaymentEvent.OrderRefused.class, 1);
     }
 
     private static void paymentMessages(KryoRegistry.Builder table) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import lnhub.actors.payment.PaymentEvent.AttemptEnd;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentEvent.AttemptStarted;
+import lnhub.actors.payment.PaymentEvent.OrderRefused;
 import lnhub.actors.payment.PaymentEvent.PaymentFailed;
 import lnhub.actors.payment.PaymentEvent.PaymentStarted;
 import lnhub.actors.payment.PaymentEvent.PaymentSucceeded;
@@ -19,27 +20,31 @@ import lnhub.protocol.units.Bytes32;
  *
  * @param start of the latest run; empty: nothing was ever paid to this payment hash
  * @param earlier the runs before it whose time was not over then: a copy of their orders may still be on its way
+ * @param refused orders of which the same is true
  * @param attempts of the latest run
  * @param lastNumber of the latest attempt of any run: a number names one offer for ever
  */
-record PaymentState(Optional<PaymentStarted> start, List<PaymentStarted> earlier, List<Attempt> attempts,
-        long lastNumber, Optional<Bytes32> preimage, Optional<PaymentFailure> failure) {
+record PaymentState(Optional<PaymentStarted> start, List<PaymentStarted> earlier, List<OrderRefused> refused,
+        List<Attempt> attempts, long lastNumber, Optional<Bytes32> preimage, Optional<PaymentFailure> failure) {
     static final PaymentState NONE =
-            new PaymentState(Optional.empty(), List.of(), List.of(), 0, Optional.empty(), Optional.empty());
+            new PaymentState(Optional.empty(), List.of(), List.of(), List.of(), 0, Optional.empty(), Optional.empty());
 
     PaymentState apply(PaymentEvent event) {
         return switch (event) {
             case PaymentStarted started -> new PaymentState(Optional.of(started),
                     runs().filter(run -> run.untilMs() > started.atMs()).toList(),
-                    List.of(), lastNumber, preimage, Optional.empty());
+                    refused, List.of(), lastNumber, preimage, Optional.empty());
             case AttemptStarted begun -> with(begun);
             case AttemptFailed failed -> ended(failed, preimage);
             case PaymentSucceeded paid -> ended(paid, Optional.of(paid.preimage()));
-            case PaymentFailed failed ->
-                    new PaymentState(start, earlier, attempts, lastNumber, preimage, Optional.of(failed.reason()));
+            case PaymentFailed failed -> new PaymentState(start, earlier, refused, attempts, lastNumber, preimage,
+                    Optional.of(failed.reason()));
+            case OrderRefused order -> new PaymentState(start, earlier, Stream.concat(Stream.of(order),
+                    refused.stream().filter(other -> other.untilMs() > order.atMs())).toList(),
+                    attempts, lastNumber, preimage, failure);
             case PaymentEvent.Resumed fence -> this;
             case PaymentEvent.NumberUsed used ->
-                    new PaymentState(start, earlier, attempts, used.number(), preimage, failure);
+                    new PaymentState(start, earlier, refused, attempts, used.number(), preimage, failure);
         };
     }
 
@@ -50,13 +55,13 @@ record PaymentState(Optional<PaymentStarted> start, List<PaymentStarted> earlier
     private PaymentState with(AttemptStarted begun) {
         List<Attempt> all = new ArrayList<>(attempts);
         all.add(new Attempt(begun, Optional.empty()));
-        return new PaymentState(start, earlier, List.copyOf(all), begun.number(), preimage, failure);
+        return new PaymentState(start, earlier, refused, List.copyOf(all), begun.number(), preimage, failure);
     }
 
     private PaymentState ended(AttemptEnd end, Optional<Bytes32> known) {
         List<Attempt> all = attempts.stream()
                 .map(attempt -> attempt.start().number() == end.number() ? attempt.ended(end) : attempt).toList();
-        return new PaymentState(start, earlier, all, lastNumber, known, failure);
+        return new PaymentState(start, earlier, refused, all, lastNumber, known, failure);
     }
 
     /** Whoever has the preimage has paid, whatever was thought before. */
@@ -66,6 +71,19 @@ record PaymentState(Optional<PaymentStarted> start, List<PaymentStarted> earlier
         }
         return Optional.of(preimage.isPresent() ? PaymentStatus.SUCCEEDED
                 : failure.isPresent() ? PaymentStatus.FAILED : PaymentStatus.IN_FLIGHT);
+    }
+
+    /** Whether this order can begin nothing, now or later. */
+    boolean refuses(PaymentOrder order) {
+        return preimage.isPresent() || refused.stream().anyMatch(each -> each.requestId().equals(order.requestId()));
+    }
+
+    /** The end of an attempt, and with it that of the payment where nothing else is under way or to be tried. */
+    List<PaymentEvent> failing(AttemptFailed failed, int maxAttempts) {
+        PaymentState then = apply(failed);
+        Optional<PaymentFailure> end = then.isInFlight() && then.open().isEmpty()
+                ? FailureInterpretation.end(then, failed.atMs(), maxAttempts) : Optional.empty();
+        return end.isEmpty() ? List.of(failed) : List.of(failed, new PaymentFailed(end.get(), failed.atMs()));
     }
 
     /** For whoever wants to pay the same hash once more. */

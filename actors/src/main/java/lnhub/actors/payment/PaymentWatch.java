@@ -46,6 +46,7 @@ final class PaymentWatch extends AbstractBehavior<PaymentWatch.Message> {
     private final TimerScheduler<Message> timers;
     private final PaymentListener listener;
     private final long untilMs;
+    private final Optional<Bytes32> requestId;
     private Optional<PaymentOrder> unconfirmed;
     private long revision = -1;
 
@@ -55,6 +56,7 @@ final class PaymentWatch extends AbstractBehavior<PaymentWatch.Message> {
         this.payment = payment;
         this.timers = timers;
         this.untilMs = nowMs + order.map(asked -> asked.limits().timeoutMs()).orElse(0L);
+        this.requestId = order.map(PaymentOrder::requestId);
         this.unconfirmed = order;
         this.listener = listener;
         ask();
@@ -113,6 +115,12 @@ final class PaymentWatch extends AbstractBehavior<PaymentWatch.Message> {
         repeatNoMore();
         if (view.revision() <= revision) {
             return this;
+        }
+        // An order whose time is over only asks: it must not take for its own what another has paid.
+        boolean another = requestId.filter(own -> !own.equals(view.order().requestId())).isPresent();
+        if (another && view.status() != PaymentStatus.FAILED) {
+            return refuse(view.status() == PaymentStatus.SUCCEEDED ? PaymentListener.Refusal.PAID
+                    : PaymentListener.Refusal.IN_FLIGHT);
         }
         revision = view.revision();
         listener.next(view);
