@@ -159,7 +159,8 @@ public final class HubNode implements RunningNode {
         int slots = settings.channels().maxAcceptedHtlcs();
         assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, random, chain, view, wallet,
                 tables, acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT,
-                        random).yielding(membership::mayBeReplaced)), epoch::isLost, this::blind);
+                        random).yielding(membership::mayBeReplaced)), epoch::isLost, this::blind,
+                        membership::mayBeReplaced);
         wallet.feeReserve(() -> NodeWallet.reserveSat(assembly.actors().directory(), config.chain(),
                 network.isMainnet(), view.feerateWithin(FeePolicy.SECURITY_DELAY), slots));
         membership.follow(() -> Duration.between(view.reliableAt(chain), Instant.now()), () -> stop(DEAF));

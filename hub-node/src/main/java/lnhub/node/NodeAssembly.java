@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,14 +41,14 @@ final class NodeAssembly {
     NodeAssembly(ActorSystem<?> system, NodeSettings settings, NodeSeed seed, SecureRandom random, Chain chain,
             ChainView view, Wallet wallet, HikariDataSource tables,
             Function<Transport.Acceptor, Transport> transports, Predicate<ChannelRef> lost,
-            Consumer<Throwable> blind) throws SQLException {
+            Consumer<Throwable> blind, BooleanSupplier mayBeReplaced) throws SQLException {
         this.system = system;
         this.settings = settings;
         this.view = view;
         this.wallet = wallet;
         this.transport = transports.apply(connection -> accept(connection));
         this.actors = new NodeActors(system, settings, seed, new NodeActors.Outside(chain, view, wallet, transport,
-                tables, random, lost, blind));
+                tables, random, lost, blind, mayBeReplaced));
     }
 
     /** No connection comes before the transport listens or dials, which it does only once this is built. */

@@ -11,6 +11,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.ops.command.NodeClient;
+import lnhub.ops.lnrpc.ChannelGraphRequest;
+import lnhub.ops.lnrpc.RoutingPolicy;
 import lnhub.persistence.tables.Processes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +54,24 @@ class ReplacedWithoutDatabaseIT {
                 .<PeerCommand.Status>ask(PeerCommand.Query::new, Await.LIMIT)).reconnects();
     }
 
+    /** A peer that has dialled the hub, and so stays with that process. */
+    private static HubNode listener(TestNetwork network, HubNode hub) {
+        HubNode carol = network.start("carol");
+        network.connect(carol, hub.nodeId(), hub.lightningAddress());
+        Await.until("carol to know the channel", () -> disabled(carol, hub).equals(List.of(false)));
+        return carol;
+    }
+
+    /** Of each channel of the hub, whether the payer takes the hub's side for disabled. */
+    private static List<Boolean> disabled(HubNode payer, HubNode hub) {
+        try (NodeClient client = payer.client()) {
+            return client.lightning().describeGraph(ChannelGraphRequest.getDefaultInstance()).getEdgesList().stream()
+                    .map(edge -> edge.getNode1Pub().equals(hub.nodeId().toHex()) ? edge.getNode1Policy()
+                            : edge.getNode2Policy())
+                    .filter(policy -> policy.getLastUpdate() > 0).map(RoutingPolicy::getDisabled).toList();
+        }
+    }
+
     @Test
     void itLeavesThePeersToItsSuccessor() throws Exception {
         try (EmbeddedPostgres postgres = DurablePostgres.start(folder.resolve("postgres"));
@@ -65,6 +86,7 @@ class ReplacedWithoutDatabaseIT {
             network.open(alice, first.nodeId(), 2_000_000, 0);
             network.mine(TestNetwork.DEPTH);
             network.awaitUsable(first, 1);
+            HubNode payer = listener(network, first);
 
             execute(postgres, "ALTER ROLE one NOLOGIN");
             execute(postgres, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'one'");
@@ -78,6 +100,7 @@ class ReplacedWithoutDatabaseIT {
             Await.holds("the peer's connection to change hands", WATCHED,
                     () -> reconnects(alice, second) > before + 3);
             assertThat(reconnects(alice, second) - before).as("connections that have replaced another").isZero();
+            assertThat(disabled(payer, first)).as("what the network is told").containsExactly(false);
             network.awaitUsable(alice, 1);
             TestPayments.requirePaid(alice, second, 1_000_000, List.of());
         }

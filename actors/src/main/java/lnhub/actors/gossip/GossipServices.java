@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import lnhub.actors.NodePortrait;
@@ -26,10 +27,11 @@ import lnhub.routing.gossip.GossipRules;
  * @param judges where signatures are verified: one turn at a time, so a single thread is all it uses
  * @param graph where the result can be read
  * @param channelIds the short channel id of a channel of ours whose peer names it by an alias of ours
+ * @param mayBeReplaced whether another process may run the node in place of this one: nothing is signed meanwhile
  */
 public record GossipServices(PrivateKey nodeKey, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
         Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,
-        UnaryOperator<ShortChannelId> channelIds) {
+        UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced) {
 
     public GossipServices {
         if (!nodeKey.publicKey().equals(rules.nodeId())) {

@@ -105,8 +105,13 @@ final class MemberSyncs {
         next();
     }
 
-    /** Whether we may speak for our channels: we know what the other members knew, or have waited long enough. */
-    boolean areInStep() {
+    /** For the node and its channels. */
+    boolean maySpeak() {
+        return areInStep() && !services.mayBeReplaced().getAsBoolean();
+    }
+
+    /** Whether we know what the other members knew, or have waited long enough. */
+    private boolean areInStep() {
         if (!inStep) {
             boolean known = all.isEmpty() ? !others.areExpected()
                     : all.values().stream().allMatch(Member::isFollowed);

@@ -10,6 +10,8 @@ import lnhub.routing.gossip.LocalGossip;
 final class OwnChannel {
     private static final long MSAT_PER_SAT = 1000;
     private static final int DISABLE = 2;
+    /** The first may come at once, while the way between two processes is still broken. */
+    private static final int LOOKS = 2;
 
     private LocalChannelUpdate local;
     private boolean announced;
@@ -17,6 +19,7 @@ final class OwnChannel {
     private Optional<ChannelUpdate> peerUpdate = Optional.empty();
     private long lastTimestamp;
     private boolean outdone;
+    private int looksUntilRepeated;
 
     OwnChannel(LocalChannelUpdate local) {
         this.local = local;
@@ -99,6 +102,15 @@ final class OwnChannel {
         return update.isEmpty() && !local.usable();
     }
 
+    /**
+     * To be asked now and then: once for each new update of a private channel it is that update. On its way to the
+     * process that has the connection it may have been lost, and nobody else relays it.
+     */
+    Optional<ChannelUpdate> repeated() {
+        boolean counts = looksUntilRepeated > 0 && !announced && local.connection().isPresent();
+        return counts && --looksUntilRepeated == 0 ? update : Optional.empty();
+    }
+
     /** Our update with a later timestamp, though nothing has changed. */
     ChannelUpdate again(GossipServices services) {
         return sign(services, isEnabled());
@@ -132,6 +144,7 @@ final class OwnChannel {
                 services.nodeKey(), local.peer(), policy(), enabled, announced, lastTimestamp);
         update = Optional.of(signed);
         outdone = false;
+        looksUntilRepeated = LOOKS;
         return signed;
     }
 

@@ -112,9 +112,12 @@ final class OwnChannels {
         if (!channel.isToBeDisabled()) {
             timers.cancel(now.shortChannelId());
         } else if (!timers.isTimerActive(now.shortChannelId())) {
-            timers.startSingleTimer(now.shortChannelId(), new GossipInternal.DisableDue(now.shortChannelId()),
-                    services.limits().disableDelay());
+            disableLater(now.shortChannelId());
         }
+    }
+
+    private void disableLater(ShortChannelId id) {
+        timers.startSingleTimer(id, new GossipInternal.DisableDue(id), services.limits().disableDelay());
     }
 
     /** The channel is in the graph: what was for the peer alone may now be for everybody. */
@@ -162,7 +165,12 @@ final class OwnChannels {
 
     void disableDue(ShortChannelId shortChannelId) {
         OwnChannel channel = channels.get(shortChannelId);
-        if (channel != null && channel.isToBeDisabled()) {
+        if (channel == null || !channel.isToBeDisabled()) {
+            return;
+        }
+        if (services.mayBeReplaced().getAsBoolean()) {
+            disableLater(shortChannelId); // its peer may have gone to the successor
+        } else {
             channel.renewed(services, false).ifPresent(update -> say(channel, update));
         }
     }
@@ -172,6 +180,9 @@ final class OwnChannels {
      * member has said otherwise: only now and then, or two that both take a channel for theirs would never end.
      */
     void refresh() {
+        if (services.mayBeReplaced().getAsBoolean()) {
+            return;
+        }
         long now = services.nowSeconds();
         long oldest = now - services.limits().refresh().toSeconds();
         for (OwnChannel channel : List.copyOf(channels.values())) {
@@ -179,6 +190,7 @@ final class OwnChannels {
                     || GossipRules.isFuture(last.timestamp(), now)).isPresent()) {
                 say(channel, channel.again(services));
             }
+            channel.repeated().ifPresent(update -> tellPeer(channel, update));
         }
         forgetUnspoken(now - GossipRules.STALE_SECONDS);
     }
@@ -265,6 +277,8 @@ final class OwnChannels {
         if (peerOf(m).isPresent()) {
             channel.heard(m);
             services.graph().publish(m);
+        } else if (services.mayBeReplaced().getAsBoolean()) {
+            channel.heardOfMember(m);
         } else {
             channel.heardOurOwn(m);
             if (channel.update().isPresent()) {

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -147,9 +148,10 @@ public final class NodeActors {
      * @param database with the node's tables
      * @param lost      see ChannelServices
      * @param blind     see ChainWatcher
+     * @param mayBeReplaced see GossipServices
      */
     public record Outside(Chain chain, ChainView view, Wallet wallet, Transport transport, DataSource database,
-            SecureRandom random, Predicate<ChannelRef> lost, Consumer<Throwable> blind) {
+            SecureRandom random, Predicate<ChannelRef> lost, Consumer<Throwable> blind, BooleanSupplier mayBeReplaced) {
     }
 
     /**
@@ -226,7 +228,7 @@ public final class NodeActors {
                         .withConfirmations(settings.channels().announceDepth()),
                 InitMessages.OURS, portrait::now, outside.chain(), settings.clock(),
                 GossipLimits.standard().with(interval, interval.multipliedBy(10)),
-                system.dispatchers().lookup(BLOCKING), graph, id -> directory.idOf(id));
+                system.dispatchers().lookup(BLOCKING), graph, id -> directory.idOf(id), outside.mayBeReplaced());
     }
 
     private PatientFinder routeFinder(Set<ChannelRef> open) {

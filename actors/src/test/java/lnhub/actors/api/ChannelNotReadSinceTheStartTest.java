@@ -93,6 +93,6 @@ class ChannelNotReadSinceTheStartTest {
                 Duration.ofHours(1));
         return new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()),
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, tables, new SecureRandom(), ref -> false,
-                        blind -> { }));
+                        blind -> { }, () -> false));
     }
 }

@@ -115,7 +115,7 @@ class ChannelsInAnOutageTest {
                 Duration.ofHours(1));
         return new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()),
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, tables, new SecureRandom(), ref -> false,
-                        blind -> { }));
+                        blind -> { }, () -> false));
     }
 
     private static void journal(ActorTestKit kit) {

@@ -89,7 +89,7 @@ class NodeLooksAfterOpeningsTest {
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
             new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()), new NodeActors.Outside(
                     silentChain(), view, planted.apply(wallet), null, database, new SecureRandom(), ref -> false,
-                    blind -> { }));
+                    blind -> { }, () -> false));
             kit.createTestProbe().awaitAssert(() -> {
                 ManualTime.get(kit.system()).timePasses(MINUTE.multipliedBy(5));
                 return assertThat(wallet.held.isEmpty() || unheard.isDone()).as("it has looked").isTrue();

@@ -64,7 +64,8 @@ class StartWithAClockThatIsAheadTest {
             Cluster cluster = Cluster.get(kit.system());
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
             new NodeActors(kit.system(), settings, NodeSeed.of(TestStates.bytes32(2).toBytes()), new NodeActors.Outside(
-                    silent, view, new FakeWallet(), null, database, new SecureRandom(), ref -> false, blind -> { }));
+                    silent, view, new FakeWallet(), null, database, new SecureRandom(), ref -> false, blind -> { },
+                    () -> false));
 
             now = now.minus(Duration.ofHours(hoursAhead)).plus(MINUTE);
 

@@ -229,7 +229,7 @@ class FailedMoveTest extends ProcessesFixture {
                 InstantSource.system(), Duration.ofHours(1));
         NodeActors actors = new NodeActors(system, settings(), NodeSeed.of(TestStates.bytes32(2).toBytes()),
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, database, new SecureRandom(),
-                        ref -> false, blind -> { }));
+                        ref -> false, blind -> { }, () -> false));
         join(system, address(eldest)).join();
         return actors;
     }

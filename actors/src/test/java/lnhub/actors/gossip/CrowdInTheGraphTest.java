@@ -26,7 +26,7 @@ class CrowdInTheGraphTest extends GossipFixture {
     private final NetworkView view = NetworkView.of(rules, graph());
     private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.nodeKey(), rules,
             Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0, List.of()), chain, clock, TestNode.LIMITS,
-            Runnable::run, new GraphView(), id -> id), () -> view);
+            Runnable::run, new GraphView(), id -> id, () -> false), () -> view);
     private final List<GossipPeer> peers = new ArrayList<>();
 
     @Test

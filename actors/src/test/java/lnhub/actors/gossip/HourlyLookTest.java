@@ -24,7 +24,7 @@ class HourlyLookTest extends GossipFixture {
             .announcedLocally(A.announces(ID, B), Party.CAPACITY_SAT, NOW)).view();
     private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.nodeKey(), rules,
             Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0, List.of()), chain, clock, TestNode.LIMITS,
-            Runnable::run, new GraphView(), id -> id), () -> view);
+            Runnable::run, new GraphView(), id -> id, () -> false), () -> view);
 
     private GossipPeer comes(Party party) {
         GossipPeer peer = new GossipPeer(kit.system().ignoreRef(), party.id(), true, new EarlyChannels.Room());

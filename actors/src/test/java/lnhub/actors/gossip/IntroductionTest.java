@@ -29,7 +29,7 @@ class IntroductionTest {
     private static final int CHANNELS = 10_000;
 
     private final OwnNode own = new OwnNode(new GossipServices(US.nodeKey(), GossipRules.standard(Party.CHAIN, US.id()),
-            null, null, null, Clock.systemUTC(), null, null, null, null));
+            null, null, null, Clock.systemUTC(), null, null, null, null, () -> false));
 
     @Test
     void whoTakesLittleOfItCostsLittle() {

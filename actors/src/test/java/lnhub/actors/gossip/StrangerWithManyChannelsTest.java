@@ -27,7 +27,8 @@ class StrangerWithManyChannelsTest {
     private static final int LITTLE = 20_000;
 
     private final GossipServices services = new GossipServices(US.nodeKey(),
-            GossipRules.standard(Party.CHAIN, US.id()), null, null, null, Clock.systemUTC(), null, null, null, null);
+            GossipRules.standard(Party.CHAIN, US.id()), null, null, null, Clock.systemUTC(), null, null, null, null,
+            () -> false);
     private final Graph graph = his();
 
     @Test

@@ -50,7 +50,8 @@ final class TestNode {
         this.party = party;
         this.gossip = kit.spawn(around.apply(GossipActor.create(new GossipServices(party.nodeKey(),
                 GossipRules.standard(Party.CHAIN, party.id()), Features.of(Features.BASIC_MPP),
-                () -> portrait, chain, clock, limits, judges, graph, id -> aliases.getOrDefault(id, id)))));
+                () -> portrait, chain, clock, limits, judges, graph, id -> aliases.getOrDefault(id, id),
+                () -> false))));
     }
 
     Graph graph() {

@@ -91,7 +91,7 @@ class GoneGossipersTest {
             () -> new NodePortrait("", 0, List.of()), chainOfDust(),
             Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC),
             GossipLimits.standard().with(Duration.ofMillis(100), Duration.ofMinutes(10)), Runnable::run, graph,
-            id -> id)));
+            id -> id, () -> false)));
     private final Connections connections = new Connections(anybody -> false);
     private final AtomicLong numbers = new AtomicLong();
     private final BlockingQueue<PeerConnection> opened = new LinkedBlockingQueue<>();
