@@ -27,7 +27,7 @@ import lnhub.routing.gossip.GossipRules;
  * @param judges where signatures are verified: one turn at a time, so a single thread is all it uses
  * @param graph where the result can be read
  * @param channelIds the short channel id of a channel of ours whose peer names it by an alias of ours
- * @param mayBeReplaced whether another process may run the node in place of this one: nothing is signed meanwhile
+ * @param mayBeReplaced whether another process may run the node in place of this one: this one holds back meanwhile
  */
 public record GossipServices(PrivateKey nodeKey, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
         Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,

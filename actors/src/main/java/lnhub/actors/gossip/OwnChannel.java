@@ -64,6 +64,7 @@ final class OwnChannel {
     void adopt(ChannelUpdate m) {
         heardOurOwn(m);
         update = Optional.of(m);
+        looksUntilRepeated = LOOKS;
     }
 
     /** An update that another member made: it is ours if it says the same, and else we have to say ours again. */
@@ -103,8 +104,8 @@ final class OwnChannel {
     }
 
     /**
-     * To be asked now and then: once for each new update of a private channel it is that update. On its way to the
-     * process that has the connection it may have been lost, and nobody else relays it.
+     * To be asked now and then: once for each new or adopted update of a private channel it is that update. On its way
+     * to the process that has the connection it may have been lost, and nobody else relays it.
      */
     Optional<ChannelUpdate> repeated() {
         boolean counts = looksUntilRepeated > 0 && !announced && local.connection().isPresent();
