@@ -156,13 +156,10 @@ public final class HubNode implements RunningNode {
             membership.inCluster(system);
         }
         NodeSettings settings = network.settings(config);
-        int slots = settings.channels().maxAcceptedHtlcs();
-        assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, random, chain, view, wallet,
-                tables, acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT,
-                        random).yielding(membership::mayBeReplaced)), epoch::isLost, this::blind,
-                        membership::mayBeReplaced);
-        wallet.feeReserve(() -> NodeWallet.reserveSat(assembly.actors().directory(), config.chain(),
-                network.isMainnet(), view.feerateWithin(FeePolicy.SECURITY_DELAY), slots));
+        assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, random, chain, view, wallet, tables,
+                acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT, random)
+                        .yielding(membership::mayBeReplaced)), epoch::isLost, this::blind, membership::mayBeReplaced);
+        keepReserve(config.chain(), network.isMainnet(), settings.channels().maxAcceptedHtlcs());
         membership.follow(() -> Duration.between(view.reliableAt(chain), Instant.now()), () -> stop(DEAF));
         membership.join(system);
         listen(config, seed, tables);
@@ -192,6 +189,11 @@ public final class HubNode implements RunningNode {
         });
         ChainTrial trial = new ChainTrial(chain, view);
         settled.after(SETTLING, () -> trial.isPassed() && !rehearsal.isAlive());
+    }
+
+    private void keepReserve(NodeConfig.Chain config, boolean mainnet, int slots) {
+        assembly.wallet().feeReserve(() -> NodeWallet.reserveSat(assembly.actors().directory(), config, mainnet,
+                assembly.view().feerateWithin(FeePolicy.SECURITY_DELAY), slots));
     }
 
     /** The wallet is opened once the process has joined its cluster: there are actors by then. */

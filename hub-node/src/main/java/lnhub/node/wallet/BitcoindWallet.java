@@ -32,10 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The hub's coins in a wallet of the bitcoind that shows us the chain: its keys and transactions. What bitcoind
- * cannot know is in a store of ours ({@link ReservedCoins}): transactions made and not published yet, and coins kept
- * for fees. These coins are locked in bitcoind, over its restarts too; locks of coins that are not reserved are the
- * traces of a crash and are removed. So nothing else may use that wallet.
+ * The hub's coins in a wallet of the bitcoind that shows us the chain. What that cannot know is in a store of ours
+ * ({@link ReservedCoins}): unpublished transactions, and coins kept for fees. These are locked in bitcoind, over its
+ * restarts too; other locks are the traces of a crash and are removed. So nothing else may use that wallet.
  */
 public final class BitcoindWallet implements Wallet {
     private static final Logger LOG = LoggerFactory.getLogger(BitcoindWallet.class);
@@ -62,7 +61,8 @@ public final class BitcoindWallet implements Wallet {
         this.locks = new BitcoindLocks(reservedCoins, rpc);
         this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong(),
                 address -> reservedCoins.scripts().anyMatch(addresses.script(address)::equals));
-        this.stuck = new StuckCoins(chain, this::signFeeInputs, coins -> turn.run(() -> rpc.areOwn(coins)));
+        this.stuck = new StuckCoins(chain, StuckCoins.fenced(reservedCoins::requireHeld, this::signFeeInputs),
+                coins -> turn.run(() -> rpc.areOwn(coins)));
         this.spends = new BitcoindSpends(rpc, reservedCoins);
         this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, stuck, spends);
     }

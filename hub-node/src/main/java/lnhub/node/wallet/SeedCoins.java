@@ -316,6 +316,10 @@ final class SeedCoins {
                 .map(WalletState.Funded::funded).filter(entry -> !ledger.has(entry.txid())).toList();
     }
 
+    void requireHeld() {
+        reservedCoins.requireHeld();
+    }
+
     // --- the fees of claims ---
 
     /** @param stuck told of what it may bring back, when the coins do not suffice */

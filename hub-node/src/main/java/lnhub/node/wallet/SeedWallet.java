@@ -63,7 +63,8 @@ public final class SeedWallet implements Wallet {
         this.coins = coins;
         this.mempool = new SeedMempool(chain, coins);
         // Not by what the parent shows: one that was refused meanwhile is forgotten, and its change with it.
-        this.stuck = new StuckCoins(chain, (bare, parent) -> signFeeInputs(bare, Optional.empty()),
+        this.stuck = new StuckCoins(chain,
+                StuckCoins.fenced(coins::requireHeld, (bare, parent) -> signFeeInputs(bare, Optional.empty())),
                 spent -> CompletableFuture.completedStage(
                         spent.stream().allMatch(coin -> coins.isInChain(coin.outPoint()))));
         this.follower = new SeedFollower(chain, coins, mempool, stuck, ready);

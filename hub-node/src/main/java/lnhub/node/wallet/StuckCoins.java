@@ -76,6 +76,16 @@ final class StuckCoins {
         this.change = new StuckChange(chain, sign);
     }
 
+    /**
+     * What is published here needs no write. A keeper of the wallet that was replaced would not notice, and take the
+     * claims of its successor out of the mempool: so it asks before it signs.
+     */
+    static BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> fenced(Runnable requireHeld,
+            BiFunction<Bytes, Optional<Bytes>, CompletionStage<Bytes>> sign) {
+        return (bare, parent) -> CompletableFuture.runAsync(requireHeld, Thread::startVirtualThread)
+                .thenCompose(held -> sign.apply(bare, parent));
+    }
+
     synchronized void newBlock() {
         passedOver = Set.copyOf(payingEnough);
         payingEnough.clear();
