@@ -148,6 +148,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                 heard(() -> unheard.keep(count));
             case ChannelCommand.Count count when peer.isCurrent(count.connection()) -> heard(() -> peer.count(count));
             case ChannelCommand.Count stale -> heard(() -> refuse(state, stale.connection()));
+            case ChannelCommand.LastError last -> peer.isCurrent(last.connection()) && unheard.hasMissed(last, state)
+                    ? told(state, new Command.PeerError(last.text())) : Effect().none();
             case ChannelCommand.PeerIsThere there when unheard.isEarly(there.connection()) -> answered(state);
             case ChannelCommand.PeerIsThere there -> peerIsThere(state, there.connection());
             case ChannelCommand.Query query -> heard(() ->

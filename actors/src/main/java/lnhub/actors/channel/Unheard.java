@@ -12,6 +12,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
 /**
@@ -34,6 +35,8 @@ final class Unheard {
     private final Consumer<List<ChannelCommand>> hear;
     private Optional<EarlyConnection> early = Optional.empty();
     private Optional<AgedError> aged = Optional.empty();
+    /** Of the last error that has come since the connection began. */
+    private Optional<String> lastText = Optional.empty();
 
     /** @param hear has the channel deal with these next */
     Unheard(ChannelRef ref, ActorContext<ChannelCommand> context, InstantSource clock,
@@ -49,6 +52,7 @@ final class Unheard {
     }
 
     void connected(ChannelCommand.PeerConnected connected) {
+        lastText = Optional.empty();
         early = Optional.of(new EarlyConnection(ref, context.getSelf(), connected, clock));
     }
 
@@ -71,6 +75,7 @@ final class Unheard {
 
     /** Whether this error has to wait. To repeat one that waits for its numbers does not make it wait longer. */
     boolean keeps(Command.PeerError error, ChannelState state, Link link) {
+        lastText = Optional.of(error.text());
         if (early.isPresent()) {
             early.get().keepError(new ChannelCommand.Tell(error));
             return true;
@@ -80,6 +85,12 @@ final class Unheard {
             aged = Optional.of(new AgedError(error, clock.millis()));
         }
         return waits;
+    }
+
+    /** A connection still knows a channel by its temporary id, which the peer may use for another one by now. */
+    boolean hasMissed(ChannelCommand.LastError last, ChannelState state) {
+        return state instanceof Live live && !lastText.equals(Optional.of(last.text()))
+                && List.of(Bytes32.ZEROES, live.funded().params().channelId()).contains(last.channelId());
     }
 
     /** The error that has waited, once numbers have come that fit, or none are waited for any more. */

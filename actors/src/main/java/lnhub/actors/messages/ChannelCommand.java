@@ -6,6 +6,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.units.Bytes32;
 
 /** What a channel entity receives. */
 public sealed interface ChannelCommand {
@@ -38,6 +39,15 @@ public sealed interface ChannelCommand {
      * lost. {@link ConnectionCommand.Counted} answers.
      */
     record Count(ActorRef<ConnectionCommand> connection, long sent) implements ChannelCommand {
+    }
+
+    /**
+     * The last error of the peer's over this connection. It went by way of the peer's entity, without a number: a
+     * channel that has missed it would sign HTLCs that only the chain can end.
+     *
+     * @param channelId as the peer has said it; zeroes for all of its channels
+     */
+    record LastError(ActorRef<ConnectionCommand> connection, Bytes32 channelId, String text) implements ChannelCommand {
     }
 
     /** The peer is connected. A connection that was there before is gone. */

@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
@@ -63,6 +65,7 @@ final class ChannelTraffic {
     private final Map<ChannelRef, Counts> channels = new HashMap<>();
     /** Asked next time, even if nothing was counted for them. */
     private final Set<ChannelRef> woken = new HashSet<>();
+    private final Map<ChannelRef, ChannelCommand.LastError> errors = new HashMap<>();
     private final BooleanSupplier hasOpenChannel;
     private final AtomicLong ofAll;
     private final Allowance ofStrangers;
@@ -125,7 +128,20 @@ final class ChannelTraffic {
         }).takeWhile(word -> mayPassOn()).toList();
     }
 
-    static PeerCommand failed(ActorRef<ConnectionCommand> over, ErrorMessage error) {
+    /** What the peer's entity is told of an error. The channels that it means are reminded when they are counted. */
+    PeerCommand failed(ActorRef<ConnectionCommand> over, ErrorMessage error, Map<Bytes32, ChannelRef> routes) {
+        var last = new ChannelCommand.LastError(over, error.channelId(), PeerText.of(error.data()));
+        (last.channelId().equals(Bytes32.ZEROES) ? routes.values().stream()
+                : Stream.ofNullable(routes.get(last.channelId()))).forEach(ref -> errors.put(ref, last));
+        return failed(over, error);
+    }
+
+    /** With each count, since a reminder may be lost as well. */
+    void remind(BiConsumer<ChannelRef, ChannelCommand> tell) {
+        errors.forEach(tell);
+    }
+
+    private static PeerCommand failed(ActorRef<ConnectionCommand> over, ErrorMessage error) {
         return new PeerCommand.Failed(over, error.channelId(), PeerText.of(error.data()));
     }
 
@@ -149,6 +165,7 @@ final class ChannelTraffic {
     Optional<ActorRef<ChannelCommand>> leaves(ChannelRef ref) {
         stranger = true; // until it is asked again: that may have been its last open channel
         woken.remove(ref);
+        errors.remove(ref);
         Counts counts = channels.remove(ref);
         if (counts == null) {
             return Optional.empty();

@@ -252,7 +252,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void route(Message said) {
         if (!(said instanceof ChannelMessage message)) {
-            passOn(ChannelTraffic.failed(getContext().getSelf(), (ErrorMessage) said));
+            passOn(traffic.failed(getContext().getSelf(), (ErrorMessage) said, routes));
             return;
         }
         ChannelRef ref = routes.get(message.channelId());
@@ -358,8 +358,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     /** What else heartbeats are for: has each channel heard all that was sent to it, and we all that it has said? */
     private void takeStock() {
-        traffic.count((ref, sent) -> entities.channel(ref).tell(
-                new ChannelCommand.Count(getContext().getSelf(), sent)));
+        traffic.count((to, sent) -> entities.channel(to).tell(new ChannelCommand.Count(getContext().getSelf(), sent)));
+        traffic.remind((to, error) -> entities.channel(to).tell(error));
     }
 
     private void answer(Message answer) {
