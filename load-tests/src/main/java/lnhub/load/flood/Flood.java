@@ -94,7 +94,12 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
 
     /** Payments that do not count. */
     public void warmUp() throws InterruptedException {
-        run(new Quota(settings.length().warmUp(), 0));
+        warmUp(settings.length().warmUp());
+    }
+
+    /** So many of them. */
+    public void warmUp(int payments) throws InterruptedException {
+        run(new Quota(payments, 0));
     }
 
     /** Those that count. */

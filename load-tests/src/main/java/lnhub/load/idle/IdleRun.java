@@ -69,7 +69,7 @@ public final class IdleRun {
         IdleReport.Rest full = rest(hub);
         List<IdleReport.Answer> answers = lists(hub);
         progress.accept("the hub is killed and started again");
-        IdleReport.Start start = startAgain(hub);
+        IdleReport.Start start = startAgain(hub, flood);
         List<String> wrong = new ArrayList<>(hub.crowd().faults());
         wrong.addAll(flood.measurements().wrong());
         wrong.addAll(hub.conservation().faults(hub.hub().channels()));
@@ -123,7 +123,7 @@ public final class IdleRun {
 
     // --- started again ---
 
-    private static IdleReport.Start startAgain(FloodedHub hub) throws IOException, InterruptedException {
+    private static IdleReport.Start startAgain(FloodedHub hub, Flood flood) throws IOException, InterruptedException {
         LocalCluster cluster = hub.hub().cluster().orElseThrow();
         List<SyntheticChannel> busy = channels(hub.payers());
         List<SyntheticChannel> all = channels(hub.crowd().peers());
@@ -137,8 +137,10 @@ public final class IdleRun {
         });
         double busyUp = until(began, "the busy channels", () -> busy.stream().allMatch(SyntheticChannel::isUp));
         long busyCpuMs = hub.hub().cpuMs();
+        flood.warmUp(busy.size()); // each has one attempt: a refusal is a fault
+        double paid = (System.nanoTime() - began) / SECOND;
         double allUp = until(began, "all channels", () -> all.stream().allMatch(SyntheticChannel::isUp));
-        return new IdleReport.Start(runs, busyUp, busyCpuMs, allUp, hub.hub().cpuMs());
+        return new IdleReport.Start(runs, busyUp, busyCpuMs, paid, allUp, hub.hub().cpuMs());
     }
 
     private static double until(long began, String what, Await.Condition condition)

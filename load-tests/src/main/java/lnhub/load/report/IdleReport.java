@@ -37,9 +37,11 @@ public record IdleReport(int channels, int idle, Rest few, Rest full, List<Answe
      * @param runsSeconds until it has said where it listens
      * @param busySeconds until those channels are up over which payments went lately
      * @param busyCpuMs   what the process had used by then
+     * @param paidSeconds until as many payments have settled as there are busy channels
      * @param allSeconds  until all are
      */
-    public record Start(double runsSeconds, double busySeconds, long busyCpuMs, double allSeconds, long allCpuMs) {
+    public record Start(double runsSeconds, double busySeconds, long busyCpuMs, double paidSeconds, double allSeconds,
+            long allCpuMs) {
     }
 
     /** On the heap, with its share of the peer's connection. */
@@ -61,12 +63,13 @@ public record IdleReport(int channels, int idle, Rest few, Rest full, List<Answe
                 killed and started again:
                   the process runs           %8.1f s
                   the busy channels are up   %8.1f s   (%,d ms of CPU)
+                  as many payments settled   %8.1f s
                   all channels are up        %8.1f s   (%,d ms of CPU)
                 %s
                 """, channels, idle, full.aliveBytes / MB, idleKb(), full.cpuMsPerSecond,
                 forThousand(full.cpuMsPerSecond - few.cpuMsPerSecond), full.cpuMsPerBlock,
                 forThousand(full.cpuMsPerBlock - few.cpuMsPerBlock), said(), start.runsSeconds, start.busySeconds,
-                start.busyCpuMs, start.allSeconds, start.allCpuMs,
+                start.busyCpuMs, start.paidSeconds, start.allSeconds, start.allCpuMs,
                 wrong.isEmpty() ? "Nothing was lost." : "Something went wrong: " + String.join("; ", wrong));
     }
 
