@@ -35,7 +35,9 @@ final class Unheard {
     private final Consumer<List<ChannelCommand>> hear;
     private Optional<EarlyConnection> early = Optional.empty();
     private Optional<AgedError> aged = Optional.empty();
-    /** Of the last error that has come since the connection began. */
+    /** The channel goes on with the one before until this has answered. */
+    private Optional<ActorRef<ConnectionCommand>> newest = Optional.empty();
+    /** Of the last error that has come since that began. */
     private Optional<String> lastText = Optional.empty();
 
     /** @param hear has the channel deal with these next */
@@ -52,6 +54,7 @@ final class Unheard {
     }
 
     void connected(ChannelCommand.PeerConnected connected) {
+        newest = Optional.of(connected.connection());
         lastText = Optional.empty();
         early = Optional.of(new EarlyConnection(ref, context.getSelf(), connected, clock));
     }
@@ -90,6 +93,7 @@ final class Unheard {
     /** A connection still knows a channel by its temporary id, which the peer may use for another one by now. */
     boolean hasMissed(ChannelCommand.LastError last, ChannelState state) {
         return state instanceof Live live && !lastText.equals(Optional.of(last.text()))
+                && newest.map(last.connection()::equals).orElse(true)
                 && List.of(Bytes32.ZEROES, live.funded().params().channelId()).contains(last.channelId());
     }
 

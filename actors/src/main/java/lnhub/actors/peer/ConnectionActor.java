@@ -114,10 +114,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case ConnectionCommand.FromChannel from -> fromChannel(from);
             case ConnectionCommand.Speaks speaks -> speaks(speaks);
             case ConnectionCommand.Leaves leaves -> leaves(leaves.ref());
-            case ConnectionCommand.Consumed consumed -> {
-                traffic.consumed(consumed.ref(), consumed.messages());
-                resumeIfRoom();
-            }
+            case ConnectionCommand.Consumed consumed -> traffic.consumed(consumed.ref(), consumed.messages());
             case ConnectionCommand.Counted counted -> counted(counted);
             case ConnectionCommand.AskPeer ask -> ask(ask.channel());
             case ConnectionCommand.Introduce again -> introduce();
@@ -131,6 +128,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 return Behaviors.stopped();
             }
         }
+        resumeIfRoom();
         peer.keeps(answers.bytes() + (attached ? 0 : unanswered * 1_024L));
         return this;
     }
@@ -219,7 +217,6 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private void attach(ConnectionCommand.Attach attach) {
         unanswered = 0;
         if (attached) {
-            resumeIfRoom();
             return;
         }
         introduced.run();
@@ -232,7 +229,6 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         attached = true;
         early.forEach(this::route);
         early.clear();
-        resumeIfRoom();
     }
 
     /** A channel is awake. If it could not be read when it was told of the connection, it knows nothing of it. */
@@ -240,7 +236,6 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         routes.put(route.channelId(), route.ref());
         traffic.woke(route.ref());
         takeStockSoon();
-        resumeIfRoom();
     }
 
     /** Once for all channels that give reason meanwhile: each is asked. */
@@ -253,6 +248,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private void route(Message said) {
         if (!(said instanceof ChannelMessage message)) {
             passOn(traffic.failed(getContext().getSelf(), (ErrorMessage) said, routes));
+            takeStockSoon();
             return;
         }
         ChannelRef ref = routes.get(message.channelId());
@@ -313,14 +309,12 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         traffic.leaves(ref).ifPresent(getContext()::unwatch);
         routes.values().removeIf(ref::equals);
         services.connections().channelEnded(peer);
-        resumeIfRoom();
     }
 
     private void counted(ConnectionCommand.Counted counted) {
         if (!traffic.counted(counted)) {
             peer.close("messages of a channel were lost inside this node");
         }
-        resumeIfRoom();
     }
 
     private void resumeIfRoom() {
@@ -341,7 +335,11 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         if (!paused && (traffic.isFull() || unanswered >= MAX_EARLY)) {
             paused = true;
             peer.pauseReading();
-            getContext().getSelf().tell(new ConnectionCommand.TakeStock()); // behind what was read already
+            if (traffic.isFull()) {
+                getContext().getSelf().tell(new ConnectionCommand.TakeStock()); // behind what was read already
+            } else {
+                takeStockSoon(); // or a few words for no channel would buy a message to each
+            }
         }
     }
 
