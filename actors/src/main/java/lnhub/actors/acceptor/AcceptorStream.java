@@ -9,8 +9,10 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import lnhub.actors.AcceptorApi.Answer;
 import lnhub.actors.AcceptorApi.Request;
 import lnhub.actors.NodeApi.Refused;
@@ -24,6 +26,8 @@ final class AcceptorStream extends AbstractBehavior<AcceptorMessage> {
     private static final Logger LOG = LoggerFactory.getLogger(AcceptorStream.class);
     /** Peers that may wait for one program. */
     static final int MAX_WAITING = 200;
+    /** With all places taken, those of twelve minutes. */
+    private static final int MAX_OVERDUE = 10_000;
     /** A program that is wrong is so about every channel, and peers can ask for any number. */
     private static final int MAX_LOGGED = 10;
 
@@ -31,6 +35,8 @@ final class AcceptorStream extends AbstractBehavior<AcceptorMessage> {
     private final AnswerCheck check;
     private final TimerScheduler<AcceptorMessage> timers;
     private final Map<Bytes32, AcceptorMessage.Question> waiting = new HashMap<>();
+    /** Ids whose answer may still come, the oldest first: it would pass for that to another channel. */
+    private final SequencedSet<Bytes32> overdue = new LinkedHashSet<>();
     private boolean left;
     private int logged;
 
@@ -58,7 +64,7 @@ final class AcceptorStream extends AbstractBehavior<AcceptorMessage> {
         switch (message) {
             case AcceptorMessage.Question question -> ask(question);
             case AcceptorMessage.Answered answered -> answered(answered.answer());
-            case AcceptorMessage.TooLate late -> waiting.remove(late.id()).replyTo().tell(Verdict.REJECTED);
+            case AcceptorMessage.TooLate late -> tooLate(late.id());
             case AcceptorMessage.Left gone -> {
                 left = true;
                 return Behaviors.stopped();
@@ -70,7 +76,7 @@ final class AcceptorStream extends AbstractBehavior<AcceptorMessage> {
     /** The program names a channel by the id that its peer has chosen: two with the same one could be mixed up. */
     private void ask(AcceptorMessage.Question question) {
         Bytes32 id = question.request().id();
-        if (waiting.size() >= MAX_WAITING || waiting.containsKey(id)) {
+        if (waiting.size() >= MAX_WAITING || waiting.containsKey(id) || overdue.contains(id)) {
             question.replyTo().tell(Verdict.REJECTED);
             return;
         }
@@ -79,7 +85,16 @@ final class AcceptorStream extends AbstractBehavior<AcceptorMessage> {
         program.next(question.request());
     }
 
+    private void tooLate(Bytes32 id) {
+        waiting.remove(id).replyTo().tell(Verdict.REJECTED);
+        overdue.add(id);
+        if (overdue.size() > MAX_OVERDUE) {
+            overdue.removeFirst();
+        }
+    }
+
     private void answered(Answer answer) {
+        overdue.remove(answer.id());
         AcceptorMessage.Question question = waiting.remove(answer.id());
         if (question != null) {
             timers.cancel(answer.id());

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Updates;
 import lnhub.actors.PluginApi.Decider;
@@ -41,8 +42,6 @@ final class ForwardDecider implements Decider {
     /** Questions that are passed on before they are read: with all that senders can put in, half a stream's room. */
     static final int AT_ONCE = 45;
     private static final long READ_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** How long an answer is on its way to a channel that may ask meanwhile. */
-    private static final long ANSWERED_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final Settlement BUSY = new Settlement.Rejected(
             new FailureMessage.TemporaryChannelFailure(Bytes.EMPTY).encode());
 
@@ -50,8 +49,11 @@ final class ForwardDecider implements Decider {
     private final Updates<HeldForward> updates;
     private final Runnable left;
     private final Map<Place, Question> waiting = new HashMap<>();
-    /** When each was answered, the oldest first. */
-    private final SequencedMap<Place, Long> answered = new LinkedHashMap<>();
+    /**
+     * The oldest first. A channel that asks again may have lost the answer, or be about to carry it out: asked anew,
+     * the program might pay for an HTLC that it has failed.
+     */
+    private final SequencedMap<Place, Answer> answered = new LinkedHashMap<>();
     /** Preimages that were given, the oldest first: a channel that asks again has lost its own with a failed write. */
     private final SequencedMap<Place, Bytes32> taken = new LinkedHashMap<>();
     private final LastPreimages last;
@@ -64,6 +66,15 @@ final class ForwardDecider implements Decider {
     /** What must be known of an HTLC to answer for it. @param onion hash of what the next node would get */
     private record Question(ChannelRef channel, Bytes32 paymentHash, Bytes32 onion, long expiry,
             Optional<PublicKey> peer) {
+    }
+
+    private record Answer(Question question, Command command) {
+
+        /** A database that has lost records may give its place to another HTLC. */
+        boolean isFor(HeldForward forward) {
+            return question.channel().equals(forward.place().incoming())
+                    && question.onion().equals(Hashes.sha256(forward.onion().unsafeArray()));
+        }
     }
 
     private ForwardDecider(ApiServices services, Updates<HeldForward> updates, Runnable left) {
@@ -113,15 +124,15 @@ final class ForwardDecider implements Decider {
     }
 
     private synchronized Heard hear(HeldForward forward) {
-        long now = System.nanoTime();
-        while (!answered.isEmpty() && now - answered.firstEntry().getValue() > ANSWERED_NANOS) {
-            answered.pollFirstEntry();
-        }
-        if (sending && now - sendingSince > READ_WITHIN_NANOS) {
+        if (sending && System.nanoTime() - sendingSince > READ_WITHIN_NANOS) {
             return Heard.UNREAD;
         }
         Place place = new Place(forward.incoming(), forward.place().htlcId());
-        if (over || waiting.containsKey(place) || answered.containsKey(place)) {
+        if (over || waiting.containsKey(place)) {
+            return Heard.KNOWN;
+        }
+        if (answered.get(place) instanceof Answer given && given.isFor(forward)) {
+            tell(forward.place().incoming(), given.command());
             return Heard.KNOWN;
         }
         Optional<PublicKey> peer = services.channels().all().get(forward.place().incoming()).map(NodeChannel::peer);
@@ -176,8 +187,7 @@ final class ForwardDecider implements Decider {
     @Override
     public void resume(Place place, long amountMsat) {
         Refusals.check(amountMsat >= 0, "out_amount_msat must be less than 2^63");
-        answer(place).ifPresent(question ->
-                tell(question.channel(), new Command.ResumeHeld(place.htlcId(), amountMsat)));
+        answer(place, question -> new Command.ResumeHeld(place.htlcId(), amountMsat));
     }
 
     @Override
@@ -214,9 +224,9 @@ final class ForwardDecider implements Decider {
 
     @Override
     public void fail(Place place, int code) {
-        answer(place).ifPresent(question -> tell(question.channel(), new Command.EndHeld(place.htlcId(),
+        answer(place, question -> new Command.EndHeld(place.htlcId(),
                 (code & FailureMessage.BADONION) == 0 ? BUSY
-                        : new Settlement.FailedMalformed(code, question.onion()))));
+                        : new Settlement.FailedMalformed(code, question.onion())));
     }
 
     @Override
@@ -225,18 +235,22 @@ final class ForwardDecider implements Decider {
     }
 
     private void end(Place place, Settlement outcome) {
-        answer(place).ifPresent(question ->
-                tell(question.channel(), new Command.EndHeld(place.htlcId(), outcome)));
+        answer(place, question -> new Command.EndHeld(place.htlcId(), outcome));
     }
 
-    /** Empty for a second answer, which changes nothing. */
-    private synchronized Optional<Question> answer(Place place) {
+    /** A second answer changes nothing. */
+    private synchronized void answer(Place place, Function<Question, Command> what) {
         Question question = waiting.remove(place);
-        if (question == null && !answered.containsKey(place)) {
+        if (question != null) {
+            Command command = what.apply(question);
+            answered.putLast(place, new Answer(question, command));
+            if (answered.size() > MOST) {
+                answered.pollFirstEntry();
+            }
+            tell(question.channel(), command);
+        } else if (!answered.containsKey(place)) {
             throw Refusals.notFound("forward does not exist");
         }
-        answered.putIfAbsent(place, System.nanoTime());
-        return Optional.ofNullable(question);
     }
 
     private void tell(ChannelRef channel, Command command) {
