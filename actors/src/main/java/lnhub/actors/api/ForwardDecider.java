@@ -1,5 +1,6 @@
 package lnhub.actors.api;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import lnhub.actors.NodeApi.Refused;
@@ -65,16 +67,19 @@ final class ForwardDecider implements Decider {
 
     /** What must be known of an HTLC to answer for it. @param onion hash of what the next node would get */
     private record Question(ChannelRef channel, Bytes32 paymentHash, Bytes32 onion, long expiry,
-            Optional<PublicKey> peer) {
+            Optional<PublicKey> peer, Bytes32 digest) {
     }
 
-    private record Answer(Question question, Command command) {
+    private record Answer(Bytes32 digest, Command command) {
+    }
 
-        /** A database that has lost records may give its place to another HTLC. */
-        boolean isFor(HeldForward forward) {
-            return question.channel().equals(forward.place().incoming())
-                    && question.onion().equals(Hashes.sha256(forward.onion().unsafeArray()));
-        }
+    /** Of all that a program judges by: a database that has lost records may give an HTLC's place to another. */
+    private static Bytes32 digest(HeldForward forward) {
+        List<Object> all = new ArrayList<>(List.of(forward.amountInMsat(), forward.expiryIn(),
+                forward.paymentHash().toHex(), forward.wanted(), forward.amountOutMsat(), forward.expiryOut(),
+                forward.onion().toHex()));
+        new TreeMap<>(forward.records()).forEach((type, value) -> all.add(type + "=" + value.toHex()));
+        return Hashes.sha256(all.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
     private ForwardDecider(ApiServices services, Updates<HeldForward> updates, Runnable left) {
@@ -131,7 +136,7 @@ final class ForwardDecider implements Decider {
         if (over || waiting.containsKey(place)) {
             return Heard.KNOWN;
         }
-        if (answered.get(place) instanceof Answer given && given.isFor(forward)) {
+        if (answered.get(place) instanceof Answer given && given.digest().equals(digest(forward))) {
             tell(forward.place().incoming(), given.command());
             return Heard.KNOWN;
         }
@@ -140,7 +145,7 @@ final class ForwardDecider implements Decider {
             return Heard.TOO_MANY;
         }
         waiting.put(place, new Question(forward.place().incoming(), forward.paymentHash(),
-                Hashes.sha256(forward.onion().unsafeArray()), forward.expiryIn(), peer));
+                Hashes.sha256(forward.onion().unsafeArray()), forward.expiryIn(), peer, digest(forward)));
         unsent.add(forward);
         return Heard.NEW;
     }
@@ -243,7 +248,7 @@ final class ForwardDecider implements Decider {
         Question question = waiting.remove(place);
         if (question != null) {
             Command command = what.apply(question);
-            answered.putLast(place, new Answer(question, command));
+            answered.putLast(place, new Answer(question.digest(), command));
             if (answered.size() > MOST) {
                 answered.pollFirstEntry();
             }

@@ -74,6 +74,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     /** @param passivate asks the shard to end and forget this entity; it then gets {@link ChannelCommand.Vanish} */
     public static Behavior<ChannelCommand> create(ChannelRef ref, ChannelServices services, Entities entities,
             Consumer<ActorRef<ChannelCommand>> passivate) {
+        // A failure of the journal stops it instead. Restarted in place, it would get the late events of a replay.
         Behavior<ChannelCommand> awake = Behaviors.<ChannelCommand>supervise(Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> Backlog.<ChannelCommand, Event.Recorded, ChannelState>of(
                         ChannelCommand.class, context, new ChannelCommand.Next(), backlog ->

@@ -35,10 +35,10 @@ final class Unheard {
     private final Consumer<List<ChannelCommand>> hear;
     private Optional<EarlyConnection> early = Optional.empty();
     private Optional<AgedError> aged = Optional.empty();
-    /** The channel goes on with the one before until this has answered. */
-    private Optional<ActorRef<ConnectionCommand>> newest = Optional.empty();
-    /** Of the last error that has come since that began. */
+    /** Of the last error that has come since the newest connection began. */
     private Optional<String> lastText = Optional.empty();
+    /** The same of the one before, with which the channel goes on if an early one comes to nothing. */
+    private Optional<String> textBefore = Optional.empty();
 
     /** @param hear has the channel deal with these next */
     Unheard(ChannelRef ref, ActorContext<ChannelCommand> context, InstantSource clock,
@@ -54,7 +54,7 @@ final class Unheard {
     }
 
     void connected(ChannelCommand.PeerConnected connected) {
-        newest = Optional.of(connected.connection());
+        textBefore = lastText;
         lastText = Optional.empty();
         early = Optional.of(new EarlyConnection(ref, context.getSelf(), connected, clock));
     }
@@ -92,8 +92,7 @@ final class Unheard {
 
     /** A connection still knows a channel by its temporary id, which the peer may use for another one by now. */
     boolean hasMissed(ChannelCommand.LastError last, ChannelState state) {
-        return state instanceof Live live && !lastText.equals(Optional.of(last.text()))
-                && newest.map(last.connection()::equals).orElse(true)
+        return state instanceof Live live && early.isEmpty() && !lastText.equals(Optional.of(last.text()))
                 && List.of(Bytes32.ZEROES, live.funded().params().channelId()).contains(last.channelId());
     }
 
@@ -127,6 +126,7 @@ final class Unheard {
 
     void forgetConnection() {
         early.ifPresent(waiting -> {
+            lastText = textBefore;
             context.unwatch(waiting.connection());
             hear.accept(waiting.error());
         });
