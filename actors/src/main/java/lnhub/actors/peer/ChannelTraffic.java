@@ -93,6 +93,11 @@ final class ChannelTraffic {
         return Math.max(0, unconsumed - MAX_OF_STRANGERS);
     }
 
+    /** The channels for which long messages may still wait. */
+    Stream<ChannelRef> burdened() {
+        return channels.keySet().stream().filter(ref -> channels.get(ref).length > 0);
+    }
+
     private void underWay(long more) {
         long before = borrowed();
         unconsumed += more;

@@ -142,7 +142,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** The peer's entity watches this actor, but not once it has moved: it is told, which wakes it, and dials. */
     private Behavior<ConnectionCommand> closed() {
         close(why);
-        services.connections().closed(peer, traffic);
+        services.connections().closed(peer, traffic, entities);
         if (initialised) {
             traffic.lastWords(early, getContext().getSelf()).forEach(entities.peer(peer.nodeId())::tell);
             entities.peer(peer.nodeId()).tell(new PeerCommand.Disconnected(getContext().getSelf(), why));

@@ -17,9 +17,11 @@ import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.UnknownMessage;
 
 /**
@@ -47,6 +49,8 @@ public final class Connections {
     private final AtomicLong last = new AtomicLong();
     private final Map<PeerConnection, Long> numbers = new ConcurrentHashMap<>();
     private final Map<PublicKey, Integer> ofPeer = new ConcurrentHashMap<>();
+    /** How many connections of each peer have ended with long messages that a channel may not have heard yet. */
+    private final Map<PublicKey, Integer> unheard = new ConcurrentHashMap<>();
     private final ConcurrentNavigableMap<Long, Open> open = new ConcurrentSkipListMap<>();
     /** Those of peers that came without a channel, in the order in which they came. */
     private final SequencedSet<PeerConnection> strangers = new LinkedHashSet<>();
@@ -77,7 +81,7 @@ public final class Connections {
     void opened(PeerConnection connection) {
         long number = last.incrementAndGet();
         numbers.put(connection, number);
-        count(connection.nodeId(), 1);
+        count(ofPeer, connection.nodeId(), 1);
         open.put(number, new Open(number, connection, Duration.ZERO));
         if (connection.incoming() && incoming.incrementAndGet() > MAX_INCOMING) {
             makeRoomBeside(connection);
@@ -167,7 +171,7 @@ public final class Connections {
         if (!hasOpenChannel.test(peer)) {
             untilAnswered(peer, entities, leftBehind::addAndGet);
         } else if (unanswered) {
-            untilAnswered(peer, entities, more -> count(peer, more));
+            untilAnswered(peer, entities, more -> count(ofPeer, peer, more));
         }
     }
 
@@ -177,8 +181,8 @@ public final class Connections {
                 .whenComplete((status, failure) -> count.accept(-1));
     }
 
-    private void count(PublicKey peer, int more) {
-        ofPeer.merge(peer, more, (before, added) -> before + added == 0 ? null : before + added);
+    private static void count(Map<PublicKey, Integer> counts, PublicKey peer, int more) {
+        counts.merge(peer, more, (before, added) -> before + added == 0 ? null : before + added);
     }
 
     boolean hasOpenChannel(PublicKey peer) {
@@ -200,17 +204,40 @@ public final class Connections {
         if (ofPeer.getOrDefault(peer.nodeId(), 0) >= MAX_OF_ONE_PEER && peer.incoming() && !isStranger(peer)) {
             return Optional.of("too many of your connections have not ended yet");
         }
-        return leftBehind.get() >= MAX_LEFT_BEHIND && isStranger(peer)
+        if (unheard.getOrDefault(peer.nodeId(), 0) >= (isStranger(peer) ? 1 : MAX_OF_ONE_PEER)) {
+            return Optional.of("what you have said over your last connections was not heard yet");
+        }
+        return leftBehind.get() + unheard.size() >= MAX_LEFT_BEHIND && isStranger(peer)
                 ? Optional.of("too many nodes without a channel come and go") : Optional.empty();
     }
 
     /** What it has said to channels outlasts it, and none of them tells it any more when that is dealt with. */
-    void closed(PeerConnection connection, ChannelTraffic traffic) {
+    void closed(PeerConnection connection, ChannelTraffic traffic, Entities entities) {
         long owed = traffic.borrowed();
+        PublicKey peer = connection.nodeId();
+        CompletableFuture<Void> heard = CompletableFuture.allOf(traffic.burdened()
+                .map(ref -> heardBy(ref, entities, new CompletableFuture<>())).toArray(CompletableFuture<?>[]::new));
+        if (!heard.isDone()) {
+            count(unheard, peer, 1);
+            heard.thenRun(() -> count(unheard, peer, -1));
+        }
         if (owed > 0) {
-            later.execute(() -> borrowed.addAndGet(-owed));
+            heard.thenRunAsync(() -> borrowed.addAndGet(-owed), later);
         }
         closed(connection);
+    }
+
+    /** However long it takes: for a shard that waits for the database, sharding keeps messages of any length. */
+    private CompletableFuture<Void> heardBy(ChannelRef ref, Entities entities, CompletableFuture<Void> heard) {
+        entities.channel(ref).<ChannelCommand.Snapshot>ask(ChannelCommand.Query::new, READ_WITHIN)
+                .whenComplete((answer, none) -> {
+                    if (none == null) {
+                        heard.complete(null);
+                    } else {
+                        later.execute(() -> heardBy(ref, entities, heard));
+                    }
+                });
+        return heard;
     }
 
     void closed(PeerConnection connection) {
@@ -219,7 +246,7 @@ public final class Connections {
         }
         Long number = numbers.remove(connection);
         if (number != null) {
-            count(connection.nodeId(), -1);
+            count(ofPeer, connection.nodeId(), -1);
             open.remove(number);
             if (connection.incoming()) {
                 incoming.decrementAndGet();

@@ -18,11 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.gossip.GossipCommand;
+import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
@@ -54,6 +56,7 @@ class LongMessagesTest {
 
     private final BlockingQueue<Object> socket = new LinkedBlockingQueue<>();
     private final FakeSocket peer = new FakeSocket(PrivateKey.wrap(ID.toArray()).publicKey(), socket, () -> 0);
+    private final CompletableFuture<Void> awake = new CompletableFuture<>();
     private ActorSystem<Void> system;
     private ActorRef<ConnectionCommand> connection;
     private ActorTestKit kit;
@@ -64,7 +67,12 @@ class LongMessagesTest {
         system = TestClusters.ofOne();
         kit = ActorTestKit.create(system);
         ClusterSharding sharding = ClusterSharding.get(system);
-        sharding.init(Entity.of(Entities.CHANNEL, entity -> Behaviors.ignore()));
+        sharding.init(Entity.of(Entities.CHANNEL, entity -> Behaviors.receiveMessage(message -> {
+            if (message instanceof ChannelCommand.Query query) {
+                awake.thenRun(() -> query.replyTo().tell(new ChannelCommand.Snapshot(null, false)));
+            }
+            return Behaviors.same();
+        })));
         sharding.init(Entity.of(Entities.PEER, entity -> Behaviors.ignore()));
         connection = kit.spawn(ConnectionActor.create(peer,
                 new ConnectionServices(InitMessages.OURS, ID, kit.<GossipCommand>createTestProbe().ref(),
@@ -160,7 +168,10 @@ class LongMessagesTest {
             kit.createTestProbe().expectTerminated(connection, Duration.ofSeconds(60));
         }
         assertThat(waiting >> 20).as("megabytes of one peer").isLessThan(150);
-        later.forEach(Runnable::run);
+        awake.complete(null);
+        for (int letIn = 0; letIn < 8; letIn++) {
+            later.take().run();
+        }
         assertThat(readOf(ID, services) >> 20).as("when all that is gone").isGreaterThan(10);
     }
 
