@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
@@ -44,12 +45,16 @@ final class ChannelTraffic {
      */
     private static final int ALL_EVERY = 10;
 
+    /** What the peer has said before its entity has answered. */
+    record Early(Message message, int kilobytes) {
+    }
+
     private static final class Counts {
         private Optional<ActorRef<ChannelCommand>> channel = Optional.empty();
         private long sent;
         private long consumed;
         /** What long messages count beside their number, and which was the last: until that is consumed. */
-        private long length;
+        private int length;
         private long lastLong;
         private long received;
         /** What had been received when the peer warned last. */
@@ -69,6 +74,7 @@ final class ChannelTraffic {
     private final BooleanSupplier hasOpenChannel;
     private final AtomicLong ofAll;
     private final Allowance ofStrangers;
+    private final IntUnaryOperator lengthOfPeer;
     /** What is for no channel: an honest stranger says a few such things, whatever others do meanwhile. */
     private final Allowance own = new Allowance(8);
     private boolean stranger = true;
@@ -81,16 +87,50 @@ final class ChannelTraffic {
     /**
      * @param ofAll the sum of what all connections have {@link #borrowed}
      * @param ofStrangers what all of them may say for no channel beyond their own few
+     * @param lengthOfPeer adds to the {@link #length} of all connections of this peer, and says the sum
      */
-    ChannelTraffic(BooleanSupplier hasOpenChannel, AtomicLong ofAll, Allowance ofStrangers) {
+    ChannelTraffic(BooleanSupplier hasOpenChannel, AtomicLong ofAll, Allowance ofStrangers,
+            IntUnaryOperator lengthOfPeer) {
+        this.lengthOfPeer = lengthOfPeer;
         this.ofStrangers = ofStrangers;
         this.hasOpenChannel = hasOpenChannel;
         this.ofAll = ofAll;
     }
 
     /** How much more is under way than anybody may have. */
-    long borrowed() {
+    private long borrowed() {
         return Math.max(0, unconsumed - MAX_OF_STRANGERS);
+    }
+
+    /** @return what stays borrowed: behind long messages all, or a peer would get more with each connection */
+    long ended() {
+        long owed = length() > 0 && !isStranger() ? unconsumed : borrowed();
+        ofAll.addAndGet(owed - borrowed());
+        return owed;
+    }
+
+    /** What the long messages that are under way count beside their number. */
+    int length() {
+        return channels.values().stream().mapToInt(counts -> counts.length).sum();
+    }
+
+    /** Whether the message heard last may go to a channel: a new connection is no new credit for long ones. */
+    boolean maySend() {
+        boolean heaps = kilobytes >= LONG_KILOBYTES && limit() == MAX_OF_STRANGERS
+                && lengthOfPeer.applyAsInt(0) - length() >= MAX_OF_STRANGERS;
+        return !heaps && (!isFull() || mayPassOn());
+    }
+
+    /** Its number is missing, so the channel hears nothing that comes behind it. */
+    void leaveOut(ChannelRef ref) {
+        counts(ref).sent++;
+        underWay(1);
+    }
+
+    /** A message that has waited for the peer's entity counts as the one heard last. */
+    Message heardAgain(Early said) {
+        kilobytes = said.kilobytes();
+        return said.message();
     }
 
     /** The channels for which long messages may still wait. */
@@ -123,8 +163,8 @@ final class ChannelTraffic {
     }
 
     /** What goes on of a connection that has ended before any channel heard it: numbers may prove us behind. */
-    List<PeerCommand> lastWords(List<Message> unheard, ActorRef<ConnectionCommand> over) {
-        return unheard.stream().<PeerCommand>mapMulti((said, goesOn) -> {
+    List<PeerCommand> lastWords(List<Early> unheard, ActorRef<ConnectionCommand> over) {
+        return unheard.stream().map(Early::message).<PeerCommand>mapMulti((said, goesOn) -> {
             if (said instanceof ChannelReestablish numbers) {
                 goesOn.accept(new PeerCommand.Unrouted(over, numbers.bare()));
             } else if (said instanceof ErrorMessage error) {
@@ -176,6 +216,7 @@ final class ChannelTraffic {
             return Optional.empty();
         }
         underWay(counts.consumed - counts.sent - counts.length);
+        lengthOfPeer.applyAsInt(-counts.length);
         return counts.channel;
     }
 
@@ -185,6 +226,7 @@ final class ChannelTraffic {
         counts.sent++;
         int length = kilobytes / LONG_KILOBYTES;
         if (length > 0) {
+            lengthOfPeer.applyAsInt(length);
             counts.length += length;
             counts.lastLong = counts.sent;
         }
@@ -219,6 +261,7 @@ final class ChannelTraffic {
             counts.consumed = upTo;
             if (upTo >= counts.lastLong) {
                 underWay(-counts.length);
+                lengthOfPeer.applyAsInt(-counts.length);
                 counts.length = 0;
             }
         }

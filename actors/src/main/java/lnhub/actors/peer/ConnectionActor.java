@@ -61,7 +61,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private final TimerScheduler<ConnectionCommand> timers;
     private final Map<Bytes32, ChannelRef> routes = new HashMap<>();
     private final ChannelTraffic traffic;
-    private final List<Message> early = new ArrayList<>();
+    private final List<ChannelTraffic.Early> early = new ArrayList<>();
     private boolean initialised;
     private boolean attached;
     private PeerCommand.Connected connected;
@@ -208,7 +208,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         if (attached) {
             route(message);
         } else {
-            early.add(message);
+            early.add(new ChannelTraffic.Early(message, traffic.kilobytes()));
             unanswered += traffic.kilobytes();
         }
         pauseIfFull();
@@ -227,7 +227,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         getContext().watchWith(attach.peer(), new ConnectionCommand.Gone());
         routes.putAll(attach.routes());
         attached = true;
-        early.forEach(this::route);
+        early.forEach(said -> route(traffic.heardAgain(said)));
         early.clear();
     }
 
@@ -252,8 +252,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             return;
         }
         ChannelRef ref = routes.get(message.channelId());
-        if (ref != null && traffic.isFull() && !traffic.mayPassOn()) {
-            traffic.send(ref); // its number is missing, so the channel hears nothing that comes behind it
+        if (ref != null && !traffic.maySend()) {
+            traffic.leaveOut(ref);
             peer.close("nodes without a channel say too much");
         } else if (ref != null) {
             entities.channel(ref).tell(

@@ -1,8 +1,10 @@
 package lnhub.actors.peer;
 
+import akka.cluster.sharding.typed.javadsl.EntityRef;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +23,6 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.UnknownMessage;
 
 /**
@@ -39,6 +40,8 @@ public final class Connections {
     private static final int MAX_OF_ONE_PEER = 8;
     /** An entity that cannot be read ends without an answer. */
     private static final Duration READ_WITHIN = Duration.ofMinutes(1);
+    /** At first: a question may have been lost with a process that has died. */
+    private static final long ASK_AGAIN_SECONDS = 3;
 
     private final Predicate<PublicKey> hasOpenChannel;
     private final Executor later;
@@ -49,7 +52,7 @@ public final class Connections {
     private final AtomicLong last = new AtomicLong();
     private final Map<PeerConnection, Long> numbers = new ConcurrentHashMap<>();
     private final Map<PublicKey, Integer> ofPeer = new ConcurrentHashMap<>();
-    /** How many connections of each peer have ended with long messages that a channel may not have heard yet. */
+    /** What long messages of each peer count that no channel has heard yet, over ended connections too. */
     private final Map<PublicKey, Integer> unheard = new ConcurrentHashMap<>();
     private final ConcurrentNavigableMap<Long, Open> open = new ConcurrentSkipListMap<>();
     /** Those of peers that came without a channel, in the order in which they came. */
@@ -97,7 +100,8 @@ public final class Connections {
 
     /** What counts the messages between a new connection and its channels. */
     ChannelTraffic traffic(PeerConnection connection) {
-        return new ChannelTraffic(() -> hasOpenChannel.test(connection.nodeId()), borrowed, forNoChannel);
+        return new ChannelTraffic(() -> hasOpenChannel.test(connection.nodeId()), borrowed, forNoChannel,
+                more -> count(unheard, connection.nodeId(), more));
     }
 
     /** @param ping from our ping to the peer's pong (BOLT 1) */
@@ -181,8 +185,9 @@ public final class Connections {
                 .whenComplete((status, failure) -> count.accept(-1));
     }
 
-    private static void count(Map<PublicKey, Integer> counts, PublicKey peer, int more) {
-        counts.merge(peer, more, (before, added) -> before + added == 0 ? null : before + added);
+    private static int count(Map<PublicKey, Integer> counts, PublicKey peer, int more) {
+        return Objects.requireNonNullElse(more == 0 ? counts.get(peer)
+                : counts.merge(peer, more, (before, added) -> before + added == 0 ? null : before + added), 0);
     }
 
     boolean hasOpenChannel(PublicKey peer) {
@@ -204,23 +209,18 @@ public final class Connections {
         if (ofPeer.getOrDefault(peer.nodeId(), 0) >= MAX_OF_ONE_PEER && peer.incoming() && !isStranger(peer)) {
             return Optional.of("too many of your connections have not ended yet");
         }
-        if (unheard.getOrDefault(peer.nodeId(), 0) >= (isStranger(peer) ? 1 : MAX_OF_ONE_PEER)) {
-            return Optional.of("what you have said over your last connections was not heard yet");
-        }
-        return leftBehind.get() + unheard.size() >= MAX_LEFT_BEHIND && isStranger(peer)
+        return leftBehind.get() >= MAX_LEFT_BEHIND && isStranger(peer)
                 ? Optional.of("too many nodes without a channel come and go") : Optional.empty();
     }
 
     /** What it has said to channels outlasts it, and none of them tells it any more when that is dealt with. */
     void closed(PeerConnection connection, ChannelTraffic traffic, Entities entities) {
-        long owed = traffic.borrowed();
+        long owed = traffic.ended();
+        int length = traffic.length();
         PublicKey peer = connection.nodeId();
         CompletableFuture<Void> heard = CompletableFuture.allOf(traffic.burdened()
-                .map(ref -> heardBy(ref, entities, new CompletableFuture<>())).toArray(CompletableFuture<?>[]::new));
-        if (!heard.isDone()) {
-            count(unheard, peer, 1);
-            heard.thenRun(() -> count(unheard, peer, -1));
-        }
+                .map(ref -> heardBy(entities.channel(ref), ASK_AGAIN_SECONDS, new CompletableFuture<>()))
+                .toArray(CompletableFuture<?>[]::new)).thenRun(() -> count(unheard, peer, -length));
         if (owed > 0) {
             heard.thenRunAsync(() -> borrowed.addAndGet(-owed), later);
         }
@@ -228,15 +228,14 @@ public final class Connections {
     }
 
     /** However long it takes: for a shard that waits for the database, sharding keeps messages of any length. */
-    private CompletableFuture<Void> heardBy(ChannelRef ref, Entities entities, CompletableFuture<Void> heard) {
-        entities.channel(ref).<ChannelCommand.Snapshot>ask(ChannelCommand.Query::new, READ_WITHIN)
-                .whenComplete((answer, none) -> {
-                    if (none == null) {
-                        heard.complete(null);
-                    } else {
-                        later.execute(() -> heardBy(ref, entities, heard));
-                    }
-                });
+    private static CompletableFuture<Void> heardBy(EntityRef<ChannelCommand> channel, long againSeconds,
+            CompletableFuture<Void> heard) {
+        if (!heard.isDone()) {
+            channel.<ChannelCommand.Snapshot>ask(ChannelCommand.Query::new, READ_WITHIN)
+                    .thenRun(() -> heard.complete(null));
+            CompletableFuture.delayedExecutor(againSeconds, TimeUnit.SECONDS)
+                    .execute(() -> heardBy(channel, Math.min(2 * againSeconds, READ_WITHIN.toSeconds()), heard));
+        }
         return heard;
     }
 

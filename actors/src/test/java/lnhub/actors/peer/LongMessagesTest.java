@@ -169,7 +169,7 @@ class LongMessagesTest {
         }
         assertThat(waiting >> 20).as("megabytes of one peer").isLessThan(150);
         awake.complete(null);
-        for (int letIn = 0; letIn < 8; letIn++) {
+        for (int ended = 0; ended < 8; ended++) {
             later.take().run();
         }
         assertThat(readOf(ID, services) >> 20).as("when all that is gone").isGreaterThan(10);

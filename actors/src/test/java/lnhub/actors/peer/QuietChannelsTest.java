@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class QuietChannelsTest {
     private static final ChannelRef REF = new ChannelRef(Hashes.sha256(new byte[] {1}));
 
-    private final ChannelTraffic traffic = new ChannelTraffic(() -> true, new AtomicLong(), new Allowance(1));
+    private final ChannelTraffic traffic = new ChannelTraffic(() -> true, new AtomicLong(), new Allowance(1),
+            more -> 0);
 
     @BeforeEach
     void reestablished() {
