@@ -301,6 +301,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private void speaks(ConnectionCommand.Speaks speaks) {
+        services.connections().isThere(speaks.ref());
         traffic.speaks(speaks.ref(), speaks.channel()).ifPresent(getContext()::unwatch);
         getContext().watchWith(speaks.channel(), new ConnectionCommand.Gone());
     }

@@ -1,6 +1,5 @@
 package lnhub.actors.peer;
 
-import akka.cluster.sharding.typed.javadsl.EntityRef;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -23,6 +22,7 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.UnknownMessage;
 
 /**
@@ -54,6 +54,8 @@ public final class Connections {
     private final Map<PublicKey, Integer> ofPeer = new ConcurrentHashMap<>();
     /** What long messages of each peer count that no channel has heard yet, over ended connections too. */
     private final Map<PublicKey, Integer> unheard = new ConcurrentHashMap<>();
+    /** The channels that ended connections have left such messages to, until they show that they are there. */
+    private final Map<ChannelRef, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
     private final ConcurrentNavigableMap<Long, Open> open = new ConcurrentSkipListMap<>();
     /** Those of peers that came without a channel, in the order in which they came. */
     private final SequencedSet<PeerConnection> strangers = new LinkedHashSet<>();
@@ -218,8 +220,7 @@ public final class Connections {
         long owed = traffic.ended();
         int length = traffic.length();
         PublicKey peer = connection.nodeId();
-        CompletableFuture<Void> heard = CompletableFuture.allOf(traffic.burdened()
-                .map(ref -> heardBy(entities.channel(ref), ASK_AGAIN_SECONDS, new CompletableFuture<>()))
+        CompletableFuture<Void> heard = CompletableFuture.allOf(traffic.burdened().map(ref -> heardBy(ref, entities))
                 .toArray(CompletableFuture<?>[]::new)).thenRun(() -> count(unheard, peer, -length));
         if (owed > 0) {
             heard.thenRunAsync(() -> borrowed.addAndGet(-owed), later);
@@ -228,15 +229,27 @@ public final class Connections {
     }
 
     /** However long it takes: for a shard that waits for the database, sharding keeps messages of any length. */
-    private static CompletableFuture<Void> heardBy(EntityRef<ChannelCommand> channel, long againSeconds,
-            CompletableFuture<Void> heard) {
-        if (!heard.isDone()) {
-            channel.<ChannelCommand.Snapshot>ask(ChannelCommand.Query::new, READ_WITHIN)
-                    .thenRun(() -> heard.complete(null));
-            CompletableFuture.delayedExecutor(againSeconds, TimeUnit.SECONDS)
-                    .execute(() -> heardBy(channel, Math.min(2 * againSeconds, READ_WITHIN.toSeconds()), heard));
+    private CompletableFuture<Void> heardBy(ChannelRef ref, Entities entities) {
+        CompletableFuture<Void> fresh = new CompletableFuture<>();
+        CompletableFuture<Void> heard = awaited.computeIfAbsent(ref, none -> fresh);
+        if (heard == fresh) {
+            ask(ref, entities, ASK_AGAIN_SECONDS, heard);
         }
         return heard;
+    }
+
+    private void ask(ChannelRef ref, Entities entities, long againSeconds, CompletableFuture<Void> heard) {
+        if (!heard.isDone()) {
+            entities.channel(ref).<ChannelCommand.Snapshot>ask(ChannelCommand.Query::new, READ_WITHIN)
+                    .thenRun(() -> isThere(ref));
+            CompletableFuture.delayedExecutor(againSeconds, TimeUnit.SECONDS)
+                    .execute(() -> ask(ref, entities, Math.min(2 * againSeconds, READ_WITHIN.toSeconds()), heard));
+        }
+    }
+
+    /** A channel has answered, or speaks over a new connection: nothing waits for it in sharding any more. */
+    void isThere(ChannelRef ref) {
+        Optional.ofNullable(awaited.remove(ref)).ifPresent(heard -> heard.complete(null));
     }
 
     void closed(PeerConnection connection) {

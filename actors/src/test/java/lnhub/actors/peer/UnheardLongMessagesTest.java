@@ -17,7 +17,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
+import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Shutdown;
@@ -30,6 +32,8 @@ class UnheardLongMessagesTest extends PeerFixture {
     private static final int LONG = 60_000;
     /** As a commitment_signed for 64 HTLCs. */
     private static final int SIGNATURES = 4_196;
+    /** As one for 240. */
+    private static final int ALL_SLOTS = 15_460;
 
     private final AtomicBoolean inDirectory = new AtomicBoolean();
     private final Connections connections = new Connections(anybody -> inDirectory.get());
@@ -86,6 +90,40 @@ class UnheardLongMessagesTest extends PeerFixture {
         assertThat(kilobytesThatWait()).isLessThan(512);
     }
 
+    /** The question after the first connection is lost, as with a failed recovery; the next may take a minute. */
+    @Test
+    void whatAChannelHasLeftBehindDoesNotCountOnceItHearsThePeerAgain() throws InterruptedException {
+        inDirectory.set(true);
+        ActorRef<ConnectionCommand> first = comes();
+        first.tell(attach());
+        for (int round = 1; round <= 8; round++) { // a channel tells only of each 32nd message that it has heard
+            first.tell(new ConnectionCommand.Received(words(ALL_SLOTS).message(), (long) round * ALL_SLOTS));
+        }
+        goes(first);
+        anotherPeerBorrowsAll();
+
+        ActorRef<ConnectionCommand> second = comes();
+        second.tell(attach());
+        second.tell(words(0)); // as channel_reestablish
+        second.tell(new ConnectionCommand.Speaks(CHANNEL, channel.ref()));
+        second.tell(new ConnectionCommand.Counted(CHANNEL, 0, 1));
+        second.tell(words(ALL_SLOTS));
+
+        assertThat(askedOfTheSocket(second)).noneMatch(asked -> asked.toString().startsWith("closed"));
+    }
+
+    private void anotherPeerBorrowsAll() {
+        for (int again = 0; again < 9; again++) {
+            FakeSocket other = new FakeSocket(PrivateKey.wrap(UNKNOWN.toArray()).publicKey(),
+                    new LinkedBlockingQueue<>(), () -> 0);
+            ChannelTraffic traffic = connections.traffic(other);
+            while (!traffic.isFull()) {
+                traffic.send(new ChannelRef(UNKNOWN));
+            }
+            connections.closed(other, traffic, entities);
+        }
+    }
+
     private ActorRef<ConnectionCommand> comes() {
         socket = new LinkedBlockingQueue<>();
         ConnectionServices services = new ConnectionServices(InitMessages.OURS, UNKNOWN, kit.system().ignoreRef(),
@@ -105,7 +143,7 @@ class UnheardLongMessagesTest extends PeerFixture {
         return new ConnectionCommand.Attach(Map.of(CHANNEL_ID, CHANNEL), peer);
     }
 
-    private static ConnectionCommand words(int bytes) {
+    private static ConnectionCommand.Received words(int bytes) {
         return new ConnectionCommand.Received(
                 new Shutdown(CHANNEL_ID, Bytes.wrap(new byte[bytes]), TlvStream.EMPTY), bytes);
     }
