@@ -52,6 +52,8 @@ final class ChannelTraffic {
     private static final class Counts {
         private Optional<ActorRef<ChannelCommand>> channel = Optional.empty();
         private long sent;
+        /** What had been sent when stock was taken last. */
+        private long asked;
         private long consumed;
         /** What long messages count beside their number, and which was the last: until that is consumed. */
         private int length;
@@ -77,6 +79,7 @@ final class ChannelTraffic {
     private final IntUnaryOperator lengthOfPeer;
     /** What is for no channel: an honest stranger says a few such things, whatever others do meanwhile. */
     private final Allowance own = new Allowance(8);
+    private final Allowance wholeStocks = new Allowance(30);
     private boolean stranger = true;
     private long unconsumed;
     private long rounds;
@@ -181,9 +184,22 @@ final class ChannelTraffic {
         return failed(over, error);
     }
 
-    /** With each count, since a reminder may be lost as well. */
-    void remind(BiConsumer<ChannelRef, ChannelCommand> tell) {
-        errors.forEach(tell);
+    /**
+     * Counts, and reminds of errors each time, since a reminder may be lost as well. A peer can bring that about as
+     * often as it fills its credit: then only those are asked to which it has said something since.
+     */
+    void takeStock(ActorRef<ConnectionCommand> over, BiConsumer<ChannelRef, ChannelCommand> tell) {
+        boolean whole = wholeStocks.take();
+        if (whole) {
+            count((ref, sent) -> tell.accept(ref, new ChannelCommand.Count(over, sent)));
+            errors.forEach(tell);
+        }
+        channels.forEach((ref, counts) -> {
+            if (!whole && counts.sent > counts.asked) {
+                tell.accept(ref, new ChannelCommand.Count(over, counts.sent));
+            }
+            counts.asked = counts.sent;
+        });
     }
 
     private static PeerCommand failed(ActorRef<ConnectionCommand> over, ErrorMessage error) {

@@ -357,8 +357,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     /** What else heartbeats are for: has each channel heard all that was sent to it, and we all that it has said? */
     private void takeStock() {
-        traffic.count((to, sent) -> entities.channel(to).tell(new ChannelCommand.Count(getContext().getSelf(), sent)));
-        traffic.remind((to, error) -> entities.channel(to).tell(error));
+        traffic.takeStock(getContext().getSelf(), (ref, message) -> entities.channel(ref).tell(message));
     }
 
     private void answer(Message answer) {

@@ -30,8 +30,8 @@ class TermsAfterASilentMoveTest extends GossipFixture {
         former.has(ID, A, false, true, Party.POLICY, Optional.empty());
         eventually(() -> assertThat(ofNext.ownUpdate(ID, US.id())).isPresent());
         former.has(ID, A, false, false, DEARER, Optional.empty());
-        former.gossip.tell(new GossipCommand.LocalChannelLeft(ID));
         eventually(() -> assertThat(ofNext.ownUpdate(ID, US.id()).map(RelayPolicy::of)).contains(DEARER));
+        former.gossip.tell(new GossipCommand.LocalChannelLeft(ID));
         passes(TestNode.LIMITS.syncTimeout()); // it waits for no member any more
 
         mayBeReplaced.set(silent);

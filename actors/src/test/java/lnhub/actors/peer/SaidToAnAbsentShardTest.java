@@ -80,6 +80,11 @@ class SaidToAnAbsentShardTest extends PeerFixture {
             return Behaviors.same();
         })).withSettings(ClusterShardingSettings.create(kit.system()).withRememberEntities(false)));
         Entities entities = new Entities(sharding);
+        // A slow first write would lose what waits in the shard.
+        channel.awaitAssert(SOON.multipliedBy(4), () -> {
+            entities.channel(CHANNEL).tell(new ChannelCommand.Tick());
+            return channel.receiveMessage();
+        });
         told();
         ActorRef<Object> shard = Adapter.toTyped(Adapter.toClassic(kit.system())
                 .actorSelection("/system/sharding/channel/0").resolveOne(SOON).toCompletableFuture().get());
