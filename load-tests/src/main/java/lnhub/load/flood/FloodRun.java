@@ -96,7 +96,7 @@ public final class FloodRun {
     }
 
     /** The hub may write, and show, the end of the last payments a moment later. */
-    private static List<String> lost(HubUnderTest hub, Conservation conservation)
+    public static List<String> lost(HubUnderTest hub, Conservation conservation)
             throws IOException, InterruptedException {
         List<String> lost = new ArrayList<>();
         new Await(REST_SECONDS).holds("the channels to come to rest", () -> {

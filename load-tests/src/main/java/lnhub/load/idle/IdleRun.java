@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import lnhub.load.flood.Flood;
+import lnhub.load.flood.FloodRun;
 import lnhub.load.flood.FloodedHub;
 import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.peer.SyntheticPeer;
@@ -72,7 +73,7 @@ public final class IdleRun {
         IdleReport.Start start = startAgain(hub, flood);
         List<String> wrong = new ArrayList<>(hub.crowd().faults());
         wrong.addAll(flood.measurements().wrong());
-        wrong.addAll(hub.conservation().faults(hub.hub().channels()));
+        wrong.addAll(FloodRun.lost(hub.hub(), hub.conservation()));
         List<SyntheticChannel> all = channels(hub.crowd().peers());
         return new IdleReport(all.size(), all.size() - channels(hub.payers()).size(), few, full, answers, start,
                 wrong);
