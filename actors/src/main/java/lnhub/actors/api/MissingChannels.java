@@ -108,6 +108,7 @@ public final class MissingChannels {
     private void after(Duration pause, Tables.Work<?> question, Runnable then) {
         system.scheduler().scheduleOnce(pause, () -> tables.ask(question)
                 .exceptionally(failure -> {
+                    channels.remote().noneCanEnd();
                     LOG.debug("whether channels are missing is not known now: {}",
                             StageFailure.cause(failure).getMessage());
                     return null;

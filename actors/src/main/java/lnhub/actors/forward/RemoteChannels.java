@@ -155,6 +155,13 @@ public final class RemoteChannels {
         claimWeights.clear();
     }
 
+    /** The database does not answer: no channel can end meanwhile, so those without a host are waited for anew. */
+    public void noneCanEnd() {
+        long now = nanoTime.getAsLong();
+        moving.replaceAll((ref, move) -> new Move(now, move.wasOpen));
+        kept.replaceAll((of, old) -> new Kept(old.weight, now));
+    }
+
     private List<ChannelRef> of(Object member) {
         return claims.entrySet().stream().filter(entry -> entry.getValue().stream()
                 .anyMatch(claim -> claim.member.equals(member))).map(Map.Entry::getKey).toList();
