@@ -65,6 +65,12 @@ public record NegotiatingClose(Funded funded) implements Live {
         };
     }
 
+    /** Whether the peer has a signature of ours for a close: it may have published that, and its answer be lost. */
+    static boolean mayBePublished(Live state, Link link) {
+        return state instanceof NegotiatingClose
+                && (link.closingFees().sentSat() >= 0 || link.closingFees().cuts() > 0);
+    }
+
     /** Also one to an address that the peer has changed since, or that was lost: no commitment has its lock time. */
     boolean isAgreed(Command.OutputSpentUnconfirmed seen, Context context) {
         ChainTransaction spend = ChainTransaction.parse(seen.transaction());
