@@ -30,6 +30,8 @@ final class TemporaryErrors {
 
     /** What Eclair says of a channel that it has closed, whether a block or only its own mempool has the close. */
     private static final String SPENT = "funding tx has been spent by";
+    /** What LDK says of a channel from the moment at which it has published a close. */
+    private static final String FORGOTTEN = "No such channel";
 
     private TemporaryErrors() {
     }
@@ -46,8 +48,8 @@ final class TemporaryErrors {
     }
 
     /** Whether the chain is about to show how the channel has ended. */
-    static boolean tellOfSpend(String text) {
-        return text.contains(SPENT);
+    static boolean tellOfSpend(String text, Live state, Link link) {
+        return text.contains(SPENT) || text.contains(FORGOTTEN) && NegotiatingClose.mayBePublished(state, link);
     }
 
     /** Whether the peer wants to be told of the shutdown again when no HTLC is left. */

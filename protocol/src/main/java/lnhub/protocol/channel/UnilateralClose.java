@@ -90,7 +90,7 @@ final class UnilateralClose {
     private static boolean isTooEarly(Live state, Link refusing, Context context, String text) {
         // Also where the funding does not seem deep: this bitcoind may lack blocks without knowing it.
         boolean mayBeRevoked = state.maySignLater() && !refusing.acks().vouchForPeersWord();
-        return (mayBeRevoked || TemporaryErrors.tellOfSpend(text) || NegotiatingClose.mayBePublished(state, refusing))
+        return (mayBeRevoked || TemporaryErrors.tellOfSpend(text, state, refusing))
                 && !refusing.patience().hasLastedADay(context.nowMs());
     }
 
