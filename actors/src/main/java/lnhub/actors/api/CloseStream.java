@@ -68,6 +68,9 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private record TooLate() implements Message {
     }
 
+    private record NoHost() implements Message {
+    }
+
     private record Untold(Bytes32 txid) implements Message {
     }
 
@@ -113,7 +116,17 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         this.unlistenChanges = services.channels().all().stateChanges()
                 .listen(change -> self.tell(new StateChanged(change)));
         this.unlistenEndings = services.channels().closingListeners().listen(closing -> self.tell(new Ended(closing)));
+        if (request.force()) {
+            timers.startSingleTimer(new NoHost(), BEGUN_WITHIN);
+        }
         search();
+    }
+
+    /** The order must not wait out an outage: the channel may come back out of a standby that lacks a revocation. */
+    private void noHost() {
+        searched = true;
+        feed.failed(Refusals.unavailable("no process has such a channel now, as in an outage or after a start: nothing "
+                + "was done, so ask again when it is listed"));
     }
 
     private void search() {
@@ -128,6 +141,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             return;
         }
         searched = true;
+        timers.cancel(new NoHost());
         if (found.failure() != null) {
             feed.failed(StageFailure.cause(found.failure()));
             return;
@@ -249,6 +263,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private Behavior<Message> onMessage(Message message) {
         switch (message) {
             case Found found -> found(found);
+            case NoHost none -> noHost();
             case Told told -> told(told.outcome());
             case StateChanged stateChanged when ref.equals(Optional.of(stateChanged.change().ref())) ->
                     stateChanged(stateChanged.change().after());

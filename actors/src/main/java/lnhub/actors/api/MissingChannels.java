@@ -54,6 +54,7 @@ public final class MissingChannels {
     private long lastPosition;
     private final AtomicLong searches = new AtomicLong();
     private final AtomicBoolean searching = new AtomicBoolean();
+    private final AtomicBoolean unanswered = new AtomicBoolean();
     private volatile Away away = new Away(0, List.of(), List.of(), new BitSet());
 
     /** Blocks. */
@@ -64,7 +65,18 @@ public final class MissingChannels {
         lastPosition = tables.directory().journalPosition();
         listedUpTo = lastPosition - LOOK_BACK;
         awaited.addAll(missing());
-        system.scheduler().scheduleOnce(AWAITED_AT_MOST, awaited::clear, system.executionContext());
+        awaitForAWhile();
+    }
+
+    /** Anew where the database was away meanwhile: none could come then. */
+    private void awaitForAWhile() {
+        system.scheduler().scheduleOnce(AWAITED_AT_MOST, () -> {
+            if (unanswered.getAndSet(false)) {
+                awaitForAWhile();
+            } else {
+                awaited.clear();
+            }
+        }, system.executionContext());
     }
 
     /** Whether each that was there at the start has had a host since, or had ended by the last look. */
@@ -106,13 +118,15 @@ public final class MissingChannels {
     }
 
     private void after(Duration pause, Tables.Work<?> question, Runnable then) {
-        system.scheduler().scheduleOnce(pause, () -> tables.ask(question)
-                .exceptionally(failure -> {
-                    channels.remote().noneCanEnd();
-                    LOG.debug("whether channels are missing is not known now: {}",
-                            StageFailure.cause(failure).getMessage());
-                    return null;
-                }).thenRun(then), system.executionContext());
+        system.scheduler().scheduleOnce(pause, () -> {
+            channels.remote().databaseAsked();
+            tables.ask(question).thenRun(channels.remote()::databaseAnswered).exceptionally(failure -> {
+                unanswered.set(true);
+                LOG.debug("whether channels are missing is not known now: {}",
+                        StageFailure.cause(failure).getMessage());
+                return null;
+            }).thenRun(then);
+        }, system.executionContext());
     }
 
     /** The journal first: what gets its row meanwhile is then in one of the two. */

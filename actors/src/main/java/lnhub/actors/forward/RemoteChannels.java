@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,6 +29,7 @@ import lnhub.routing.forward.RelayPolicy;
 public final class RemoteChannels {
     /** A channel that nobody hosts is counted for the fee reserve no longer: it may have ended unheard. */
     private static final Duration MOVING_AT_MOST = Duration.ofMinutes(10);
+    private static final Duration OUTAGE = Duration.ofMinutes(1);
     /** A new host tells its claim weight every second, and may have told of the channel before. */
     private static final Duration WEIGHED_WITHIN = Duration.ofSeconds(5);
 
@@ -44,6 +46,8 @@ public final class RemoteChannels {
     private final Consumer<ChannelRef> changed;
     /** When a channel last left its host, or came to another member. */
     private volatile long movedNanos;
+    /** Since when the database owes an answer. */
+    private volatile OptionalLong askedNanos = OptionalLong.empty();
 
     private record Move(long sinceNanos, boolean wasOpen) {
     }
@@ -155,11 +159,23 @@ public final class RemoteChannels {
         claimWeights.clear();
     }
 
-    /** The database does not answer: no channel can end meanwhile, so those without a host are waited for anew. */
-    public void noneCanEnd() {
+    /** Until it answers none that lacks a host is given up: without the database no channel can end. */
+    public synchronized void databaseAsked() {
+        askedNanos = OptionalLong.of(askedNanos.orElseGet(nanoTime));
+    }
+
+    /** After an outage they are waited for anew. */
+    public synchronized void databaseAnswered() {
         long now = nanoTime.getAsLong();
-        moving.replaceAll((ref, move) -> new Move(now, move.wasOpen));
-        kept.replaceAll((of, old) -> new Kept(old.weight, now));
+        if (now - askedNanos.orElse(now) >= OUTAGE.toNanos()) {
+            moving.replaceAll((ref, move) -> new Move(now, move.wasOpen));
+            kept.replaceAll((of, old) -> new Kept(old.weight, now));
+        }
+        askedNanos = OptionalLong.empty();
+    }
+
+    private boolean isGivenUp(long sinceNanos, long now) {
+        return askedNanos.orElse(now) - sinceNanos >= MOVING_AT_MOST.toNanos();
     }
 
     private List<ChannelRef> of(Object member) {
@@ -190,7 +206,7 @@ public final class RemoteChannels {
     void keep(Object of, long weight) {
         long now = nanoTime.getAsLong();
         movedNanos = now;
-        kept.values().removeIf(old -> now - old.sinceNanos >= MOVING_AT_MOST.toNanos());
+        kept.values().removeIf(old -> isGivenUp(old.sinceNanos, now));
         if (weight > 0) {
             kept.merge(of, new Kept(weight, now), (old, fresh) -> new Kept(Math.max(old.weight, weight), now));
         }
@@ -243,7 +259,7 @@ public final class RemoteChannels {
         long now = nanoTime.getAsLong();
         long found = 0;
         for (Map.Entry<ChannelRef, Move> move : moving.entrySet()) {
-            if (now - move.getValue().sinceNanos >= MOVING_AT_MOST.toNanos() || here.test(move.getKey())) {
+            if (isGivenUp(move.getValue().sinceNanos, now) || here.test(move.getKey())) {
                 // By entry: one that leaves again meanwhile has another time, and stays.
                 moving.remove(move.getKey(), move.getValue());
             } else if (!claims.containsKey(move.getKey()) && ++found == enough) {
