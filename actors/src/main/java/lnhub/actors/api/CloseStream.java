@@ -125,8 +125,9 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     /** The order must not wait out an outage: the channel may come back out of a standby that lacks a revocation. */
     private void noHost() {
         searched = true;
-        feed.failed(Refusals.unavailable("no process has such a channel now, as in an outage or after a start: nothing "
-                + "was done, so ask again when it is listed"));
+        // Clients repeat by themselves what is unavailable.
+        feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, "no process has such a channel now, and nothing was "
+                + "done: ask again when it is listed; after a failover only once its peer has been back"));
     }
 
     private void search() {

@@ -60,6 +60,11 @@ class ReserveInALongOutageTest {
             assertThat(channels.promisedWeight()).as("promised to its HTLC").isEqualTo(ClaimWeight.of(BUSY));
             assertThat(channels.missesOne()).as("whether payments on chain wait for it").isTrue();
         }
+        looks.take(); // so that no further look begins
+        channels.remote().databaseAnswered();
+        assertThat(channels.withAnchors()).as("when the database is back").isEqualTo(1);
+        nanos.addAndGet(Duration.ofMinutes(10).toNanos());
+        assertThat(channels.withAnchors()).as("ten minutes later").isZero();
     }
 
     private MissingChannels whoseDatabaseIsGone() throws SQLException {

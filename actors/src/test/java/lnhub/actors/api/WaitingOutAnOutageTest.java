@@ -62,7 +62,7 @@ class WaitingOutAnOutageTest {
         while (client.isQuiet()) {
             theChannelIsToldNothing(1, MINUTE);
         }
-        client.expectRefused(Refused.Code.UNAVAILABLE, "nothing was done");
+        client.expectRefused(Refused.Code.DEADLINE_EXCEEDED, "nothing was done");
 
         hub.show(1, TestStates.normal(1), false);
 

@@ -16,7 +16,7 @@ class ErrorThatEndsANegotiationTest {
     private static final int HOURS = 72;
     private static final Command GIVEN_UP =
             new Command.PeerError("closing_signed negotiation failed to finish within two timer ticks");
-    private static final Command FORGOTTEN = new Command.PeerError("Got a message for a channel from the wrong node!");
+    private static final Command FORGOTTEN = new Command.PeerError("No such channel");
 
     private final Pair pair = Pair.open();
     private final End hub = pair.alice;
@@ -54,10 +54,10 @@ class ErrorThatEndsANegotiationTest {
         expectOnChainAfterThreeDays();
     }
 
-    /** The control. */
     @Test
     void whereNothingIsSeenThePeerIsAskedUntilItIsBelieved() {
-        hub.tell(GIVEN_UP);
+        hub.tell(FORGOTTEN);
+        assertThat(hub.state()).isInstanceOf(NegotiatingClose.class);
 
         expectOnChainAfterThreeDays();
     }
