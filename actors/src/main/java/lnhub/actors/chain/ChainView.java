@@ -162,7 +162,7 @@ public final class ChainView implements Context.Feerates {
 
     @Override
     public boolean areCurrent() {
-        return feeRatesAreCurrent;
+        return feeRatesAreCurrent && !isSilent();
     }
 
     @Override
