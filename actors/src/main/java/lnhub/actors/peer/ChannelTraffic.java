@@ -165,15 +165,19 @@ final class ChannelTraffic {
         return !isStranger() || own.take() || ofStrangers.take();
     }
 
-    /** What goes on of a connection that has ended before any channel heard it: numbers may prove us behind. */
-    List<PeerCommand> lastWords(List<Early> unheard, ActorRef<ConnectionCommand> over) {
+    /**
+     * What goes on of a connection that has ended before any channel heard it: numbers may prove us behind.
+     *
+     * @param ofPeers of all that have a channel: each new connection of theirs may leave a whole mailbox
+     */
+    List<PeerCommand> lastWords(List<Early> unheard, ActorRef<ConnectionCommand> over, Allowance ofPeers) {
         return unheard.stream().map(Early::message).<PeerCommand>mapMulti((said, goesOn) -> {
             if (said instanceof ChannelReestablish numbers) {
                 goesOn.accept(new PeerCommand.Unrouted(over, numbers.bare()));
             } else if (said instanceof ErrorMessage error) {
                 goesOn.accept(failed(over, error));
             }
-        }).takeWhile(word -> mayPassOn()).toList();
+        }).takeWhile(word -> own.take() || (isStranger() ? ofStrangers : ofPeers).take()).toList();
     }
 
     /** What the peer's entity is told of an error. The channels that it means are reminded when they are counted. */

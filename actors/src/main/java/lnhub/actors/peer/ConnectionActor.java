@@ -144,7 +144,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         close(why);
         services.connections().closed(peer, traffic, entities);
         if (initialised) {
-            traffic.lastWords(early, getContext().getSelf()).forEach(entities.peer(peer.nodeId())::tell);
+            traffic.lastWords(early, getContext().getSelf(), services.connections().lastWords())
+                    .forEach(entities.peer(peer.nodeId())::tell);
             entities.peer(peer.nodeId()).tell(new PeerCommand.Disconnected(getContext().getSelf(), why));
             services.connections().left(peer.nodeId(), entities, unanswered > 0);
         }

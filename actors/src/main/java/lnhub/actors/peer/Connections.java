@@ -48,6 +48,8 @@ public final class Connections {
     private final AtomicLong borrowed = new AtomicLong();
     /** Of all strangers together; a quarter of the queue to another process (cluster.conf). */
     private final Allowance forNoChannel = new Allowance(32_768, 1_000);
+    /** The same of peers with channels, whose share no stranger can use up. */
+    private final Allowance lastWords = new Allowance(16_384, 100);
     private final AtomicInteger incoming = new AtomicInteger();
     private final AtomicLong last = new AtomicLong();
     private final Map<PeerConnection, Long> numbers = new ConcurrentHashMap<>();
@@ -104,6 +106,10 @@ public final class Connections {
     ChannelTraffic traffic(PeerConnection connection) {
         return new ChannelTraffic(() -> hasOpenChannel.test(connection.nodeId()), borrowed, forNoChannel,
                 more -> count(unheard, connection.nodeId(), more));
+    }
+
+    Allowance lastWords() {
+        return lastWords;
     }
 
     /** @param ping from our ping to the peer's pong (BOLT 1) */

@@ -23,7 +23,6 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.TlvStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Their entities answer nothing, as in a process that stands still: all that they are told is in the queue to it. */
@@ -32,7 +31,6 @@ class LastWordsOfManyPeersTest extends PeerFixture {
     private final Semaphore allCounted = new Semaphore(0);
 
     @Test
-    @Tag("found")
     void sixtyPeersWithASmallChannelEachDoNotFillTheQueue() throws InterruptedException {
         ClusterSharding sharding = ClusterSharding.get(kit.system());
         sharding.init(Entity.of(Entities.PEER, entity -> Behaviors.receiveMessage(message -> {
