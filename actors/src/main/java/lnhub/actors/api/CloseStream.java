@@ -123,11 +123,11 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     }
 
     /** The order must not wait out an outage: the channel may come back out of a standby that lacks a revocation. */
-    private void noHost() {
+    private void notForced(String why) {
         searched = true;
         // Clients repeat by themselves what is unavailable.
-        feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, "no process has such a channel now, and nothing was "
-                + "done: ask again when it is listed; after a failover only once its peer has been back"));
+        feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, why + ", and nothing was done: ask again when it is "
+                + "listed; after a failover only once its peer has been back"));
     }
 
     private void search() {
@@ -143,6 +143,10 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         }
         searched = true;
         timers.cancel(new NoHost());
+        if (found.failure() != null && request.force()) {
+            notForced(StageFailure.cause(found.failure()).getMessage());
+            return;
+        }
         if (found.failure() != null) {
             feed.failed(StageFailure.cause(found.failure()));
             return;
@@ -264,7 +268,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private Behavior<Message> onMessage(Message message) {
         switch (message) {
             case Found found -> found(found);
-            case NoHost none -> noHost();
+            case NoHost none -> notForced("no process has such a channel now");
             case Told told -> told(told.outcome());
             case StateChanged stateChanged when ref.equals(Optional.of(stateChanged.change().ref())) ->
                     stateChanged(stateChanged.change().after());

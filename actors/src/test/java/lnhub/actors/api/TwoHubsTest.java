@@ -310,6 +310,18 @@ class TwoHubsTest {
         closing.expectRefused(Refused.Code.UNAVAILABLE, "does not tell of its channels");
     }
 
+    /**
+     * Its host has died with the database, so nobody is struck off until a standby takes over. A client that repeats
+     * what is unavailable would carry the order through all that time.
+     */
+    @Test
+    void anOrderToForceThatNobodyCanBeAskedAboutIsNotToBeRepeated() throws Exception {
+        processes.getFirst().kill();
+        RecordedUpdates<CloseUpdate> closing = new RecordedUpdates<>();
+        asked.api.closeChannel(close(true), closing);
+        closing.expectRefused(Refused.Code.DEADLINE_EXCEEDED, "nothing was done");
+    }
+
     /** The process beside which it ran is updated; this one has had no HTLC for some minutes, or is new. */
     @Test
     void whatAnotherProcessLeavesBehindIsStillItsPrograms() {
