@@ -2,6 +2,8 @@ package lnhub.actors.api;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.RecipientRef;
+import akka.actor.typed.javadsl.AskPattern;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -53,6 +55,14 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
         Network network, PaymentApi payments, InvoiceApi invoices, LedgerApi ledger, ExperienceApi experience,
         News news, ChannelSeal seal, Supplier<Bytes> keptBackup, Function<Bytes32, Signature> nodeKey,
         Supplier<CompletionStage<Void>> stop) {
+    private static final Duration HEARD_WITHIN = Duration.ofSeconds(30);
+
+    /** Fails unless the channel says that it has it: between processes an order may be lost. */
+    CompletionStage<Void> order(ChannelRef ref, ChannelCommand.Orderable order) {
+        return AskPattern.<ChannelCommand, ChannelCommand.Snapshot>ask(channels.entities().apply(ref),
+                replyTo -> new ChannelCommand.Order(order, replyTo), HEARD_WITHIN, system.scheduler())
+                .thenRun(() -> { });
+    }
 
     /**
      * The node's channels and their peers.

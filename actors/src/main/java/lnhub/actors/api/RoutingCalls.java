@@ -105,13 +105,13 @@ final class RoutingCalls implements RoutingApi {
 
     @Override
     public CompletionStage<Void> announce(OutPoint funding, boolean disabled, boolean mustBeActive) {
-        return services.channels().members().find(funding).thenAccept(found -> {
+        return services.channels().members().find(funding).thenCompose(found -> {
             ShownChannel channel = found.filter(shown -> shown.state() instanceof Normal).orElseThrow(() ->
                     Refusals.notFound("no open channel has this funding output"));
             if (mustBeActive && !channel.connected()) {
                 throw new Refused(Refused.Code.FAILED_PRECONDITION, "the channel is not active: its peer is away");
             }
-            services.channels().entities().apply(channel.ref()).tell(new ChannelCommand.Announce(disabled));
+            return services.order(channel.ref(), new ChannelCommand.Announce(disabled));
         });
     }
 }

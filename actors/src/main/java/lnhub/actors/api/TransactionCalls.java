@@ -267,12 +267,11 @@ final class TransactionCalls implements TransactionApi {
             Command.Hasten haste = new Command.Hasten(feeratePerKw, mostSat);
             CompletionStage<?> possible = closing.state() instanceof Closing agreed ? requireChild(agreed, haste)
                     : CompletableFuture.completedFuture(null);
-            return possible.thenRun(() ->
-                    services.channels().entities().apply(closing.ref()).tell(new ChannelCommand.Tell(haste)));
+            return possible.thenCompose(yes -> services.order(closing.ref(), new ChannelCommand.Tell(haste)));
         });
     }
 
-    /** The channel does not answer, and does not know whose its close address is: the wallet does when it signs. */
+    /** The channel does not know whose its close address is: the wallet does when it signs. */
     private CompletionStage<Bytes> requireChild(Closing agreed, Command.Hasten haste) {
         Bytes child = agreed.hastyChild(haste, (int) FeePolicy.lowestPerKw(services.chain().view()::feerateWithin))
                 .orElseThrow(() -> Refusals.precondition("the close pays that fee rate already, or " + haste.budgetSat()

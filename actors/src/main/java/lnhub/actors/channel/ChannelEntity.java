@@ -155,6 +155,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
             case ChannelCommand.PeerIsThere there -> peerIsThere(state, there.connection());
             case ChannelCommand.Query query -> heard(() ->
                     query.replyTo().tell(new ChannelCommand.Snapshot(state.shown(), link.isUp())));
+            case ChannelCommand.Order order -> ordered(state, order);
             case ChannelCommand.Published published -> heard(() -> effects.answer(published.outcome()));
             case ChannelCommand.Announce announce -> heard(() -> effects.announce(announce.disabled()));
             case ChannelCommand.PolicyChanged changed -> heard(() ->
@@ -165,6 +166,11 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
             case ChannelCommand.Next stale -> Effect().none();
             case ChannelCommand.Vanish vanish -> Effect().stop();
         };
+    }
+
+    private Effect<Event.Recorded, ChannelState> ordered(ChannelState state, ChannelCommand.Order order) {
+        order.replyTo().tell(new ChannelCommand.Snapshot(state.shown(), link.isUp()));
+        return onMessage(state, order.order());
     }
 
     private Effect<Event.Recorded, ChannelState> look(ChannelState state) {

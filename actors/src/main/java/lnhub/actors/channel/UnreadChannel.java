@@ -32,7 +32,8 @@ final class UnreadChannel {
                 .onMessage(ChannelCommand.Vanish.class, moves -> Behaviors.stopped())
                 .onAnyMessage(message -> {
                     told.stash(message);
-                    boolean waitedFor = message instanceof ChannelCommand.Tell || message instanceof ChannelCommand.Ask;
+                    boolean waitedFor = message instanceof ChannelCommand.Tell || message instanceof ChannelCommand.Ask
+                            || message instanceof ChannelCommand.Order;
                     if (waitedFor || told.size() >= ENOUGH) {
                         order.hurry(ref);
                     }

@@ -12,7 +12,7 @@ import lnhub.protocol.units.Bytes32;
 public sealed interface ChannelCommand {
 
     /** A command of the pure channel. */
-    record Tell(Command command) implements ChannelCommand {
+    record Tell(Command command) implements Orderable {
     }
 
     /** From the watcher of this process, for the incarnation that has asked and no other. */
@@ -74,7 +74,15 @@ public sealed interface ChannelCommand {
     }
 
     /** What the network is told, for as long as the channel stays here. @param disabled not to route over it */
-    record Announce(boolean disabled) implements ChannelCommand {
+    record Announce(boolean disabled) implements Orderable {
+    }
+
+    /** What an {@link Order} may carry. */
+    sealed interface Orderable extends ChannelCommand {
+    }
+
+    /** An operator's order that has no outcome and is not recorded: the answer says that the channel has it. */
+    record Order(Orderable order, ActorRef<Snapshot> replyTo) implements ChannelCommand {
     }
 
     /** What we ask for forwarding through this channel has changed. */

@@ -92,6 +92,7 @@ public final class MessageRegistrations {
         table.register(608, ChannelCommand.Registered.class, 1);
         table.register(609, ChannelCommand.Count.class, 1);
         table.register(955, ChannelCommand.LastError.class, 1);
+        table.register(956, ChannelCommand.Order.class, 1);
         table.register(691, ChannelCommand.PeerIsThere.class, 1);
         table.register(694, ChannelCommand.Announce.class, 1);
     }

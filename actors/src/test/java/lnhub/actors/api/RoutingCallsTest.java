@@ -215,8 +215,8 @@ class RoutingCallsTest {
 
     @Test
     void theNetworkIsToldNotToUseAChannel() throws Exception {
-        TestHub.get(hub.api.routing().announce(TestStates.funding(1), true, false));
-        assertThat(hub.channel.expectMessageClass(ChannelCommand.Announce.class).disabled()).isTrue();
+        assertThat(hub.orderOf(hub.api.routing().announce(TestStates.funding(1), true, false)))
+                .isEqualTo(new ChannelCommand.Announce(true));
         assertRefused(hub.api.routing().announce(TestStates.funding(3), true, false), Refused.Code.NOT_FOUND,
                 "no open channel");
         hub.show(1, TestStates.normal(1), false);

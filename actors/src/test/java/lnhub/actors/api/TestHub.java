@@ -251,4 +251,13 @@ final class TestHub implements AutoCloseable {
         writing.close();
         database.close();
     }
+
+    /** What a call tells its channel; it succeeds only when that has answered. */
+    ChannelCommand orderOf(CompletionStage<?> call) throws Exception {
+        ChannelCommand.Order order = channel.expectMessageClass(ChannelCommand.Order.class);
+        assertThat(call).isNotDone();
+        order.replyTo().tell(new ChannelCommand.Snapshot(ChannelState.NEW, false));
+        get(call);
+        return order.order();
+    }
 }

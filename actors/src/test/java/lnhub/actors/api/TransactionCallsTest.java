@@ -366,9 +366,8 @@ class TransactionCallsTest {
         ChannelState normal = hub.show(1, TestStates.normal(1));
         assertRefused(transactions.hastenClose(funding, 5_000, 900), Code.FAILED_PRECONDITION, "waits for a block");
         hub.show(1, normal.apply(new Event.ForceCloseStarted("asked", RAW)));
-        TestHub.get(transactions.hastenClose(funding, 5_000, 900));
-        assertThat(hub.channel.expectMessageClass(ChannelCommand.Tell.class).command())
-                .isEqualTo(new Command.Hasten(5_000, 900));
+        assertThat(hub.orderOf(transactions.hastenClose(funding, 5_000, 900)))
+                .isEqualTo(new ChannelCommand.Tell(new Command.Hasten(5_000, 900)));
         assertThatThrownBy(() -> transactions.hastenClose(funding, 5_000, 0)).isInstanceOf(Refused.class)
                 .hasMessageContaining("budget must say what it may cost");
     }
