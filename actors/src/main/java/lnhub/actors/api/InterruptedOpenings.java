@@ -3,7 +3,9 @@ package lnhub.actors.api;
 import akka.actor.typed.ActorSystem;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,7 +15,6 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.directory.ShownChannel;
-import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.transactions.OutPoint;
@@ -67,23 +68,39 @@ public final class InterruptedOpenings {
         if (old.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        return members.channels().thenCompose(shown -> tables.ask(() -> recorded(shown))).thenAccept(recorded -> {
-            for (FundedTransaction funding : old) {
-                if (!recorded.contains(ChannelParams.channelId(
-                        new OutPoint(funding.txid(), funding.outputIndex())))) {
+        // The journal first: what gets its row meanwhile is then in one of the two.
+        return tables.ask(() -> MissingChannels.latelyUnlisted(tables.directory())).thenCompose(unlisted ->
+                members.channels().thenCompose(shown -> tables.ask(() -> unknown(old, unlisted, shown))))
+                .thenAccept(unknown -> unknown.forEach(funding -> {
                     LOG.info("the coins of {} are free again: no channel knows of it", funding.txid().reversed());
                     wallet.release(funding.txid());
-                }
+                }));
+    }
+
+    /** None while a channel is in the journal alone, as after an outage: nobody knows yet which is its funding. */
+    private List<FundedTransaction> unknown(List<FundedTransaction> old, List<String> unlisted,
+            List<ShownChannel> shown) throws SQLException {
+        Set<String> there = shown.stream().map(channel -> channel.ref().toHex()).collect(Collectors.toSet());
+        for (String id : unlisted) {
+            if (!there.contains(id) && tables.directory().get(id).isEmpty()) {
+                return List.of();
             }
-        });
+        }
+        Set<Bytes32> recorded = recorded(shown);
+        return old.stream().filter(funding -> !recorded.contains(
+                ChannelParams.channelId(new OutPoint(funding.txid(), funding.outputIndex())))).toList();
     }
 
     /** Without those that peers have opened: one who was asked to sign for the transaction can name its output. */
     private Set<Bytes32> recorded(List<ShownChannel> shown) throws SQLException {
-        Set<String> ofPeers = shown.stream()
-                .filter(channel -> channel.state() instanceof Live live && !live.funded().params().funder())
-                .map(channel -> channel.ref().toHex()).collect(Collectors.toSet());
-        return DirectoryLog.open(tables.directory()).stream().filter(row -> !ofPeers.contains(row.entityId()))
-                .map(ChannelDirectory.Listing::channelId).collect(Collectors.toSet());
+        Map<String, Bytes32> ours = new HashMap<>();
+        DirectoryLog.open(tables.directory()).forEach(row -> ours.put(row.entityId(), row.channelId()));
+        for (ShownChannel channel : shown) {
+            if (channel.state() instanceof Live live) {
+                ChannelParams params = live.funded().params();
+                ours.compute(channel.ref().toHex(), (id, listed) -> params.funder() ? params.channelId() : null);
+            }
+        }
+        return Set.copyOf(ours.values());
     }
 }

@@ -13,9 +13,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import lnhub.actors.Questions.Question;
 import lnhub.actors.StageFailure;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.messages.Entities;
+import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
@@ -117,7 +119,7 @@ public final class MissingChannels {
         after(pause, () -> look(wake), () -> wake(wake, pause));
     }
 
-    private void after(Duration pause, Tables.Work<?> question, Runnable then) {
+    private void after(Duration pause, Question<?> question, Runnable then) {
         system.scheduler().scheduleOnce(pause, () -> {
             channels.remote().databaseAsked();
             tables.ask(question).thenRun(channels.remote()::databaseAnswered).exceptionally(failure -> {
@@ -161,6 +163,11 @@ public final class MissingChannels {
         unlisted.forEach(wake);
         listedUpTo = unlisted.isEmpty() ? lastPosition : listedUpTo;
         lastPosition = position;
+    }
+
+    /** The entity ids of new channels that are in the journal and have no row. */
+    static List<String> latelyUnlisted(ChannelDirectory directory) throws SQLException {
+        return directory.unlisted(PREFIX, directory.journalPosition() - LOOK_BACK);
     }
 
     private List<ChannelRef> unlisted() throws SQLException {

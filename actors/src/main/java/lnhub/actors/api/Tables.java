@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import lnhub.actors.Questions;
+import lnhub.actors.Questions.Question;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
@@ -28,7 +28,7 @@ import lnhub.routing.forward.RelayPolicy;
 /** The tables that the API reads and writes. @param blocking runs what waits for the database */
 public record Tables(ForwardingHistory history, ChannelDirectory directory, ChannelClosings closings,
         ChannelPolicies policies, WalletTransactions transactions, TransactionLabels labels, ForwardProgram program,
-        Executor blocking) {
+        Questions blocking) {
     private static final int PAGE = 1_000;
     /** Forwards that tell which channels are busy. */
     private static final int LATELY = 20_000;
@@ -38,7 +38,7 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
         return new Tables(new ForwardingHistory(dataSource), new ChannelDirectory(dataSource),
                 new ChannelClosings(dataSource), new ChannelPolicies(dataSource),
                 new WalletTransactions(dataSource), new TransactionLabels(dataSource), new ForwardProgram(dataSource),
-                blocking);
+                new Questions(blocking));
     }
 
     /**
@@ -102,22 +102,12 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
                 policy.inbound().baseMsat(), policy.inbound().proportionalMillionths());
     }
 
-    interface Work<T> {
-        T run() throws SQLException;
-    }
-
     interface Pages<T> {
         List<T> after(String entityId, int limit) throws SQLException;
     }
 
-    <T> CompletionStage<T> ask(Work<T> work) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return work.run();
-            } catch (SQLException failed) {
-                throw new CompletionException(failed);
-            }
-        }, blocking);
+    <T> CompletionStage<T> ask(Question<T> question) {
+        return blocking.ask(question);
     }
 
     /** All rows of a table that is paged by entity id. @param most more rows than this are an error */

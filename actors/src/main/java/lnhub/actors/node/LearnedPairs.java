@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import lnhub.actors.ExperienceApi;
+import lnhub.actors.Questions;
 import lnhub.actors.payment.Lesson;
 import lnhub.actors.payment.PaymentView;
 import lnhub.persistence.tables.NodePairs;
@@ -44,7 +44,7 @@ public final class LearnedPairs implements ExperienceApi {
     private static final int MOST_AT_ONCE = 100;
 
     private final NodePairs table;
-    private final Executor blocking;
+    private final Questions blocking;
     private final InstantSource clock;
     private final List<Lesson> waiting = new ArrayList<>();
     private final AtomicLong readMs = new AtomicLong();
@@ -69,7 +69,7 @@ public final class LearnedPairs implements ExperienceApi {
 
     private LearnedPairs(NodePairs table, Executor blocking, InstantSource clock) {
         this.table = table;
-        this.blocking = blocking;
+        this.blocking = new Questions(blocking);
         this.clock = clock;
     }
 
@@ -178,14 +178,10 @@ public final class LearnedPairs implements ExperienceApi {
     // --- what operators ask ---
 
     private CompletionStage<Learned> ask(Work work) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                work.run();
-                return learned;
-            } catch (SQLException failed) {
-                throw new CompletionException(failed);
-            }
-        }, blocking);
+        return blocking.ask(() -> {
+            work.run();
+            return learned;
+        });
     }
 
     @Override

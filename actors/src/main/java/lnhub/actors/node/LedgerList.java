@@ -8,11 +8,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import lnhub.actors.BriefFailure;
+import lnhub.actors.Questions;
 import lnhub.actors.payment.OperatorList;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.Ledger;
@@ -35,7 +34,7 @@ final class LedgerList<T> implements OperatorList<T> {
     private final Class<T> type;
     private final Function<T, Ledger.Entry> entry;
     private final KryoCodec codec;
-    private final Executor blocking;
+    private final Questions blocking;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private boolean writing;
     private CompletionStage<?> last = CompletableFuture.completedFuture(null);
@@ -47,12 +46,8 @@ final class LedgerList<T> implements OperatorList<T> {
     private record Waiting(Ledger.Entry entry, CompletableFuture<Ledger.Row> written) {
     }
 
-    private interface Question<A> {
-        A ask() throws SQLException;
-    }
-
     /** @param entry of a view, with what {@code codec} makes of it as its record */
-    LedgerList(Ledger ledger, Class<T> type, Function<T, Ledger.Entry> entry, KryoCodec codec, Executor blocking) {
+    LedgerList(Ledger ledger, Class<T> type, Function<T, Ledger.Entry> entry, KryoCodec codec, Questions blocking) {
         this.ledger = ledger;
         this.type = type;
         this.entry = entry;
@@ -116,31 +111,21 @@ final class LedgerList<T> implements OperatorList<T> {
         return new Listed<>(codec.decode(row.record(), type), row.number(), row.success());
     }
 
-    private <A> CompletionStage<A> ask(Question<A> question) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return question.ask();
-            } catch (SQLException failed) {
-                throw new CompletionException(failed);
-            }
-        }, blocking);
-    }
-
     /** Of what its entity shows: one that was there before there was a list is added now. */
     CompletionStage<Listed<T>> find(T view) {
         Ledger.Entry now = entry.apply(view);
-        return ask(() -> ledger.find(now.paymentHash()).filter(row -> row.revision() >= now.revision()))
+        return blocking.ask(() -> ledger.find(now.paymentHash()).filter(row -> row.revision() >= now.revision()))
                 .thenCompose(known -> known.isPresent() ? CompletableFuture.completedFuture(known.get()) : put(view))
                 .thenApply(this::listed);
     }
 
     CompletionStage<Optional<Listed<T>>> findByAddress(Bytes32 address) {
-        return ask(() -> ledger.findByAddress(address).map(this::listed));
+        return blocking.ask(() -> ledger.findByAddress(address).map(this::listed));
     }
 
     /** @param nowMs when it matters whether those that are open have ended by now */
     CompletionStage<List<Listed<T>>> page(Ledger.Query query, OptionalLong nowMs) {
-        return written().thenCompose(all -> ask(() -> {
+        return written().thenCompose(all -> blocking.ask(() -> {
             if (nowMs.isPresent()) {
                 ledger.end(nowMs.getAsLong());
             }
@@ -172,14 +157,14 @@ final class LedgerList<T> implements OperatorList<T> {
 
     /** In the order in which they succeeded. @param after the number in it that the page follows */
     CompletionStage<List<Listed<T>>> succeeded(long after, int limit) {
-        return ask(() -> ledger.succeeded(after, limit).stream().map(this::listed).toList());
+        return blocking.ask(() -> ledger.succeeded(after, limit).stream().map(this::listed).toList());
     }
 
     CompletionStage<Long> lastSuccess() {
-        return ask(ledger::lastSuccess);
+        return blocking.ask(ledger::lastSuccess);
     }
 
     CompletionStage<Long> count() {
-        return written().thenCompose(all -> ask(ledger::count));
+        return written().thenCompose(all -> blocking.ask(ledger::count));
     }
 }

@@ -17,6 +17,7 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 import lnhub.actors.LedgerApi;
 import lnhub.actors.NodeApi;
+import lnhub.actors.Questions;
 import lnhub.actors.node.LedgerList.Listed;
 import lnhub.actors.payment.InvoiceAnswer;
 import lnhub.actors.payment.InvoiceStatus;
@@ -35,8 +36,9 @@ record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> invoiced
     private static final int ASKED_AT_ONCE = 16;
     private static final Set<State> ALL = Set.of(State.OPEN, State.SUCCEEDED, State.FAILED);
 
-    static NodeLedger of(DataSource database, KryoCodec codec, Executor blocking, Clock clock,
+    static NodeLedger of(DataSource database, KryoCodec codec, Executor threads, Clock clock,
             Function<Bytes32, CompletionStage<InvoiceAnswer>> expire) {
+        Questions blocking = new Questions(threads);
         Ledger payments = new Ledger(database, Ledger.Kind.PAYMENT);
         return new NodeLedger(
                 new LedgerList<>(payments, PaymentView.class, view -> entry(view, codec), codec, blocking),

@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import lnhub.actors.NodeApi.Refused;
+import lnhub.actors.Questions;
 import lnhub.actors.payment.Attempt;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentView;
@@ -23,32 +22,31 @@ import lnhub.protocol.units.Bytes32;
  * Takes payments off the operator's list, or their failed attempts. Their entities still know them: so what was paid is
  * never paid again. What is under way stays.
  */
-record PaymentCuts(Ledger ledger, KryoCodec codec, Executor blocking) {
+record PaymentCuts(Ledger ledger, KryoCodec codec, Questions blocking) {
     /** With H2 the channels' events wait for each write. */
     private static final int SLICE = 200;
 
     CompletionStage<Void> one(Bytes32 paymentHash, boolean onlyFailedAttempts) {
-        return CompletableFuture.runAsync(() -> {
-            try {
-                Row row = ledger.find(paymentHash).filter(known -> known.record().length > 0)
-                        .orElseThrow(() -> new Refused(Refused.Code.NOT_FOUND, "there is no payment with this hash"));
-                PaymentView payment = codec.decode(row.record(), PaymentView.class);
-                if (isUnderWay(payment) || ledger.cut(List.of(cut(row, payment, onlyFailedAttempts))) == 0) {
-                    throw new Refused(Refused.Code.FAILED_PRECONDITION, "payment " + paymentHash
-                            + " has in-flight HTLCs and cannot be deleted before they have ended");
-                }
-            } catch (SQLException failed) {
-                throw new CompletionException(failed);
+        return blocking.ask(() -> {
+            Row row = ledger.find(paymentHash).filter(known -> known.record().length > 0)
+                    .orElseThrow(() -> new Refused(Refused.Code.NOT_FOUND, "there is no payment with this hash"));
+            PaymentView payment = codec.decode(row.record(), PaymentView.class);
+            if (isUnderWay(payment) || ledger.cut(List.of(cut(row, payment, onlyFailedAttempts))) == 0) {
+                throw new Refused(Refused.Code.FAILED_PRECONDITION, "payment " + paymentHash
+                        + " has in-flight HTLCs and cannot be deleted before they have ended");
             }
-        }, blocking);
+            return null;
+        });
     }
 
     /** @return how many payments are gone */
     CompletionStage<Integer> all(boolean onlyFailed, boolean onlyFailedAttempts) {
         CompletableFuture<Integer> gone = new CompletableFuture<>();
         Set<State> states = onlyFailed ? Set.of(State.FAILED) : Set.of(State.SUCCEEDED, State.FAILED);
-        blocking.execute(() -> next(states, onlyFailedAttempts, 0, 0, gone));
-        return gone;
+        return blocking.ask(() -> {
+            next(states, onlyFailedAttempts, 0, 0, gone);
+            return gone;
+        }).thenCompose(begun -> begun);
     }
 
     /** A slice at a time, so that others get their turn. @param after the number of the last payment that was seen */

@@ -7,16 +7,21 @@ import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.chain.Wallet.FundedTransaction;
+import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.directory.AllMembers;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InterruptedOpeningsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -67,6 +72,31 @@ class InterruptedOpeningsTest {
             });
             assertThat(hub.wallet.freeAfter).as("each after the second look that found it")
                     .containsOnly(Map.entry(forgotten.txid(), 2), Map.entry(fresh.txid(), 3));
+        }
+    }
+
+    /** The database went away behind a channel's first record, and has just come back. */
+    @ParameterizedTest(name = "read again: {0}")
+    @ValueSource(booleans = {false, true})
+    void aChannelWithoutItsRowKeepsItsCoins(boolean shown) throws Exception {
+        ActorTestKit kit = kit();
+        try (TestHub hub = new TestHub(folder, kit, AllMembers::alone);
+                Connection connection = hub.database.getConnection(); Statement sql = connection.createStatement()) {
+            FundedTransaction ours = funding(hub.wallet, TestStates.funding(1));
+            sql.execute("""
+                    INSERT INTO "event_journal" ("persistence_id", "sequence_number", "writer", "write_timestamp",
+                    "adapter_manifest", "event_payload", "event_ser_id", "event_ser_manifest")
+                    VALUES ('%s', 1, '', 0, '', X'', 0, '')
+                    """.formatted(ChannelEntity.persistenceId(TestStates.ref(1))));
+            if (shown) {
+                hub.show(1, TestStates.awaitingSignature(1));
+            }
+            release(hub);
+            kit.createTestProbe().awaitAssert(PATIENCE, () -> {
+                ManualTime.get(kit.system()).timePasses(PATIENCE);
+                return assertThat(hub.wallet.looks).hasValueGreaterThan(2);
+            });
+            assertThat(hub.wallet.held).containsExactly(ours.txid());
         }
     }
 
