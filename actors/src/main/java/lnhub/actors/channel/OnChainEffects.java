@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainWatcher;
+import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.channel.CoinTurns;
 import lnhub.protocol.channel.Command;
@@ -148,7 +149,11 @@ final class OnChainEffects {
         }
         accounted.remove(reserve.purpose());
         return findWallet().thenCompose(known -> coinsFor(reserve)).whenComplete((coins, failure) -> {
-            turns.answered(reserve, failure == null ? coins : List.of(), services.chain().view().height());
+            if (failure == null || StageFailure.cause(failure) instanceof InsufficientFunds) {
+                turns.answered(reserve, failure == null ? coins : List.of(), services.chain().view().height());
+            } else {
+                turns.unanswered(reserve, services.chain().view().height());
+            }
             if (asked.isEmpty()) {
                 // The release may have come first, and what has got no answer may still be done.
                 giveBack(reserve.purpose());

@@ -143,6 +143,32 @@ class FirstAskedFirstTest {
         assertThat(releases.tryAcquire(2, 10, TimeUnit.SECONDS)).as("given back a second time").isTrue();
     }
 
+    /**
+     * The wallet has plenty, but its keeper has moved and one request got no answer. Nothing ever lacked a coin. Each
+     * look of the other channel has effects of its own, so that none waits for the one before on another thread.
+     */
+    @ParameterizedTest
+    @CsvSource({"PATIENT, false", "DUE_SLOW, false", "PATIENT, true", "DUE_SLOW, true"})
+    void whatIsSlowGoesOnOnceAWalletThatWasAwayHasCoinsForAll(CoinTurns.Need need, boolean wasAway) {
+        Effect.ReserveCoins due = new Effect.ReserveCoins(DUE, 1_000, 253, CoinTurns.Need.DUE, 3_000_000);
+        Effect.ReserveCoins slow = new Effect.ReserveCoins(EXPIRED, 1_000, 253, need, 200_000);
+        answer();
+        if (wasAway) {
+            effects.run(due);
+            answers.getLast().completeExceptionally(new ChainException(ChainException.Kind.UNREACHABLE, "no answer"));
+        }
+        new OnChainEffects(new ChannelRef(EXPIRED), services, told::add).run(slow);
+        effects.run(due);
+        answers.getLast().complete(List.of(new FeeInput(new OutPoint(DUE, 0), 900_000, FeeInput.P2WPKH_WITNESS_SIZE)));
+        asked.clear();
+        released.clear();
+
+        new OnChainEffects(new ChannelRef(EXPIRED), services, told::add).run(slow);
+
+        assertThat(released).as("given back, though nobody lacks coins").isEmpty();
+        assertThat(asked).containsExactly(EXPIRED);
+    }
+
     /** Hundreds of channels have closed at once, and each asks again every five seconds. */
     @Test
     void whatIsAskedForAgainWaitsOnce() {

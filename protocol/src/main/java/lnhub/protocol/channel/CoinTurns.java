@@ -172,6 +172,8 @@ public final class CoinTurns {
 
     /** Only those of this block and the last in which anybody asked: who still lacks a coin has asked again. */
     private final Map<Bytes32, Lack> lacks = new HashMap<>();
+    /** Those of them of which the wallet has not said so: it has not answered. */
+    private final Set<Bytes32> presumed = new HashSet<>();
     /** The height at which the latest trial of a claim that gives way begins, for whomever. */
     private final Map<Bytes32, Integer> trials = new HashMap<>();
     /** What patient commitments have given way to, as long as it asks for coins. */
@@ -278,7 +280,7 @@ public final class CoinTurns {
                     .forEach(claim -> claim.by.remove(request.purpose()));
         }
         lacks.forEach((purpose, lack) -> {
-            if (!purpose.equals(request.purpose()) && lack.outweighs(request)) {
+            if (!purpose.equals(request.purpose()) && !presumed.contains(purpose) && lack.outweighs(request)) {
                 awaited.computeIfAbsent(purpose, same -> new Awaited(lack.height, lack, new HashSet<>())).by
                         .add(request.purpose());
             }
@@ -292,11 +294,22 @@ public final class CoinTurns {
                 Math.abs(height - lack.height) > (lack.height == askedAt ? FeePolicy.PATIENCE : 1));
         awaited.values().removeIf(claim ->
                 Math.abs(height - claim.height) > (claim.height == askedAt ? FeePolicy.PATIENCE : 1));
+        presumed.retainAll(lacks.keySet());
         askedAt = height;
+    }
+
+    /** It asks first when the wallet is back. But that may have enough for all: nothing stays behind it for long. */
+    public synchronized void unanswered(Effect.ReserveCoins request, int height) {
+        boolean isKnown = lacks.containsKey(request.purpose()) && !presumed.contains(request.purpose());
+        answered(request, List.of(), height);
+        if (!isKnown) {
+            presumed.add(request.purpose());
+        }
     }
 
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
     public synchronized void answered(Effect.ReserveCoins request, List<FeeInput> given, int height) {
+        presumed.remove(request.purpose());
         if (given.isEmpty()) {
             spare.gotNothing(request.purpose());
         }
