@@ -109,7 +109,7 @@ public final class NodeActors {
     private static final Duration OPEN_WITHIN = Duration.ofMinutes(5);
     private static final Duration COUNT_AGAIN = Duration.ofSeconds(10);
     private static final int TICKS_UNTIL_MISSED = 12;
-    private static final Duration BUSY_AGAIN = Duration.ofMinutes(5);
+    private static final Duration BUSY_AGAIN = Duration.ofMinutes(1);
     private static final Duration DIRECTORY_RETRY = Duration.ofSeconds(5);
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("hub-blocking-dispatcher");
     private static final DispatcherSelector ASKING = DispatcherSelector.fromConfig("hub-asking-dispatcher");
