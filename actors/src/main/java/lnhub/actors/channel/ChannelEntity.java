@@ -138,8 +138,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
             case ChannelCommand.CaughtUp stale -> Effect().none();
             case ChannelCommand.FromPeer from when peer.isCurrent(from.connection()) -> fromPeer(state, from);
             case ChannelCommand.FromPeer from -> fromUnused(state, from);
-            case ChannelCommand.Ask ask ->
-                effects.expect(ask) ? decide(state, ask.command()) : Effect().none();
+            case ChannelCommand.Ask ask -> effects.expect(ask) ? decide(state, ask.command()) : Effect().none();
             case ChannelCommand.PeerConnected connected -> connected(state, connected);
             case ChannelCommand.PeerDisconnected gone when peer.isCurrent(gone.connection()) -> disconnected(state);
             case ChannelCommand.PeerDisconnected gone when unheard.isEarly(gone.connection()) ->

@@ -169,6 +169,21 @@ class FirstAskedFirstTest {
         assertThat(asked).containsExactly(EXPIRED);
     }
 
+    /** The wallet may have one coin: to bring that back from a child costs its fee, and a block. */
+    @ParameterizedTest
+    @CsvSource({"PATIENT", "DUE_SLOW"})
+    void whatIsDueAndHadNoAnswerAsksBeforeWhatIsSlow(CoinTurns.Need need) {
+        answer();
+        effects.run(new Effect.ReserveCoins(DUE, 1_000, 253, CoinTurns.Need.DUE, 3_000_000));
+        answers.getLast().completeExceptionally(new ChainException(ChainException.Kind.UNREACHABLE, "no answer"));
+
+        new OnChainEffects(new ChannelRef(EXPIRED), services, told::add)
+                .run(new Effect.ReserveCoins(EXPIRED, 1_000, 253, need, 200_000));
+
+        released.forEach(asked::remove);
+        assertThat(asked).containsExactly(DUE);
+    }
+
     /** Hundreds of channels have closed at once, and each asks again every five seconds. */
     @Test
     void whatIsAskedForAgainWaitsOnce() {

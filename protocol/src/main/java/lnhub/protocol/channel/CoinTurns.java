@@ -256,6 +256,10 @@ public final class CoinTurns {
             // A child that it has made before is not raised: no block may take that, and its coins would stay with it.
             return Turn.GIVE_BACK;
         }
+        if (request.need().isSlow() && lacks.entrySet().stream().anyMatch(lack ->
+                !lack.getKey().equals(request.purpose()) && lack.getValue().outweighs(request))) {
+            return Turn.WAIT; // only presumed, or it would stay behind
+        }
         trials.values().removeIf(from -> height - from >= TRIALS_APART);
         Function<Bytes32, Integer> nextTrial = purpose ->
                 trials.merge(purpose, height, (last, now) -> last >= now ? last : last + TRIALS_APART);
