@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainException.Kind;
 import lnhub.actors.chain.FeeRates;
@@ -23,6 +24,8 @@ final class FeeEstimates {
     private static final List<Integer> TARGETS = List.of(2, 6, 12, 144, 1008);
     /** Estimates have caught up with what has lasted for longer. */
     private static final int MOST = 12;
+    /** For so many questions, one for each block, that a busy bitcoind does not answer. */
+    private static final int STILL_TRUE = 3;
     /** Miners leave a little of the 4,000,000 for their own transaction. */
     private static final long FULL_WEIGHT = 3_900_000;
     /** A miner who has not checked the last block yet mines an empty one, whatever waits: it says nothing. */
@@ -32,7 +35,8 @@ final class FeeEstimates {
     private final BitcoindConfig config;
     private final BitcoindRpc rpc;
     private volatile Map<String, Integer> known = Map.of();
-    private volatile boolean warned;
+    private volatile FullBlocks said = new FullBlocks(List.of());
+    private final AtomicInteger unsaidInARow = new AtomicInteger();
 
     FeeEstimates(BitcoindConfig config, BitcoindRpc rpc) {
         this.config = config;
@@ -62,20 +66,21 @@ final class FeeEstimates {
         return Math.toIntExact(Math.ceilDiv(BitcoindNode.sat(bitcoinPerKvb), 4L));
     }
 
-    /** Without any where bitcoind does not say: its estimates are better than none. */
+    /** Where bitcoind does not say, what it said last, and after a while none: its estimates are better than that. */
     private FullBlocks lastBlocks() throws InterruptedException {
         try {
-            FullBlocks last = read();
-            warned = false;
-            return last;
+            said = read();
+            unsaidInARow.set(0);
+            return said;
         } catch (RpcError | ChainException unsaid) {
+            int before = unsaidInARow.getAndIncrement();
             // The chain that comes with the hub has no such call, and no block of it is full.
-            boolean expected = warned || unsaid instanceof RpcError error && error.code() == RpcError.METHOD_NOT_FOUND;
+            boolean expected = before > 0
+                    || unsaid instanceof RpcError error && error.code() == RpcError.METHOD_NOT_FOUND;
             LOG.atLevel(expected ? Level.DEBUG : Level.WARN).log("bitcoind does not say"
                     + " what the last blocks have paid (getblockstats): when fees rise, claims go by estimates that"
                     + " may be too low: {}", unsaid.getMessage());
-            warned = true;
-            return new FullBlocks(List.of());
+            return before < STILL_TRUE ? said : new FullBlocks(List.of());
         }
     }
 

@@ -62,7 +62,10 @@ final class FeeCoinSelection {
      */
     static CompletionStage<Optional<Unspent>> dueNow(Chain chain, OutPoint coin) {
         return chain.spendableOutput(coin).exceptionallyCompose(failure ->
-                StageFailure.cause(failure) instanceof ChainException busy && busy.kind() == ChainException.Kind.BUSY
-                        ? chain.unspentOutput(coin) : CompletableFuture.failedFuture(failure));
+                isBusy(failure) ? chain.unspentOutput(coin) : CompletableFuture.failedFuture(failure));
+    }
+
+    static boolean isBusy(Throwable failure) {
+        return StageFailure.cause(failure) instanceof ChainException busy && busy.kind() == ChainException.Kind.BUSY;
     }
 }

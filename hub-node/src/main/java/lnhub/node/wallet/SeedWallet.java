@@ -144,7 +144,10 @@ public final class SeedWallet implements Wallet {
         Set<OutPoint> asked = Set.copyOf(unconfirmed);
         List<OwnOutput> unspent = all.stream().filter(coin -> coin.height() > 0 || asked.contains(coin.outPoint()))
                 .toList();
-        return gone(unconfirmed, () -> { }).thenApply(coins::onlyTold).thenCompose(gone -> mempool.forgetThrownOut(gone)
+        // While bitcoind loads its mempool none is known to be gone. Without an answer the wallet would count as empty.
+        return gone(unconfirmed, () -> { }).exceptionallyCompose(failure -> FeeCoinSelection.isBusy(failure)
+                        ? CompletableFuture.completedFuture(List.of()) : CompletableFuture.failedFuture(failure))
+                .thenApply(coins::onlyTold).thenCompose(gone -> mempool.forgetThrownOut(gone)
                 .thenCompose(any -> any && rounds > 1 ? present(rounds - 1) : CompletableFuture.completedFuture(
                         unspent.stream().filter(coin -> !gone.contains(coin.outPoint())).toList())));
     }

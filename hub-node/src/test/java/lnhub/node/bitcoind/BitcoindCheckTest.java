@@ -35,6 +35,7 @@ class BitcoindCheckTest {
     private static final String SYNCED = info("signet", Duration.ZERO);
 
     private final Map<String, String> answers = new ConcurrentHashMap<>();
+    private volatile String busyFor = "";
     private final Semaphore headersAsked = new Semaphore(0);
     private HttpServer server;
     private Chain chain;
@@ -68,6 +69,10 @@ class BitcoindCheckTest {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String method = new ObjectMapper().readTree(exchange.getRequestBody()).path("method").asText();
+            if (method.equals(busyFor)) {
+                exchange.sendResponseHeaders(503, -1);
+                return;
+            }
             byte[] body = ("{\"result\":" + answers.get(method) + ",\"error\":null}").getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
@@ -84,6 +89,24 @@ class BitcoindCheckTest {
                 failed instanceof CompletionException wrapped ? wrapped.getCause() : failed).join();
         assertThat(failure).isInstanceOfSatisfying(ChainException.class,
                 failed -> assertThat(failed.kind()).isEqualTo(kind)).hasMessageContaining(text);
+    }
+
+    /** Fee rates that are answered hold until the next block; after a failure they are asked for again. */
+    @Test
+    void oneThatIsBusyForAMomentDoesNotSayThatBlocksHaveRoom() {
+        answers.put("getmempoolinfo", "{\"loaded\":true,\"mempoolminfee\":0.00001,\"minrelaytxfee\":0.00001}");
+        answers.put("estimatesmartfee", "{\"feerate\":0.0001}");
+        answers.put("getblockcount", "1000");
+        answers.put("getblockstats", "{\"total_weight\":3990000,\"feerate_percentiles\":[80,90,100,110,120]}");
+        int before = chain.feeRates().toCompletableFuture().join().within(1);
+        assertThat(before).isEqualTo(80 * 250);
+
+        answers.put("getblockhash", '"' + "11".repeat(32) + '"');
+        busyFor = "getblockstats";
+        int after = chain.feeRates().handle((rates, failure) -> failure == null ? rates.within(1) : before)
+                .toCompletableFuture().join();
+
+        assertThat(after).as("what claims go by in the next block").isEqualTo(before);
     }
 
     @Test
