@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import lnhub.actors.Questions;
@@ -92,7 +93,16 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
 
     /** Channels that were open when they last changed. Blocks. */
     public Set<ChannelRef> open() throws SQLException {
-        return DirectoryLog.open(directory).stream().filter(row -> row.state().equals("Normal"))
+        return listed(row -> row.state().equals("Normal"));
+    }
+
+    /** Channels that waited for their funding when they last changed, closing ones too. Blocks. */
+    public Set<ChannelRef> unconfirmed() throws SQLException {
+        return listed(row -> row.shortChannelId().isEmpty());
+    }
+
+    private Set<ChannelRef> listed(Predicate<ChannelDirectory.Listing> wanted) throws SQLException {
+        return DirectoryLog.open(directory).stream().filter(wanted)
                 .map(row -> new ChannelRef(Bytes32.fromHex(row.entityId()))).collect(Collectors.toSet());
     }
 

@@ -43,6 +43,8 @@ final class WalletShare {
     private final AtomicBoolean askingForBlock = new AtomicBoolean();
     private final AtomicBoolean askingBetween = new AtomicBoolean();
     private volatile long walletSat = UNKNOWN;
+    /** What it had when it answered last, whether or not all channels were counted. */
+    private volatile long heardSat = UNKNOWN;
     private volatile int sharing = 1;
     private volatile int here = 1;
     private long knownSat;
@@ -77,7 +79,7 @@ final class WalletShare {
         view.onBlock(tip -> askForBlock(wallet, view, counted));
         return () -> {
             count();
-            if (counted.getAsBoolean() && askingBetween.compareAndSet(false, true)) {
+            if ((counted.getAsBoolean() || heardSat == UNKNOWN) && askingBetween.compareAndSet(false, true)) {
                 ask(wallet, view, view.height(), counted).whenComplete((has, failure) -> askingBetween.set(false));
             }
         };
@@ -104,6 +106,7 @@ final class WalletShare {
             } else if (counted.getAsBoolean()) {
                 has(height, has);
             } else {
+                heardSat = has.confirmedSat() + has.lockedSat() + has.unconfirmedSat();
                 walletSat = UNKNOWN;
             }
         });
@@ -188,6 +191,7 @@ final class WalletShare {
         }
         scarce = now;
         silentSince = OptionalInt.empty();
+        heardSat = allSat;
         walletSat = allSat;
     }
 
@@ -204,9 +208,15 @@ final class WalletShare {
     /** Never 0 when it is known. @param ownWeight what the channel counts in {@link NodeChannels#claimWeight} */
     long of(long ownWeight, int feeratePerKw) {
         long allSat = walletSat;
-        if (allSat == UNKNOWN) {
-            return 0;
+        if (allSat != UNKNOWN) {
+            return partOf(allSat, ownWeight, feeratePerKw);
         }
+        // A channel that is told nothing counts on a whole reserve, which must not be more than it would get else.
+        long mostSat = heardSat == UNKNOWN ? reserveSat : partOf(heardSat, ownWeight, feeratePerKw);
+        return mostSat < reserveSat ? mostSat : 0;
+    }
+
+    private long partOf(long allSat, long ownWeight, int feeratePerKw) {
         long all = Math.max(1, sharing);
         long othersSat = Math.max(0, channels.claimWeight() - ownWeight) * feeratePerKw / 1000;
         // Another process may have promised more than its part: when it had more channels, or the wallet more coins.

@@ -68,6 +68,8 @@ public final class Openings {
     private final Map<PublicKey, Integer> givenUpBy = new HashMap<>();
     /** Those without a record yet: nobody is asked again before they get one, however long the peer waits with it. */
     private final Set<ChannelRef> begun = ConcurrentHashMap.newKeySet();
+    /** Those from before the start that have not been read: they are among the last, and new ones wait for nobody. */
+    private final Set<ChannelRef> unread = ConcurrentHashMap.newKeySet();
     private final Semaphore awaitingScript = new Semaphore(MAX_AWAITING_SCRIPT);
     private Optional<CompletableFuture<Bytes>> spare = Optional.empty();
 
@@ -93,6 +95,12 @@ public final class Openings {
         channels.stateChanges().listen(this::changed);
     }
 
+    /** @param unconfirmed channels in the database: they keep their places until any process has them */
+    public Openings beside(Set<ChannelRef> unconfirmed) {
+        unread.addAll(unconfirmed);
+        return this;
+    }
+
     /**
      * Whether the peer may open a channel. For nodes of the graph there are as many places again, and no more: one
      * small output can be announced under new names after every block. For those with an open channel there are as
@@ -101,7 +109,8 @@ public final class Openings {
     boolean admits(PublicKey peer) {
         long places = !channels.with(peer).isEmpty() ? 2 * MAX_UNCONFIRMED + mostChannels
                 : isKnown.test(peer) ? 2 * MAX_UNCONFIRMED : MAX_UNCONFIRMED;
-        return begun.size() + channels.unconfirmed() + givenUp() < places;
+        unread.removeIf(channels::isHosted);
+        return begun.size() + unread.size() + channels.unconfirmed() + givenUp() < places;
     }
 
     /** Those that wait for their funding are left out: anybody could fill the node with them. */
@@ -184,6 +193,7 @@ public final class Openings {
     }
 
     private synchronized void changed(ChannelStateChanges.Change change) {
+        unread.remove(change.ref());
         if (change.after() instanceof Closed closed && change.before().orElse(null) instanceof Live live
                 && live.funded().awaitsFunding()) {
             givenUp.add(new GivenUp(closed.params().remoteNodeId(), clock.instant()));

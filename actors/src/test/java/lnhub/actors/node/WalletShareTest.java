@@ -122,6 +122,22 @@ class WalletShareTest {
         assertThat(view.claimSat(0)).as("blocks are counted anew").isZero();
     }
 
+    /** Where nothing is known, which is 0, each channel takes on HTLCs for a whole reserve. */
+    @Test
+    void anEmptyWalletGetsNoRicherByNotAnswering() {
+        open(1);
+        List<CompletableFuture<Wallet.Balance>> asked = new ArrayList<>();
+        Runnable look = share.follow(view, slowWallet(asked), () -> true);
+        look.run();
+        asked.getLast().complete(new Wallet.Balance(0, 0, 0, 0));
+        assertThat(view.claimSat(0)).isEqualTo(1);
+
+        look.run();
+        asked.getLast().completeExceptionally(new IllegalStateException("away"));
+
+        assertThat(view.claimSat(0)).as("still as of an empty one").isEqualTo(1);
+    }
+
     /** After an outage blocks come faster than the wallet answers, and claims wait behind every question. */
     @Test
     void forBlocksThatComeWhileTheWalletIsAskedItIsAskedOnceMore() {

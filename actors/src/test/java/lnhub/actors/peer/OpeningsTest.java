@@ -1,5 +1,6 @@
 package lnhub.actors.peer;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.forward.HostedChannel;
@@ -214,6 +216,14 @@ class OpeningsTest {
         }
         assertThat(openings.admits(TestStates.NODE)).as("a newcomer has a place").isTrue();
         assertThat(openings.unconfirmed(TestStates.PEER)).as("their peer may begin others").isZero();
+    }
+
+    @Test
+    void aStartGivesNoPlaceAwayAgain() {
+        openings.beside(IntStream.range(0, Openings.MAX_UNCONFIRMED).mapToObj(OpeningsTest::ref).collect(toSet()));
+        assertThat(openings.admits(TestStates.key(99))).isFalse();
+        channels.update(ref(0), TestStates.normal(1), true, 1);
+        assertThat(openings.admits(TestStates.key(99))).as("one has been funded meanwhile").isTrue();
     }
 
     /** An output of a few satoshi puts two names into the graph, and two others each time that it was pruned. */
