@@ -15,7 +15,7 @@ import lnhub.protocol.units.ChannelRef;
  */
 public final class HeadStart {
     /** Fewer idle channels are read within a few seconds. */
-    private static final int MANY = 500;
+    static final int MANY = 500;
     private static final long LOOK_EVERY_MS = 500;
     /** Some peers stay away: when no busy channel has come further for ten seconds, the others begin. */
     static final int LOOKS_IN_VAIN = 20;
@@ -48,7 +48,7 @@ public final class HeadStart {
     }
 
     static void give(WakingOrder order, NodeChannels channels, Set<ChannelRef> open, Executor later) {
-        List<ChannelRef> busy = open.stream().filter(order::isBusy).toList();
+        List<ChannelRef> busy = open.stream().filter(order.busy()::contains).toList();
         if (!busy.isEmpty() && open.size() - busy.size() >= MANY) {
             order.holdOthers(true);
             later.execute(new HeadStart(order, channels, open, busy, later)::look);

@@ -78,8 +78,8 @@ public final class WakingOrder {
         }
     }
 
-    synchronized boolean isBusy(ChannelRef ref) {
-        return busy.contains(ref);
+    synchronized Set<ChannelRef> busy() {
+        return busy;
     }
 
     /** Meanwhile only busy channels and their peers have a turn, and channels that somebody waits for. */

@@ -40,6 +40,7 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.channel.ChannelServices;
 import lnhub.actors.channel.HeadStart;
+import lnhub.actors.channel.HeadStartAfterMoves;
 import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.cluster.Moves;
 import lnhub.actors.cluster.PlacedById;
@@ -213,7 +214,7 @@ public final class NodeActors {
         WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
                 settings.network() == InvoiceNetwork.REGTEST);
         Runnable look = share.follow(outside.view(), outside.wallet(), awakening::areCounted);
-        system.scheduler().scheduleWithFixedDelay(COUNT_AGAIN, COUNT_AGAIN, look, system.executionContext());
+        system.scheduler().scheduleWithFixedDelay(Duration.ZERO, COUNT_AGAIN, look, system.executionContext());
     }
 
     private void paymentChanged(PaymentView payment) {
@@ -251,12 +252,12 @@ public final class NodeActors {
                 outside.blind()), "chain-watcher", Props.empty());
     }
 
-    private void startPeers() {
+    private void startPeers() throws SQLException {
         feeds.said().listen(PeerMessages.start(peerConnections, feeds.heard()::tell));
         PeerServices services = new PeerServices(outside.transport(), outside.wallet(), this::announced, secrets::next,
                 new Openings(acceptors::judge, outside.wallet()::closingScript, directory,
                         node -> graph.graph().node(node).isPresent(), settings.clock(),
-                        Runtime.getRuntime().maxMemory()),
+                        Runtime.getRuntime().maxMemory()).beside(tables.unconfirmed()),
                 MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
                 awakening::ofPeer, feeds.peers()::tell);
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->
@@ -293,6 +294,8 @@ public final class NodeActors {
     private void followBusyChannels(Set<ChannelRef> open) throws SQLException {
         localEntities.waking().busy(tables.latelyBusy());
         HeadStart.give(localEntities.waking(), directory, open);
+        system.scheduler().scheduleWithFixedDelay(HeadStartAfterMoves.LOOK_EVERY, HeadStartAfterMoves.LOOK_EVERY,
+                new HeadStartAfterMoves(localEntities.waking(), directory)::look, system.executionContext());
         system.scheduler().scheduleWithFixedDelay(BUSY_AGAIN, BUSY_AGAIN, () -> {
             try {
                 localEntities.waking().busy(tables.latelyBusy());

@@ -1,0 +1,88 @@
+package lnhub.actors.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import lnhub.actors.api.TestStates;
+import lnhub.actors.forward.NodeChannels;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Test;
+
+class HeadStartAfterMovesTest {
+    private static final ChannelRef BUSY = TestStates.ref(1);
+    private static final ChannelState OPEN = TestStates.normal(1);
+
+    private final WakingOrder order = new WakingOrder(never -> { }, never -> { });
+    private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, 1_000_000));
+    private final HeadStartAfterMoves headStart = new HeadStartAfterMoves(order, channels);
+
+    private void forwardsBeside(int idle) {
+        ChannelState other = TestStates.normal(2);
+        IntStream.range(0, idle).forEach(i ->
+                channels.update(new ChannelRef(Hashes.sha256(new byte[] {(byte) i, (byte) (i >> 8)})), other, true, 1));
+        order.busy(Set.of(BUSY));
+        channels.update(BUSY, OPEN, true, 1);
+        assertThat(peersWaitAfter(1)).isFalse();
+    }
+
+    private boolean peersWaitAfter(int looks) {
+        IntStream.range(0, looks).forEach(each -> headStart.look());
+        AtomicBoolean introduced = new AtomicBoolean();
+        order.connected(TestStates.key(7), () -> introduced.set(true)).run();
+        return !introduced.get();
+    }
+
+    @Test
+    void theOthersWaitUntilItForwardsAgain() {
+        forwardsBeside(600);
+        channels.left(BUSY);
+        assertThat(peersWaitAfter(1)).isTrue();
+        channels.update(BUSY, OPEN, false, 2);
+        assertThat(peersWaitAfter(1)).as("it is only read").isTrue();
+        channels.update(BUSY, OPEN, true, 3);
+        assertThat(peersWaitAfter(1)).isFalse();
+    }
+
+    @Test
+    void butNotLong() {
+        forwardsBeside(600);
+        channels.left(BUSY);
+        assertThat(peersWaitAfter(HeadStartAfterMoves.AWAITED_LOOKS)).isTrue();
+        assertThat(peersWaitAfter(1)).isFalse();
+    }
+
+    @Test
+    void aPeerHoldsNobodyByHangingUp() {
+        forwardsBeside(600);
+        channels.update(BUSY, OPEN, false, 2);
+        assertThat(peersWaitAfter(1)).isFalse();
+        peersWaitAfter(HeadStartAfterMoves.AWAITED_LOOKS);
+        channels.left(BUSY);
+        assertThat(peersWaitAfter(1)).as("nor when its channel moves later").isFalse();
+    }
+
+    @Test
+    void oneThatFailsAgainAndAgainLeavesThemHalfOfTheTime() {
+        forwardsBeside(600);
+        long waited = 0;
+        for (int round = 0; round < 20; round++) {
+            channels.left(BUSY);
+            waited += IntStream.range(0, 49).filter(each -> peersWaitAfter(1)).count();
+            channels.update(BUSY, OPEN, true, 2 + round);
+            peersWaitAfter(1);
+        }
+        assertThat(waited).isBetween(500L, 500L + HeadStartAfterMoves.MOST_LOOKS);
+    }
+
+    @Test
+    void inASmallNodeNobodyWaits() {
+        forwardsBeside(10);
+        channels.left(BUSY);
+        assertThat(peersWaitAfter(1)).isFalse();
+    }
+}
