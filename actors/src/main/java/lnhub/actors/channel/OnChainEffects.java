@@ -151,7 +151,7 @@ final class OnChainEffects {
         return findWallet().thenCompose(known -> coinsFor(reserve)).whenComplete((coins, failure) -> {
             if (failure == null || StageFailure.cause(failure) instanceof InsufficientFunds) {
                 turns.answered(reserve, failure == null ? coins : List.of(), services.chain().view().height());
-            } else {
+            } else if (asked.isPresent()) {
                 turns.unanswered(reserve, services.chain().view().height());
             }
             if (asked.isEmpty()) {
@@ -214,6 +214,7 @@ final class OnChainEffects {
             waiting.remove(release.purpose());
             asked = asked.filter(purpose -> !purpose.equals(release.purpose()));
         }
+        services.node().localEntities().coinTurns().released(release.purpose());
         giveBack(release.purpose());
     }
 

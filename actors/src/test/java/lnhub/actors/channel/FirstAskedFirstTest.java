@@ -283,4 +283,20 @@ class FirstAskedFirstTest {
         logger.detachAppender(log);
         assertThat(log.list).as("before it had some, and after").hasSize(2);
     }
+
+    /** Its HTLC was settled while the wallet was away: it never asks again, and nothing has lacked a coin. */
+    @ParameterizedTest
+    @CsvSource({"PATIENT", "DUE_SLOW"})
+    void whatIsSlowDoesNotWaitForOneThatHadNoAnswerAndIsOver(CoinTurns.Need need) {
+        answer();
+        effects.run(new Effect.ReserveCoins(DUE, 1_000, 253, CoinTurns.Need.DUE, 3_000_000));
+        answers.getLast().completeExceptionally(new ChainException(ChainException.Kind.UNREACHABLE, "no answer"));
+        effects.run(new Effect.ReleaseCoins(DUE));
+        asked.clear();
+
+        effects.run(new Effect.ReserveCoins(EXPIRED, 1_000, 253, need, 200_000));
+
+        assertThat(asked).containsExactly(EXPIRED);
+        assertThat(released).containsExactly(DUE);
+    }
 }

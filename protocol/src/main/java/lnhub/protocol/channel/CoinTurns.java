@@ -311,6 +311,13 @@ public final class CoinTurns {
         }
     }
 
+    /** It wants no coins any more, and will not hear whether there are some. */
+    public synchronized void released(Bytes32 purpose) {
+        if (presumed.remove(purpose)) {
+            lacks.remove(purpose);
+        }
+    }
+
     /** @param given what the wallet had for it: a crumb, which anybody can send, does not end the lack */
     public synchronized void answered(Effect.ReserveCoins request, List<FeeInput> given, int height) {
         presumed.remove(request.purpose());
