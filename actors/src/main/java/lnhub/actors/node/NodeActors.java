@@ -197,7 +197,7 @@ public final class NodeActors {
         // It wakes channels, which must be known to sharding by then.
         startDirectoryLog(missing);
         InterruptedOpenings.release(system, tables, members, outside.wallet(), OPEN_WITHIN);
-        shareWallet();
+        shareWallet(open.size());
     }
 
     private NodeLedger ledger(KryoCodec codec) {
@@ -210,9 +210,9 @@ public final class NodeActors {
                 Props.empty());
     }
 
-    private void shareWallet() {
+    private void shareWallet(int open) {
         WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
-                settings.network() == InvoiceNetwork.REGTEST);
+                settings.network() == InvoiceNetwork.REGTEST).among(open);
         Runnable look = share.follow(outside.view(), outside.wallet(), awakening::areCounted);
         system.scheduler().scheduleWithFixedDelay(Duration.ZERO, COUNT_AGAIN, look, system.executionContext());
     }

@@ -46,6 +46,7 @@ final class WalletShare {
     /** What it had when it answered last, whether or not all channels were counted. */
     private volatile long heardSat = UNKNOWN;
     private volatile int sharing = 1;
+    private volatile int expected;
     private volatile int here = 1;
     private long knownSat;
     /** Of what is in no block, what did not count at the last look: it is not the change of what is spent later. */
@@ -106,10 +107,22 @@ final class WalletShare {
             } else if (counted.getAsBoolean()) {
                 has(height, has);
             } else {
-                heardSat = has.confirmedSat() + has.lockedSat() + has.unconfirmedSat();
-                walletSat = UNKNOWN;
+                uncounted(has);
             }
         });
+    }
+
+    /** What is in no block counts no more than before: anybody can send it, and take it back. */
+    private synchronized void uncounted(Wallet.Balance has) {
+        long sureSat = has.confirmedSat() + has.lockedSat();
+        heardSat = Math.clamp(heardSat == UNKNOWN ? Long.MAX_VALUE : heardSat, sureSat, sureSat + has.unconfirmedSat());
+        walletSat = UNKNOWN;
+    }
+
+    /** @param open so many channels the database has: each has its equal part before all are awake */
+    WalletShare among(int open) {
+        expected = open;
+        return this;
     }
 
     private synchronized void silent(int height, Throwable why) {
@@ -191,6 +204,7 @@ final class WalletShare {
         }
         scarce = now;
         silentSince = OptionalInt.empty();
+        expected = 0;
         heardSat = allSat;
         walletSat = allSat;
     }
@@ -209,19 +223,20 @@ final class WalletShare {
     long of(long ownWeight, int feeratePerKw) {
         long allSat = walletSat;
         if (allSat != UNKNOWN) {
-            return partOf(allSat, ownWeight, feeratePerKw);
+            return partOf(allSat, 0, ownWeight, feeratePerKw);
         }
         // A channel that is told nothing counts on a whole reserve, which must not be more than it would get else.
-        long mostSat = heardSat == UNKNOWN ? reserveSat : partOf(heardSat, ownWeight, feeratePerKw);
+        int parts = Math.max(expected, channels.withAnchorsHere());
+        long mostSat = heardSat == UNKNOWN ? reserveSat : partOf(heardSat, parts, ownWeight, feeratePerKw);
         return mostSat < reserveSat ? mostSat : 0;
     }
 
-    private long partOf(long allSat, long ownWeight, int feeratePerKw) {
+    private long partOf(long allSat, int leastParts, long ownWeight, int feeratePerKw) {
         long all = Math.max(1, sharing);
         long othersSat = Math.max(0, channels.claimWeight() - ownWeight) * feeratePerKw / 1000;
         // Another process may have promised more than its part: when it had more channels, or the wallet more coins.
         long elsewhereSat = Math.max(0, channels.promisedWeight() - channels.claimWeight()) * feeratePerKw / 1000;
         long leftSat = Math.min(allSat * Math.max(1, here) / all, allSat - elsewhereSat) - othersSat;
-        return Math.max(assumed ? reserveSat : 1, Math.max(allSat / all, leftSat));
+        return Math.max(assumed ? reserveSat : 1, Math.max(allSat / Math.max(all, leastParts), leftSat));
     }
 }

@@ -51,6 +51,8 @@ public final class Openings {
     /** An idle channel takes a tenth of this, and the few HTLCs for which it always has room a quarter. */
     static final long HEAP_PER_CHANNEL = 128 << 10;
     static final String FULL = "this node has as many channels as its memory is for";
+    /** After a start. A channel that nobody has by then has ended, perhaps in another process. */
+    private static final Duration READ_WITHIN = Duration.ofMinutes(10);
     /** Each keeps its open_channel in memory until the wallet answers, whether or not its sender is still there. */
     private static final int MAX_AWAITING_SCRIPT = 200;
     /** Whoever raises the fee rate of such a channel turns the HTLCs in it into fees; those that there are go on. */
@@ -70,6 +72,7 @@ public final class Openings {
     private final Set<ChannelRef> begun = ConcurrentHashMap.newKeySet();
     /** Those from before the start that have not been read: they are among the last, and new ones wait for nobody. */
     private final Set<ChannelRef> unread = ConcurrentHashMap.newKeySet();
+    private volatile Instant allReadAt = Instant.MIN;
     private final Semaphore awaitingScript = new Semaphore(MAX_AWAITING_SCRIPT);
     private Optional<CompletableFuture<Bytes>> spare = Optional.empty();
 
@@ -97,6 +100,7 @@ public final class Openings {
 
     /** @param unconfirmed channels in the database: they keep their places until any process has them */
     public Openings beside(Set<ChannelRef> unconfirmed) {
+        allReadAt = clock.instant().plus(READ_WITHIN);
         unread.addAll(unconfirmed);
         return this;
     }
@@ -109,7 +113,7 @@ public final class Openings {
     boolean admits(PublicKey peer) {
         long places = !channels.with(peer).isEmpty() ? 2 * MAX_UNCONFIRMED + mostChannels
                 : isKnown.test(peer) ? 2 * MAX_UNCONFIRMED : MAX_UNCONFIRMED;
-        unread.removeIf(channels::isHosted);
+        unread.removeIf(clock.instant().isAfter(allReadAt) ? any -> true : channels::isHosted);
         return begun.size() + unread.size() + channels.unconfirmed() + givenUp() < places;
     }
 
@@ -193,7 +197,6 @@ public final class Openings {
     }
 
     private synchronized void changed(ChannelStateChanges.Change change) {
-        unread.remove(change.ref());
         if (change.after() instanceof Closed closed && change.before().orElse(null) instanceof Live live
                 && live.funded().awaitsFunding()) {
             givenUp.add(new GivenUp(closed.params().remoteNodeId(), clock.instant()));

@@ -328,4 +328,36 @@ class WalletShareTest {
         assumed.has(HEIGHT, new Wallet.Balance(0, 0, 0, 0));
         assertThat(assumed.of(5_000, FEERATE_PER_KW)).isEqualTo(300_000);
     }
+
+    /** The first look is before any channel is read, and the next one ten seconds later. */
+    @Test
+    void channelsThatWakeUpAfterTheFirstLookGetNoWholeReserveEach() {
+        List<CompletableFuture<Wallet.Balance>> asked = new ArrayList<>();
+        share.follow(view, slowWallet(asked), () -> false).run();
+        asked.getLast().complete(new Wallet.Balance(WALLET_SAT, 0, 0, 0));
+
+        IntStream.rangeClosed(1, CHANNELS).forEach(i ->
+                channels.update(TestStates.ref(i), TestStates.normal(i), true, 1));
+        channels.remote().claimWeight("another", WALLET_SAT * 1_000 / FEERATE_PER_KW);
+
+        assertThat(view.claimSat(0)).as("all is promised; 0 is a whole reserve").isBetween(1L, WALLET_SAT / CHANNELS);
+    }
+
+    @Test
+    void whatAStrangerCanTakeBackDoesNotBeginToCountWhenChannelsMove() {
+        open(CHANNELS);
+        AtomicBoolean counted = new AtomicBoolean(true);
+        List<CompletableFuture<Wallet.Balance>> asked = new ArrayList<>();
+        Wallet.Balance baited = new Wallet.Balance(WALLET_SAT, 10 * WALLET_SAT, 0, 0);
+        share.has(HEIGHT, new Wallet.Balance(WALLET_SAT, 0, 0, 0));
+        share.follow(view, slowWallet(asked), counted::get).run();
+        asked.getLast().complete(baited);
+        assertThat(view.claimSat(0)).isEqualTo(WALLET_SAT / CHANNELS);
+
+        counted.set(false);
+        ScriptedChain.nextBlock(view);
+        asked.getLast().complete(baited);
+
+        assertThat(view.claimSat(0)).as("0 is a whole reserve").isEqualTo(WALLET_SAT / CHANNELS);
+    }
 }

@@ -240,4 +240,16 @@ class OpeningsTest {
         changed(TestStates.normal(1));
         assertThat(allKnown.admits(TestStates.PEER)).as("it has paid for a channel with us").isTrue();
     }
+
+    /** Nobody has asked this process for a channel between its start and their end. */
+    @Test
+    void thoseFromBeforeTheStartThatHaveEndedInAnotherProcessKeepNoPlace() {
+        openings.beside(IntStream.range(0, Openings.MAX_UNCONFIRMED).mapToObj(OpeningsTest::ref).collect(toSet()));
+        for (int i = 0; i < Openings.MAX_UNCONFIRMED; i++) {
+            channels.remote().here("another", new HostedChannel(ref(i), Optional.empty(), false, 1));
+            channels.remote().ended(ref(i));
+        }
+        now = now.plus(Openings.PLACE_KEPT_FOR.multipliedBy(30));
+        assertThat(openings.admits(TestStates.key(99))).as("a month after the last has ended").isTrue();
+    }
 }
