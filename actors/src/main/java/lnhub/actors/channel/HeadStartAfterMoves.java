@@ -13,6 +13,7 @@ import lnhub.protocol.units.ChannelRef;
  * The {@link HeadStart} in a process that runs: when busy channels of a large node have lost their host, the idle
  * channels and their peers wait until those can forward again. A third of all peers may connect anew just then. It goes
  * by the channels and not by the members, since a planned stop hands over before the cluster hears of it.
+ * No peer waits, for this or any other turn, whose channel is awake and has HTLCs.
  */
 public final class HeadStartAfterMoves {
     public static final Duration LOOK_EVERY = Duration.ofMillis(250);
@@ -49,6 +50,10 @@ public final class HeadStartAfterMoves {
         if (holds != held) {
             held = holds;
             order.holdOthers(holds);
+        }
+        if (order.mayPeersWait()) {
+            order.letPeersIn(channels.all().stream().filter(channel -> !channel.usable()).map(NodeChannel::ref)
+                    .filter(channels::needsPeer).toList());
         }
     }
 

@@ -91,7 +91,11 @@ public final class WakingOrder {
         next();
     }
 
-    /** While the others are held, the peers of these channels are not. */
+    synchronized boolean mayPeersWait() {
+        return othersHeld || !isOver() || !peers.isEmpty();
+    }
+
+    /** The peers of these channels wait for no turn, until it is said anew who is busy. */
     void letPeersIn(List<ChannelRef> channels) {
         List<Runnable> introduced = new ArrayList<>();
         synchronized (this) {

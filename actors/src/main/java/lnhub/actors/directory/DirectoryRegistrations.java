@@ -1,10 +1,12 @@
 package lnhub.actors.directory;
 
 import akka.actor.typed.ActorRef;
+import java.util.Optional;
 import lnhub.actors.forward.BalanceChange;
 import lnhub.actors.forward.HostedChannel;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.persistence.kryo.KryoRegistry;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 
@@ -29,7 +31,9 @@ public final class DirectoryRegistrations {
         table.register(701, RelayPolicy.class, 2);
         table.former(RelayPolicy.class, 1, RelayPolicyV1.class, RelayPolicyV1::now);
         table.register(708, InboundFee.class, 1);
-        table.register(702, HostedChannel.class, 1);
+        table.register(702, HostedChannel.class, 2);
+        table.former(HostedChannel.class, 1, HostedChannelV1.class,
+                former -> new HostedChannel(former.ref, former.open, former.anchors, former.revision));
         table.register(703, BalanceChange.class, 1);
         table.register(704, DirectoryMessage.Ask.class, 1);
         table.register(705, DirectoryMessage.Everything.class, 1);
@@ -47,5 +51,8 @@ public final class DirectoryRegistrations {
         table.register(717, MemberQuery.Connections.class, 1);
         table.register(718, MemberQuery.Load.class, 1);
         table.register(719, MemberLoad.class, 1);
+    }
+
+    private record HostedChannelV1(ChannelRef ref, Optional<NodeChannel> open, boolean anchors, long revision) {
     }
 }

@@ -1,6 +1,8 @@
 package lnhub.actors.forward;
 
 import java.util.Optional;
+import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.units.ChannelRef;
 
 /**
@@ -10,17 +12,32 @@ import lnhub.protocol.units.ChannelRef;
  * @param anchors whether it may need coins of the wallet to end on chain
  * @param revision the sequence number of the channel's last event, or of an earlier one: of two members that both say
  *     they host a channel, the one that has seen more of its life came later
+ * @param needsPeer whether it has HTLCs and no connection: the next block may be too late for one of them
  */
-public record HostedChannel(ChannelRef ref, Optional<NodeChannel> open, boolean anchors, long revision) {
+public record HostedChannel(ChannelRef ref, Optional<NodeChannel> open, boolean anchors, long revision,
+        boolean needsPeer) {
+    public HostedChannel(ChannelRef ref, Optional<NodeChannel> open, boolean anchors, long revision) {
+        this(ref, open, anchors, revision, false);
+    }
+
+    static HostedChannel of(NodeChannels.Seen seen, Optional<NodeChannel> open, boolean anchors) {
+        return new HostedChannel(seen.ref(), open, anchors, seen.revision(), !seen.connected()
+                && seen.state() instanceof Normal normal && hasHtlcs(normal.funded().commitments()));
+    }
+
+    private static boolean hasHtlcs(Commitments commitments) {
+        return !commitments.offered().htlcs().isEmpty() || !commitments.received().htlcs().isEmpty();
+    }
 
     /** Whether nothing but what an HTLC changes differs. */
     public boolean differsInBalanceOnly(HostedChannel before) {
-        return open.isPresent() && before.open.isPresent() && anchors == before.anchors
+        return open.isPresent() && before.open.isPresent() && anchors == before.anchors && needsPeer == before.needsPeer
                 && open.get().unusable().equals(before.open.get().unusable());
     }
 
     public boolean shows(HostedChannel before) {
-        return anchors == before.anchors && isRecorded() == before.isRecorded() && open.equals(before.open);
+        return anchors == before.anchors && isRecorded() == before.isRecorded() && open.equals(before.open)
+                && needsPeer == before.needsPeer;
     }
 
     /** One that has recorded nothing wakes up nowhere. */
@@ -29,6 +46,6 @@ public record HostedChannel(ChannelRef ref, Optional<NodeChannel> open, boolean 
     }
 
     HostedChannel with(Optional<NodeChannel> now, long nowRevision) {
-        return new HostedChannel(ref, now, anchors, nowRevision);
+        return new HostedChannel(ref, now, anchors, nowRevision, needsPeer);
     }
 }

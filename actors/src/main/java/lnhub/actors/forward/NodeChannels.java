@@ -350,14 +350,18 @@ public final class NodeChannels {
     /** A channel of this process as others are told of it; none that has ended, or is only being negotiated. */
     public Optional<HostedChannel> hosted(ChannelRef ref) {
         Optional<Boolean> counts = Optional.ofNullable(funding.get(ref));
-        return seen(ref).filter(known -> known.state instanceof Live).map(known -> new HostedChannel(ref,
-                        Optional.ofNullable(open.get(ref)), known.hasAnchors() || counts.orElse(false), known.revision))
+        return seen(ref).filter(known -> known.state instanceof Live).map(known -> HostedChannel.of(known,
+                        Optional.ofNullable(open.get(ref)), known.hasAnchors() || counts.orElse(false)))
                 .or(() -> counts.map(anchors -> new HostedChannel(ref, Optional.empty(), anchors, 0)));
     }
 
     public List<HostedChannel> hosted() {
         return Stream.concat(seen.keySet().stream(), funding.keySet().stream()).distinct()
                 .flatMap(ref -> hosted(ref).stream()).toList();
+    }
+
+    public boolean needsPeer(ChannelRef ref) {
+        return hosted(ref).or(() -> remote.get(ref)).filter(HostedChannel::needsPeer).isPresent();
     }
 
     /** Whether it is awake in any process, in whatever state. */

@@ -85,4 +85,32 @@ class HeadStartAfterMovesTest {
         channels.left(BUSY);
         assertThat(peersWaitAfter(1)).isFalse();
     }
+
+    @Test
+    void thePeerOfOneWithAnHtlcInAnotherProcessIsNotHeld() {
+        ChannelRef wanted = ChannelRef.with(TestStates.key(7).toArray(), TestStates.bytes32(3));
+        NodeChannels other = new NodeChannels(channels.policy(wanted));
+        forwardsBeside(600);
+        channels.left(BUSY);
+        other.update(wanted, TestStates.normal(3), false, 1);
+        channels.remote().here("another", other.hosted(wanted).orElseThrow());
+        assertThat(peersWaitAfter(1)).as("without one").isTrue();
+        other.update(wanted, TestStates.withOutgoing(TestStates.normal(3), 30_000_000), false, 2);
+        channels.remote().here("another", other.hosted(wanted).orElseThrow());
+        assertThat(peersWaitAfter(1)).isFalse();
+    }
+
+    /** Its deadlines run from the moment at which it is read: the next block may close it. */
+    @Test
+    void thePeerOfAWantedChannelWithAnHtlcIsNotHeld() {
+        ChannelRef wanted = ChannelRef.with(TestStates.key(7).toArray(), TestStates.bytes32(3));
+        forwardsBeside(600);
+        channels.left(BUSY);
+        assertThat(peersWaitAfter(1)).isTrue();
+        order.enter(wanted, () -> { });
+        order.hurry(wanted);
+        channels.update(wanted, TestStates.withOutgoing(TestStates.normal(3), 30_000_000), false, 1);
+        order.done(wanted);
+        assertThat(peersWaitAfter(1)).isFalse();
+    }
 }

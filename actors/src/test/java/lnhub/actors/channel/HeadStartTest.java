@@ -112,4 +112,19 @@ class HeadStartTest {
         start(10);
         assertThat(woken).containsExactly("peer", "idle");
     }
+
+    /** Thousands may count as busy, and take longer to be read than the head start lasts. */
+    @Test
+    void thePeerOfAWantedChannelIsNotHeldAfterwardsEither() {
+        start(1_000);
+        order.enter(BUSY, () -> woken.add("busy"));
+        order.enter(TestStates.ref(3), () -> woken.add("another"));
+        order.hurry(IDLE);
+        channels.update(IDLE, TestStates.withOutgoing(TestStates.normal(2), 30_000_000), false, 1);
+        order.done(IDLE);
+        look(HeadStart.MOST_LOOKS);
+        new HeadStartAfterMoves(order, channels).look();
+        order.connected(TestStates.key(7), () -> woken.add("peer comes late"));
+        assertThat(woken).contains("peer comes late");
+    }
 }
