@@ -216,6 +216,8 @@ public final class DatabaseEpoch implements AutoCloseable {
             if (members.isEmpty() || last) {
                 return true;
             }
+            // Their silence says something only while a heartbeat would get through.
+            Epoch.requireCommits(tables);
             Membership.awaitShortly(new CompletableFuture<>());
         }
     }
