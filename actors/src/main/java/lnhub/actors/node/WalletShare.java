@@ -116,6 +116,7 @@ final class WalletShare {
     private synchronized void uncounted(Wallet.Balance has) {
         long sureSat = has.confirmedSat() + has.lockedSat();
         heardSat = Math.clamp(heardSat == UNKNOWN ? Long.MAX_VALUE : heardSat, sureSat, sureSat + has.unconfirmedSat());
+        silentSince = OptionalInt.empty();
         walletSat = UNKNOWN;
     }
 
