@@ -126,6 +126,11 @@ final class ChannelQueries {
             if (silence != null) {
                 throw Refusals.unavailable("a channel that is being opened does not answer: ask again in a moment");
             }
+            // It was read anew: a commit that waits for a standby may still bring the signature.
+            if (now.state() instanceof AwaitingSignature && !now.connected()) {
+                throw Refusals.unavailable("an opening was interrupted, and what has come of it is known only when the"
+                        + " database and bitcoind answer: ask again in a moment");
+            }
             return new ShownChannel(seen.ref(), now.state(), seen.connected(), seen.revision(), seen.seenForNanos(),
                     seen.connectedForNanos());
         }).toCompletableFuture();
