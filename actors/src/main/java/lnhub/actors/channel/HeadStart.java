@@ -1,70 +1,85 @@
 package lnhub.actors.channel;
 
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.units.ChannelRef;
 
 /**
- * When a process of a large node starts, the idle channels and their peers wait until the busy channels can forward.
- * That these are read first is not enough: their peers would connect to a process that reads thousands of others.
+ * In a large node the idle channels and their peers wait until the busy channels can forward: after a start, and when
+ * busy ones have lost their host. That these are read first is not enough: their peers would connect to a process that
+ * reads thousands of others. No peer waits, for this or any other turn, whose channel is awake and has HTLCs.
  */
 public final class HeadStart {
+    public static final Duration LOOK_EVERY = Duration.ofMillis(250);
     /** Fewer idle channels are read within a few seconds. */
-    static final int MANY = 500;
-    private static final long LOOK_EVERY_MS = 500;
-    /** Some peers stay away: when no busy channel has come further for ten seconds, the others begin. */
-    static final int LOOKS_IN_VAIN = 20;
-    /** Half a minute. Until its turn a channel does not watch the chain. */
-    static final int MOST_LOOKS = 60;
+    private static final int MANY = 500;
+    /** Some peers stay away: when no busy channel has come further for ten seconds, a start is over. */
+    static final int LOOKS_IN_VAIN = 40;
+    /** Twenty seconds since one that moves could last forward, a death's detection included. */
+    static final int AWAITED_LOOKS = 80;
+    /** Half a minute, and then half of the time at most. Until its turn a channel does not watch the chain. */
+    static final int MOST_LOOKS = 120;
     /** Of each busy channel: it is read, and it can be used. */
     private static final int STEPS = 2;
 
     private final WakingOrder order;
     private final NodeChannels channels;
-    private final Set<ChannelRef> open;
-    private final List<ChannelRef> busy;
-    private final Executor later;
-    private int looks;
-    private int inVain;
+    /** The look at which each busy channel could last forward, where that was lately. */
+    private final Map<ChannelRef, Long> usable = new HashMap<>();
+    private final Set<ChannelRef> moving = new HashSet<>();
+    /** The node's open channels; none once the start is over. */
+    private Set<ChannelRef> starting = Set.of();
     private long furthest;
-
-    private HeadStart(WakingOrder order, NodeChannels channels, Set<ChannelRef> open, List<ChannelRef> busy,
-            Executor later) {
-        this.order = order;
-        this.channels = channels;
-        this.open = open;
-        this.busy = busy;
-        this.later = later;
-    }
+    private int inVain;
+    private long looks;
+    private int heldLooks;
+    private boolean held;
 
     /** Once the order knows who is busy. @param open the node's channels that were open when they last changed */
-    public static void give(WakingOrder order, NodeChannels channels, Set<ChannelRef> open) {
-        give(order, channels, open, CompletableFuture.delayedExecutor(LOOK_EVERY_MS, TimeUnit.MILLISECONDS));
-    }
-
-    static void give(WakingOrder order, NodeChannels channels, Set<ChannelRef> open, Executor later) {
-        List<ChannelRef> busy = open.stream().filter(order.busy()::contains).toList();
-        if (!busy.isEmpty() && open.size() - busy.size() >= MANY) {
-            order.holdOthers(true);
-            later.execute(new HeadStart(order, channels, open, busy, later)::look);
+    public HeadStart(WakingOrder order, NodeChannels channels, Set<ChannelRef> open) {
+        this.order = order;
+        this.channels = channels;
+        long busy = order.busy().stream().filter(open::contains).count();
+        if (busy > 0 && open.size() - busy >= MANY) {
+            starting = open;
+            hold(true);
         }
     }
 
-    private void look() {
+    public synchronized void look() {
+        looks++;
+        followStart();
+        followMoves();
+        hold((!starting.isEmpty() || !moving.isEmpty()) && heldLooks < MOST_LOOKS);
+        if (order.mayPeersWait()) {
+            // One that was wanted, here or elsewhere, may have only until the next block to hand its peer a preimage.
+            order.letPeersIn(Stream.concat(starting.stream().filter(channels::isHosted), channels.all().stream()
+                    .filter(channel -> !channel.usable()).map(NodeChannel::ref).filter(channels::needsPeer)).toList());
+        }
+    }
+
+    private void hold(boolean holds) {
+        heldLooks = Math.max(0, heldLooks + (holds ? 1 : -1));
+        if (holds != held) {
+            held = holds;
+            order.holdOthers(holds);
+        }
+    }
+
+    private void followStart() {
+        List<ChannelRef> busy = order.busy().stream().filter(starting::contains).toList();
         long steps = busy.stream().mapToLong(this::steps).sum();
         inVain = steps == 0 || steps > furthest ? 0 : inVain + 1;
         furthest = Math.max(furthest, steps);
-        if (steps == (long) STEPS * busy.size() || inVain == LOOKS_IN_VAIN || ++looks == MOST_LOOKS) {
-            order.holdOthers(false);
-        } else {
-            // One that was wanted, here or elsewhere, may have only until the next block to hand its peer a preimage.
-            order.letPeersIn(open.stream().filter(channels::isHosted).toList());
-            later.execute(this::look);
+        if (steps == (long) STEPS * busy.size() || inVain == LOOKS_IN_VAIN || looks == MOST_LOOKS) {
+            starting = Set.of();
         }
     }
 
@@ -74,5 +89,20 @@ public final class HeadStart {
             return channels.isHosted(ref) ? STEPS : 0;
         }
         return channels.get(ref).map(NodeChannel::usable).orElse(true) ? STEPS : 1;
+    }
+
+    /** By the channels and not by the members, since a planned stop hands over before the cluster hears of it. */
+    private void followMoves() {
+        Set<ChannelRef> busy = order.busy();
+        if (channels.confirmed() - busy.size() >= MANY) {
+            busy.stream().filter(this::isUsable).forEach(ref -> usable.put(ref, looks));
+        }
+        usable.values().removeIf(last -> looks - last > AWAITED_LOOKS);
+        usable.keySet().stream().filter(ref -> !channels.isHosted(ref)).forEach(moving::add);
+        moving.removeIf(ref -> !usable.containsKey(ref) || isUsable(ref));
+    }
+
+    private boolean isUsable(ChannelRef ref) {
+        return channels.get(ref).filter(NodeChannel::usable).isPresent();
     }
 }

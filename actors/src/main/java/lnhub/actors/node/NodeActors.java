@@ -40,7 +40,6 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.channel.ChannelServices;
 import lnhub.actors.channel.HeadStart;
-import lnhub.actors.channel.HeadStartAfterMoves;
 import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.cluster.Moves;
 import lnhub.actors.cluster.PlacedById;
@@ -293,9 +292,8 @@ public final class NodeActors {
     /** Those that forward most wake up first, here too when the process that has them now dies. */
     private void followBusyChannels(Set<ChannelRef> open) throws SQLException {
         localEntities.waking().busy(tables.latelyBusy());
-        HeadStart.give(localEntities.waking(), directory, open);
-        system.scheduler().scheduleWithFixedDelay(HeadStartAfterMoves.LOOK_EVERY, HeadStartAfterMoves.LOOK_EVERY,
-                new HeadStartAfterMoves(localEntities.waking(), directory)::look, system.executionContext());
+        system.scheduler().scheduleWithFixedDelay(HeadStart.LOOK_EVERY, HeadStart.LOOK_EVERY,
+                new HeadStart(localEntities.waking(), directory, open)::look, system.executionContext());
         system.scheduler().scheduleWithFixedDelay(BUSY_AGAIN, BUSY_AGAIN, () -> {
             try {
                 localEntities.waking().busy(tables.latelyBusy());

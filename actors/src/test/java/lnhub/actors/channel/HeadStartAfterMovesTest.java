@@ -19,7 +19,7 @@ class HeadStartAfterMovesTest {
 
     private final WakingOrder order = new WakingOrder(never -> { }, never -> { });
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, 1_000_000));
-    private final HeadStartAfterMoves headStart = new HeadStartAfterMoves(order, channels);
+    private final HeadStart headStart = new HeadStart(order, channels, Set.of());
 
     private void forwardsBeside(int idle) {
         ChannelState other = TestStates.normal(2);
@@ -52,7 +52,7 @@ class HeadStartAfterMovesTest {
     void butNotLong() {
         forwardsBeside(600);
         channels.left(BUSY);
-        assertThat(peersWaitAfter(HeadStartAfterMoves.AWAITED_LOOKS)).isTrue();
+        assertThat(peersWaitAfter(HeadStart.AWAITED_LOOKS)).isTrue();
         assertThat(peersWaitAfter(1)).isFalse();
     }
 
@@ -61,7 +61,7 @@ class HeadStartAfterMovesTest {
         forwardsBeside(600);
         channels.update(BUSY, OPEN, false, 2);
         assertThat(peersWaitAfter(1)).isFalse();
-        peersWaitAfter(HeadStartAfterMoves.AWAITED_LOOKS);
+        peersWaitAfter(HeadStart.AWAITED_LOOKS);
         channels.left(BUSY);
         assertThat(peersWaitAfter(1)).as("nor when its channel moves later").isFalse();
     }
@@ -76,7 +76,7 @@ class HeadStartAfterMovesTest {
             channels.update(BUSY, OPEN, true, 2 + round);
             peersWaitAfter(1);
         }
-        assertThat(waited).isBetween(500L, 500L + HeadStartAfterMoves.MOST_LOOKS);
+        assertThat(waited).isBetween(500L, 500L + HeadStart.MOST_LOOKS);
     }
 
     @Test

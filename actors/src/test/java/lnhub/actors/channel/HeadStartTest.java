@@ -2,9 +2,7 @@ package lnhub.actors.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +18,10 @@ import org.junit.jupiter.api.Test;
 class HeadStartTest {
     private static final ChannelRef BUSY = TestStates.ref(1);
     private static final ChannelRef IDLE = ChannelRef.with(TestStates.key(7).toArray(), TestStates.bytes32(2));
-    private final Deque<Runnable> looks = new ArrayDeque<>();
     private final WakingOrder order = new WakingOrder(never -> { }, never -> { });
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, 1_000_000));
     private final List<String> woken = new ArrayList<>();
+    private HeadStart headStart;
 
     /** A peer connects before sharding has found any channel, and an idle one is found first. */
     private void start(int idle) {
@@ -32,7 +30,7 @@ class HeadStartTest {
             open.add(new ChannelRef(Hashes.sha256(new byte[] {(byte) i, (byte) (i >> 8)})));
         }
         order.busy(Set.of(BUSY));
-        HeadStart.give(order, channels, open, looks::add);
+        headStart = new HeadStart(order, channels, open);
         order.connected(TestStates.key(7), () -> woken.add("peer"));
         order.enter(IDLE, () -> woken.add("idle"));
     }
@@ -45,7 +43,7 @@ class HeadStartTest {
 
     private void look(int times) {
         for (int i = 0; i < times; i++) {
-            looks.remove().run();
+            headStart.look();
         }
     }
 
@@ -53,7 +51,8 @@ class HeadStartTest {
         assertThat(woken).doesNotContain("peer", "idle");
         look(1);
         assertThat(woken).contains("peer", "idle");
-        assertThat(looks).isEmpty();
+        look(1);
+        assertThat(order.mayPeersWait()).isFalse();
     }
 
     @Test
@@ -123,7 +122,6 @@ class HeadStartTest {
         channels.update(IDLE, TestStates.withOutgoing(TestStates.normal(2), 30_000_000), false, 1);
         order.done(IDLE);
         look(HeadStart.MOST_LOOKS);
-        new HeadStartAfterMoves(order, channels).look();
         order.connected(TestStates.key(7), () -> woken.add("peer comes late"));
         assertThat(woken).contains("peer comes late");
     }
