@@ -3,7 +3,6 @@ package lnhub.actors.api;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.StreamSupport;
 import lnhub.actors.NodeApi;
@@ -33,13 +32,13 @@ final class GraphQueries {
     }
 
     CompletionStage<NodeApi.Graph> describe() {
-        return CompletableFuture.supplyAsync(() -> {
+        return services.tables().ask(() -> {
             Graph graph = services.network().graph().get();
             return new NodeApi.Graph(
                     StreamSupport.stream(graph.nodes().spliterator(), false).map(GraphQueries::node).toList(),
                     StreamSupport.stream(graph.channels().spliterator(), false)
                             .map(channel -> edge(channel, services)).toList());
-        }, services.tables().blocking());
+        });
     }
 
     static GraphNode node(Node node) {

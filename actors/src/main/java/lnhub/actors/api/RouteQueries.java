@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import lnhub.actors.NodeApi;
@@ -55,13 +54,13 @@ final class RouteQueries {
                 "a route to this node itself needs to know by which channels it leaves (outgoing_chan_ids), with whom"
                 + " it comes back (last_hop_pubkey), or both");
         RouteLimits limits = limits(query);
-        return CompletableFuture.supplyAsync(() -> switch (search(query, limits)) {
+        return services.tables().ask(() -> switch (search(query, limits)) {
             case RouteResult.Found found ->
                     List.of(route(Circle.real(found.route(), query.destination()), query.finalCltvExpiryDelta()));
             // Clients know by these words that there is nothing left to try.
             case RouteResult.BeyondLimits beyond -> throw Refusals.notFound(NO_PATH);
             case RouteResult.NoPath none -> throw Refusals.notFound(NO_PATH);
-        }, services.tables().blocking());
+        });
     }
 
     private boolean isCircular(QueryRoutes query) {

@@ -39,8 +39,8 @@ final class RoutingCalls implements RoutingApi {
         Refusals.within("the number of nodes", request.nodes().size(), 1, MAX_HOPS);
         Refusals.check(!request.nodes().subList(0, request.nodes().size() - 1).contains(services.facts().nodeId()),
                 "this node can only be the last one of a route that it begins");
-        return CompletableFuture.supplyAsync(() -> queries.route(RouteBuilder.build(services, request),
-                request.finalCltvExpiryDelta()), services.tables().blocking());
+        return services.tables().ask(() -> queries.route(RouteBuilder.build(services, request),
+                request.finalCltvExpiryDelta()));
     }
 
     @Override
