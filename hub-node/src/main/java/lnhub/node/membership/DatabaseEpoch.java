@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import lnhub.actors.channel.ChannelEntity;
@@ -202,24 +202,14 @@ public final class DatabaseEpoch implements AutoCloseable {
         Processes processes = new Processes(tables);
         Map<String, Instant> heard = new HashMap<>();
         processes.all().forEach(row -> heard.put(row.id(), row.heardAt()));
-        long began = System.nanoTime();
-        while (true) {
-            // Before the look: this process may be frozen at any time, and the last one must come after that.
-            boolean last = System.nanoTime() - began >= HEARD_WITHIN.toNanos();
+        AtomicBoolean alive = new AtomicBoolean();
+        processes.awaitHeartbeats(HEARD_WITHIN, () -> {
             List<Processes.Row> members = processes.all().stream().filter(Processes.Row::isMember).toList();
-            for (Processes.Row member : members) {
-                Instant before = heard.put(member.id(), member.heardAt());
-                if (before != null && !before.equals(member.heardAt())) {
-                    return false;
-                }
-            }
-            if (members.isEmpty() || last) {
-                return true;
-            }
-            // Their silence says something only while a heartbeat would get through.
-            Epoch.requireCommits(tables);
-            Membership.awaitShortly(new CompletableFuture<>());
-        }
+            alive.set(members.stream().anyMatch(member ->
+                    !heard.computeIfAbsent(member.id(), _ -> member.heardAt()).equals(member.heardAt())));
+            return !members.isEmpty() && !alive.get();
+        });
+        return !alive.get();
     }
 
     private static String finding(DataSource tables, long known) throws SQLException {

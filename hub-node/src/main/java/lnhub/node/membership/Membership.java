@@ -138,9 +138,7 @@ public final class Membership implements AutoCloseable {
         Predicate<Row> inDoubt = row -> !row.id().equals(past) && (address.isEmpty() || row.address().isEmpty())
                 && row.silent().compareTo(DEAD) >= 0;
         // After a long outage their pools try only every five seconds.
-        for (int look = 0; look < DEAD.dividedBy(ASK_AGAIN) && processes.all().stream().anyMatch(inDoubt); look++) {
-            awaitShortly(new CompletableFuture<>());
-        }
+        processes.awaitHeartbeats(DEAD, () -> processes.all().stream().anyMatch(inDoubt));
     }
 
     private static void refuse(Stream<Row> others, String why) {
@@ -241,7 +239,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Whom to join may have changed meanwhile. */
-    static void awaitShortly(CompletableFuture<Void> up) {
+    private static void awaitShortly(CompletableFuture<Void> up) {
         CompletableFuture.anyOf(up, new CompletableFuture<>().completeOnTimeout(null, ASK_AGAIN.toMillis(),
                 TimeUnit.MILLISECONDS)).join();
     }

@@ -1,6 +1,7 @@
 package lnhub.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -22,10 +23,12 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Processes;
+import lnhub.persistence.tables.Schema;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,33 @@ class JoinedWhileCommitsWaitTest {
         Await.until("its start to end", joins::isDone);
 
         assertThat(Epoch.lost(newcomer)).as("healthy channels that are closed for good").isEmpty();
+    }
+
+    @Test
+    void oneWithoutAClusterDoesNotTakeTheMembersPlace() throws Exception {
+        try (Membership second = new Membership(new Processes(newcomer), "b", "", () -> { })) {
+            assertThat(besideASilentMember(second::alone)).hasMessageContaining("another process runs this node");
+        }
+    }
+
+    @Test
+    void norDoesANewerBuild() throws Exception {
+        execute("DELETE FROM hub_schema WHERE version = " + Schema.VERSION);
+        assertThat(besideASilentMember(() -> claim(newcomer))).hasMessageContaining("an older build runs this node");
+    }
+
+    /** @return why the start was refused */
+    private Throwable besideASilentMember(ThrowingCallable start) throws Exception {
+        heartbeats.close();
+        execute("UPDATE hub_process SET heard_at = heard_at - INTERVAL '1 minute'");
+        commitsWaitFor("absent");
+        FutureTask<Throwable> refusal = new FutureTask<>(() -> catchThrowable(start));
+        Thread.startVirtualThread(refusal);
+        Await.until("a commit that waits", () ->
+                execute("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'SyncRep'"));
+        commitsWaitFor("");
+        assertThat(new Processes(member).heard("a", Processes.Stage.MEMBER)).as("the member goes on").isTrue();
+        return refusal.get();
     }
 
     private Path start(String name, DataSource tables, OlderDatabase policy) throws Exception {

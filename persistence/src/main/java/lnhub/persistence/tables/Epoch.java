@@ -61,12 +61,6 @@ public final class Epoch {
         return of(connection, NODE);
     }
 
-    /** Changes nothing, and fails where commits hang: without its synchronous standby a database still answers. */
-    public static void requireCommits(DataSource dataSource) throws SQLException {
-        Sql.transaction(dataSource, connection ->
-                Sql.update(connection, "UPDATE hub_epoch SET epoch = epoch WHERE id = 1"));
-    }
-
     /** How far the node has come on this database, also on one that is marked as older: the rows of runs tell. */
     public static long reached(Connection connection) throws SQLException {
         return Sql.query(connection, "SELECT COALESCE(MAX(epoch), 0) FROM hub_epoch", row -> row.getLong(1)).getFirst();

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import javax.sql.DataSource;
 
 /**
@@ -60,9 +61,7 @@ public final class Processes {
         return inTurn(connection -> {
             Schema.current(connection);
             delete(connection, past);
-            String now = Dialect.of(connection).now();
-            Sql.update(connection, "INSERT INTO hub_process (id, address, stage, started_at, heard_at) "
-                    + "VALUES (?, ?, ?, " + now + ", " + now + ")", id, address, Stage.STARTING.name());
+            insert(connection, id, address);
             strikeOff(connection, id, silent, address.isEmpty() ? "" : " AND address = ''");
             return all(connection);
         });
@@ -81,19 +80,40 @@ public final class Processes {
         });
     }
 
-    /**
-     * While all are silent, and for {@link #DEAD} at most: the database may have been away until now.
-     */
+    /** While all are silent, and for {@link #DEAD} at most: the database may have been away until now. */
     void awaitSilent() throws SQLException {
-        long began = System.nanoTime();
-        while (System.nanoTime() - began < DEAD.toNanos() && areAllSilent()) {
+        awaitHeartbeats(DEAD, this::areAllSilent);
+    }
+
+    /** Whether somebody is silent who may be alive. */
+    public interface Doubt {
+        boolean remains() throws SQLException;
+    }
+
+    /**
+     * Silence says something only while a heartbeat would get through, and without its synchronous standby a database
+     * still answers. So the time is counted in looks, each after a commit of our own; the last look comes after it.
+     */
+    public void awaitHeartbeats(Duration patience, Doubt doubt) throws SQLException {
+        for (long left = patience.dividedBy(ASK_AGAIN); doubt.remains() && left > 0; left--) {
+            commitNothing();
             try {
                 Thread.sleep(ASK_AGAIN);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
-                throw new SQLException("stopped while waiting for the processes of an older build", stopped);
+                throw new SQLException("stopped while waiting for the other processes", stopped);
             }
         }
+    }
+
+    /** By a row that nobody sees, and that no frozen process can have locked. */
+    private void commitNothing() throws SQLException {
+        String id = UUID.randomUUID().toString();
+        Sql.transaction(dataSource, connection -> {
+            insert(connection, id, "");
+            delete(connection, id);
+            return null;
+        });
     }
 
     /** Only by columns that the table has always had. */
@@ -163,6 +183,12 @@ public final class Processes {
             Dialect.of(connection).takeTurn(connection, START_LOCK);
             return work.in(connection);
         });
+    }
+
+    private static void insert(Connection connection, String id, String address) throws SQLException {
+        String now = Dialect.of(connection).now();
+        Sql.update(connection, "INSERT INTO hub_process (id, address, stage, started_at, heard_at) "
+                + "VALUES (?, ?, ?, " + now + ", " + now + ")", id, address, Stage.STARTING.name());
     }
 
     private static void delete(Connection connection, String id) throws SQLException {
