@@ -45,6 +45,8 @@ final class WalletShare {
     private volatile long walletSat = UNKNOWN;
     /** What it had when it answered last, whether or not all channels were counted. */
     private volatile long heardSat = UNKNOWN;
+    /** Whether all channels have been awake once: only from then on it is known what they were promised. */
+    private volatile boolean wasCounted;
     private volatile int sharing = 1;
     private volatile int expected;
     private volatile int here = 1;
@@ -206,6 +208,7 @@ final class WalletShare {
         scarce = now;
         silentSince = OptionalInt.empty();
         expected = 0;
+        wasCounted = true;
         heardSat = allSat;
         walletSat = allSat;
     }
@@ -217,7 +220,9 @@ final class WalletShare {
     }
 
     private long allEndsPerKw(long ownWeight) {
-        return Math.max(0, walletSat) * 1000 / Math.max(ownWeight, channels.promisedWeight());
+        long allSat = walletSat;
+        return Math.max(0, allSat == UNKNOWN && wasCounted ? heardSat : allSat) * 1000
+                / Math.max(ownWeight, channels.promisedWeight());
     }
 
     /** Never 0 when it is known. @param ownWeight what the channel counts in {@link NodeChannels#claimWeight} */
