@@ -7,7 +7,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lnhub.actors.directory.ShownChannel;
+import lnhub.persistence.tables.ChannelDirectory;
 
 /**
  * All channels of the node that have not ended, or none. After a start, or where they move to, they wake up one by one:
@@ -70,7 +72,10 @@ final class AwakeChannels {
             return CompletableFuture.completedFuture(0L);
         }
         Set<String> there = shown.stream().map(channel -> channel.ref().toHex()).collect(Collectors.toSet());
-        return services.tables().ask(() -> DirectoryLog.open(services.tables().directory()).stream()
-                .filter(row -> !there.contains(row.entityId())).count());
+        ChannelDirectory directory = services.tables().directory();
+        // The journal first: what gets its row meanwhile is then in one of the two.
+        return services.tables().ask(() -> Stream.concat(MissingChannels.latelyUnlisted(directory).stream(),
+                DirectoryLog.open(directory).stream().map(ChannelDirectory.Listing::entityId))
+                .filter(id -> !there.contains(id)).distinct().count());
     }
 }
