@@ -1,5 +1,6 @@
 package lnhub.actors.api;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -14,18 +15,30 @@ import org.slf4j.LoggerFactory;
 final class ProgramNote {
     private static final Logger LOG = LoggerFactory.getLogger(ProgramNote.class);
     private static final long AGAIN_AFTER_MS = 5_000;
+    private static final Duration REPEAT_EVERY = Duration.ofSeconds(10);
 
     private final ApiServices services;
     private CompletionStage<Boolean> written = CompletableFuture.completedFuture(true);
     private long latest;
+    private boolean said;
 
     ProgramNote(ApiServices services) {
         this.services = services;
+        services.system().scheduler().scheduleWithFixedDelay(REPEAT_EVERY, REPEAT_EVERY, this::repeat,
+                services.system().executionContext());
+    }
+
+    /** The process that the program has left before may get its word to the database at any time after ours. */
+    private synchronized void repeat() {
+        if (said && services.news().plugins().decided().getAsBoolean() && written.toCompletableFuture().isDone()) {
+            write(true);
+        }
     }
 
     /** @param decides whether there is a program now that the next start is to wait for */
     synchronized void write(boolean decides) {
         long number = ++latest;
+        said = decides;
         written = written.thenCompose(before -> put(decides, number));
     }
 
