@@ -25,17 +25,16 @@ public final class RootKeys implements AutoCloseable {
 
     private final byte[] secret;
     private final KeyIds ids;
-    private final Optional<ScheduledExecutorService> looking;
+    private final ScheduledExecutorService looking;
     private volatile Map<Long, Integer> inUse;
 
     RootKeys(Bytes32 secret, KeyIds ids) throws IOException {
         this.secret = secret.toArray();
         this.ids = ids;
         inUse = ids.inUse();
-        looking = ids.areShared() ? Optional.of(Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("root-keys").factory())) : Optional.empty();
-        looking.ifPresent(thread ->
-                thread.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS));
+        // Also where no other process changes them: a deletion that has failed may be committed all the same.
+        looking = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("root-keys").factory());
+        looking.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Calls do not wait for the database: what was known last counts until it answers. */
@@ -61,7 +60,7 @@ public final class RootKeys implements AutoCloseable {
 
     /** The key of an id, taken into use if it is not. */
     Bytes32 use(long id) throws IOException {
-        if (key(id).isEmpty()) {
+        if (id != DEFAULT_ID) {
             ids.use(id);
             refresh();
         }
@@ -86,6 +85,6 @@ public final class RootKeys implements AutoCloseable {
 
     @Override
     public void close() {
-        looking.ifPresent(ScheduledExecutorService::shutdownNow);
+        looking.shutdown();
     }
 }
