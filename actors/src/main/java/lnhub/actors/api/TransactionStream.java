@@ -31,18 +31,21 @@ final class TransactionStream {
 
     private synchronized void listen(ApiServices services) {
         unlisten = services.news().transactions().listen(this::changed);
-        last = wallet.requireList().whenComplete((listed, failure) -> {
-            if (failure != null) {
-                end();
-                updates.failed(StageFailure.cause(failure));
-            }
-        });
+        last = wallet.requireList().whenComplete(this::endIfFailed);
+    }
+
+    /** A stream that went on would lack a transaction, and its reader not know. */
+    private void endIfFailed(Void done, Throwable failure) {
+        if (failure != null && !isOver()) {
+            end();
+            updates.failed(StageFailure.cause(failure));
+        }
     }
 
     private synchronized void changed(Bytes32 txid) {
         if (!over) {
             last = last.thenCompose(told -> wallet.transaction(txid)).thenAccept(found -> found.ifPresent(this::next))
-                    .exceptionally(lost -> null);
+                    .whenComplete(this::endIfFailed);
         }
     }
 

@@ -33,6 +33,8 @@ public final class TransactionLog implements LedgerListener {
     private final Runnable requireHeld;
     /** In their order: a later one may undo an earlier one. */
     private final Deque<Write> unwritten = new ArrayDeque<>();
+    /** Whether the first of them has failed: it may be committed all the same, and nobody was told. */
+    private boolean inDoubt;
     /** The one that is being read. */
     private Optional<Block> block = Optional.empty();
 
@@ -93,7 +95,7 @@ public final class TransactionLog implements LedgerListener {
                 receivedSat - spentSat, allOurs ? spentSat - paidSat : 0, closing && !allOurs, ourInputs, ourOutputs,
                 tx.raw());
         write(() -> {
-            if (!isKnownBetter(row) && table.put(row)) {
+            if (!isKnownBetter(row) && (table.put(row) || inDoubt)) {
                 changed.accept(row.txid());
             }
         });
@@ -112,6 +114,8 @@ public final class TransactionLog implements LedgerListener {
             if (row != null) {
                 table.put(new WalletTransactions.Row(txid, WalletTransactions.UNCONFIRMED, Bytes32.ZEROES, row.timeS(),
                         row.amountSat(), row.feeSat(), row.claim(), row.ourInputs(), row.ourOutputs(), row.raw()));
+            }
+            if (row != null || inDoubt) {
                 changed.accept(txid);
             }
         });
@@ -153,7 +157,9 @@ public final class TransactionLog implements LedgerListener {
     private void catchUp() {
         while (!unwritten.isEmpty() && attempt(unwritten.element())) {
             unwritten.remove();
+            inDoubt = false;
         }
+        inDoubt = !unwritten.isEmpty();
     }
 
     /** @return false when another attempt may help: not where the data are refused (SQL's classes 22 and 23) */
