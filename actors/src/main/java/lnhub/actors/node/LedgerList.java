@@ -114,7 +114,7 @@ final class LedgerList<T> implements OperatorList<T> {
     /** Of what its entity shows: one that was there before there was a list is added now. */
     CompletionStage<Listed<T>> find(T view) {
         Ledger.Entry now = entry.apply(view);
-        return blocking.ask(() -> ledger.find(now.paymentHash()).filter(row -> row.revision() >= now.revision()))
+        return blocking.ask(() -> ledger.find(now.paymentHash()).filter(row -> row.has(now)))
                 .thenCompose(known -> known.isPresent() ? CompletableFuture.completedFuture(known.get()) : put(view))
                 .thenApply(this::listed);
     }

@@ -19,9 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import lnhub.actors.entity.Backlog;
@@ -57,7 +54,6 @@ import lnhub.protocol.units.Bytes32;
  * operator gives the preimage or cancels, or so few blocks are left that the entity cancels.
  */
 final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEvent, InvoiceState> {
-    private static final long LIST_WITHIN_MS = 5_000;
     /** How often it is looked whether the rest of a payment has come; more often than idle invoices leave memory. */
     private static final Duration LOOK = Duration.ofSeconds(5);
     /** A minute, as BOLT 4 asks for at least. */
@@ -69,10 +65,9 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
 
     private final ChannelGateway channels;
     private final InstantSource clock;
-    private final OperatorList<InvoiceView> list;
+    private final InvoiceListing listing;
     private final Residence residence;
     private final TimerScheduler<InvoiceCommand> timers;
-    private final Consumer<InvoiceView> news;
     private final Backlog<InvoiceCommand, InvoiceEvent, InvoiceState> backlog;
     private final Parts parts = new Parts();
     private final long sinceMs;
@@ -90,9 +85,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         super(PersistenceId.of("invoice", paymentHash.toHex()));
         this.channels = channels;
         this.clock = clock;
-        this.list = list;
+        this.listing = new InvoiceListing(list, news);
         this.residence = residence;
-        this.news = news;
         this.timers = timers;
         this.backlog = backlog;
         backlog.onlyOneFor(InvoiceCommand::repeated);
@@ -146,7 +140,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         return Effect().persist(new InvoiceAdded(add.invoice()))
                 .thenRun(after -> {
                     add.replyTo().tell(answer(after));
-                    after.view().ifPresent(news);
+                    after.view().ifPresent(listing::tell);
                 });
     }
 
@@ -177,7 +171,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         if (answered.isPresent()) {
             if (answered.get().isFulfilled()) {
                 // Whoever recorded it may not have come so far as to tell.
-                state.view().ifPresent(news);
+                state.view().ifPresent(listing::tell);
             }
             return answer(state, receive, answered.get());
         }
@@ -217,7 +211,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         return Effect().persist(List.of(new InvoiceAdded(invoice), InvoiceSettled.of(receive, clock.millis())))
                 .thenRun(after -> {
                     settle(after, receive.htlc(), new Settlement.Fulfilled(preimage));
-                    after.view().ifPresent(news);
+                    after.view().ifPresent(listing::tell);
                 });
     }
 
@@ -257,7 +251,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         return Effect().persist(all.stream().<InvoiceEvent>map(part -> InvoiceSettled.of(part, nowMs)).toList())
                 .thenRun(after -> {
                     all.forEach(part -> settle(after, part.htlc(), fulfilled));
-                    after.view().ifPresent(news);
+                    after.view().ifPresent(listing::tell);
                 });
     }
 
@@ -277,8 +271,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         toldOfHeld = true;
         confirmAtMs = clock.millis() + CONFIRM_AFTER_MS;
         state.view().ifPresent(view -> {
-            listed(view);
-            news.accept(view);
+            listing.list(view);
+            listing.tell(view);
         });
     }
 
@@ -318,7 +312,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         return Effect().persist(state.settledWith(order.preimage(), clock.millis())).thenRun(after -> {
             order.replyTo().tell(answer(after));
             after.kept().forEach(htlc -> settle(after, htlc.htlc(), new Settlement.Fulfilled(order.preimage())));
-            after.view().ifPresent(news);
+            after.view().ifPresent(listing::tell);
         });
     }
 
@@ -339,7 +333,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         refusals.forEach((htlc, failure) -> events.add(new HtlcRefused(htlc, failure)));
         return Effect().persist(events).thenRun(after -> {
             refusals.forEach((htlc, failure) -> settle(after, htlc, new Settlement.Rejected(failure)));
-            after.view().ifPresent(news);
+            after.view().ifPresent(listing::tell);
         });
     }
 
@@ -369,23 +363,16 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
 
     /**
      * A channel that was answered does not ask again: the operator's list has the end of the payment before, so that
-     * it never misses one after a crash. But money does not wait for a list that cannot be written.
+     * it never misses one after a crash.
      */
     private void settle(InvoiceState state, HtlcKey htlc, Settlement settlement) {
         Command answer = new Command.Settle(htlc.htlcId(), settlement, Optional.empty());
         boolean givenBack = state.status() == InvoiceStatus.CANCELED && state.refused().containsKey(htlc);
         if (settlement.isFulfilled() || givenBack) {
-            listed(state.view().orElseThrow()).toCompletableFuture().copy().orTimeout(LIST_WITHIN_MS,
-                    TimeUnit.MILLISECONDS).whenComplete((done, failure) -> channels.send(htlc.channel(), answer));
+            listing.list(state.view().orElseThrow(), () -> channels.send(htlc.channel(), answer));
         } else {
             channels.send(htlc.channel(), answer);
         }
-    }
-
-    /** Until it is: nobody else would list it, and it would be shown as never paid. */
-    private CompletionStage<Object> listed(InvoiceView paid) {
-        return list.put(paid).<Object>thenApply(done -> done).exceptionallyComposeAsync(failed -> listed(paid),
-                CompletableFuture.delayedExecutor(LIST_WITHIN_MS, TimeUnit.MILLISECONDS));
     }
 
     private void leaveIfUnknown(InvoiceState state) {

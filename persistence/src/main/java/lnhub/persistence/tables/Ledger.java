@@ -48,6 +48,10 @@ public final class Ledger {
 
     /** @param number 1, 2, ... @param success the same among those that succeeded, 0 until then */
     public record Row(long number, long success, long revision, long begunMs, long listedMs, byte[] record) {
+        /** Nothing follows a success: a row without it is older, or of a record that a failover has lost. */
+        public boolean has(Entry entry) {
+            return revision >= entry.revision() && (success > 0 || entry.state() != State.SUCCEEDED);
+        }
     }
 
     /**
@@ -105,13 +109,14 @@ public final class Ledger {
 
     private Row put(Connection connection, Entry entry, Last last) throws SQLException {
         Optional<Row> known = find(connection, entry.paymentHash());
-        if (known.isPresent() && known.get().revision() >= entry.revision()) {
+        if (known.isPresent() && known.get().has(entry)) {
             return known.get();
         }
         Row place = known.filter(row -> row.begunMs() == entry.begunMs()).orElseGet(() -> new Row(last.number() + 1, 0,
                 0, 0, Math.max(last.listedMs(), entry.begunMs()), entry.record()));
         long success = place.success() == 0 && entry.state() == State.SUCCEEDED ? last.success() + 1 : place.success();
-        Row row = new Row(place.number(), success, entry.revision(), entry.begunMs(), place.listedMs(), entry.record());
+        long revision = Math.max(entry.revision(), known.map(Row::revision).orElse(0L));
+        Row row = new Row(place.number(), success, revision, entry.begunMs(), place.listedMs(), entry.record());
         Sql.put(connection, TABLE, kind, entry.paymentHash().unsafeArray(), row.revision(), row.number(), success,
                 number(entry.state()), row.begunMs(), row.listedMs(), entry.endsMs(),
                 entry.address().map(Bytes32::unsafeArray).orElse(null), row.record());
