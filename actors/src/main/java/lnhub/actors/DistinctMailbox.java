@@ -1,4 +1,4 @@
-package lnhub.actors.node;
+package lnhub.actors;
 
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
@@ -15,7 +15,14 @@ import scala.Option;
 
 /** For an actor that may block, and is asked again until it answers: what waits already is not added once more. */
 public final class DistinctMailbox implements MailboxType {
-    static final Props PROPS = MailboxSelector.fromConfig("hub-distinct-mailbox");
+    public static final Props PROPS = MailboxSelector.fromConfig("hub-distinct-mailbox");
+
+    /** A message that makes older ones about the same thing needless. */
+    public interface Revised {
+        Object about();
+
+        long revision();
+    }
 
     /** As Akka calls it. */
     public DistinctMailbox(ActorSystem.Settings settings, Config config) {
@@ -31,7 +38,14 @@ public final class DistinctMailbox implements MailboxType {
 
         @Override
         public synchronized void enqueue(ActorRef receiver, Envelope envelope) {
-            queue.putIfAbsent(envelope.message(), envelope);
+            if (envelope.message() instanceof Revised news) {
+                Envelope waiting = queue.get(news.about());
+                if (waiting == null || news.revision() > ((Revised) waiting.message()).revision()) {
+                    queue.putLast(news.about(), envelope);
+                }
+            } else {
+                queue.putIfAbsent(envelope.message(), envelope);
+            }
         }
 
         @Override

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import lnhub.actors.BriefFailure;
+import lnhub.actors.DistinctMailbox;
 import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
@@ -44,7 +45,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes down which channels there are and how they ended, so that both can be listed without waking them. A row says
  * that its channel has ended only once the rest of it is known and stored: until then, also over a restart, the
- * channel is woken to be asked again. What cannot be written is tried again. Runs on a dispatcher that may block.
+ * channel is woken to be asked again. What cannot be written is tried again. Runs on a dispatcher that may block,
+ * with a {@link DistinctMailbox}.
  */
 public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLog.class);
@@ -56,7 +58,17 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     public sealed interface Message {
     }
 
-    public record StateChanged(ChannelStateChanges.Change change) implements Message {
+    /** Each connection of a stranger is one, and faster than a row is written. An end has what was before it. */
+    public record StateChanged(ChannelStateChanges.Change change) implements Message, DistinctMailbox.Revised {
+        @Override
+        public Object about() {
+            return List.of(change.ref(), change.after() instanceof Closed ? revision() : change.after().name());
+        }
+
+        @Override
+        public long revision() {
+            return change.revision();
+        }
     }
 
     private record Found(ChannelStateChanges.Change change, Optional<ClosingTransactions.Spender> spender)

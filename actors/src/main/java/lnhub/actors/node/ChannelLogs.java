@@ -3,10 +3,12 @@ package lnhub.actors.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import javax.sql.DataSource;
+import lnhub.actors.DistinctMailbox;
 import lnhub.actors.channel.ForwardLog;
 import lnhub.actors.channel.RevokedLog;
 import lnhub.persistence.tables.ForwardingHistory;
@@ -19,6 +21,7 @@ import lnhub.protocol.units.ChannelRef;
 final class ChannelLogs {
     private static final Duration RETRY = Duration.ofSeconds(10);
     private static final String BLOCKING = "hub-blocking-dispatcher";
+    static final Props DISTINCT = DistinctMailbox.PROPS.withDispatcherFromConfig(BLOCKING);
 
     private ChannelLogs() {
     }
@@ -47,6 +50,6 @@ final class ChannelLogs {
             public void forgotten(ChannelRef channel) {
                 channels.accept(channel, new Command.RevokedForgotten());
             }
-        }, RETRY), "revoked-log", DistinctMailbox.PROPS.withDispatcherFromConfig(BLOCKING));
+        }, RETRY), "revoked-log", DISTINCT);
     }
 }
