@@ -166,7 +166,7 @@ final class BackupCalls implements ChannelBackupApi {
         return states(channels).thenCompose(before -> {
             List<SavedChannel> lost = channels.stream()
                     .filter(channel -> isForgotten(before.get(channel.ref()))).toList();
-            if (lost.isEmpty()) {
+            if (lost.isEmpty() && channels.stream().noneMatch(channel -> isLost(before.get(channel.ref())))) {
                 requireNoneInUse(channels, before);
             }
             lost.forEach(channel -> services.channels().entities().apply(channel.ref())

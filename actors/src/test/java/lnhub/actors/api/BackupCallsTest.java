@@ -225,4 +225,18 @@ class BackupCallsTest {
             following.cancel();
         }
     }
+
+    /** The process that restored channel 2 was killed before it had told the peer's entity. Another one is asked. */
+    @Test
+    void aRepeatedRestorationSaysWhereThePeerIsThoughOtherChannelsAreInUse() throws Exception {
+        try (TestHub hub = start(1, 2); TestHub survivor = start("survivor")) {
+            List<Bytes> backup = List.of(TestHub.get(hub.api.channelBackups().backups()).all().bytes());
+            survivor.api.channelBackups().restore(backup);
+            answer(survivor, TestStates.normal(1));
+            answer(survivor, ChannelState.NEW.apply(
+                    new Event.Restored(TestStates.params(2), Optional.of(TestStates.id(2)), 400)));
+
+            assertThat(survivor.peer.expectMessageClass(PeerCommand.Recall.class).addresses()).containsExactly(ADDRESS);
+        }
+    }
 }
