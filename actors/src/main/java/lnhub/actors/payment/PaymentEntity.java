@@ -377,7 +377,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
      */
     private Effect<PaymentEvent, PaymentState> stop(PaymentState state) {
         ports.news().left(paymentHash);
-        if (leaving && isBusy(state)) {
+        if (leaving && (isBusy(state) || !listing.isComplete(view(state)))) {
             wake.run();
         }
         return Effect().stop();
