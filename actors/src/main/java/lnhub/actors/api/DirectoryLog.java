@@ -218,7 +218,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         Optional<ClosingTransactions.Spender> known = change.before().flatMap(ClosingTransactions::spender);
         boolean neverFunded = known.isEmpty() && (closed.mayBeFunded() || change.before().filter(state ->
                 state instanceof Live live && live.funded().awaitsFunding()).isPresent());
-        if (NEVER_OPEN.contains(before) || neverFunded) {
+        if (closed.abandoned() || NEVER_OPEN.contains(before) || neverFunded) {
             ended(change, closing(change, closed.params(), Optional.empty(), CloseKind.FUNDING_CANCELED, Bytes32.ZEROES,
                     0, 0, true));
             return;

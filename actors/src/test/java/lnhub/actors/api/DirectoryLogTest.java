@@ -328,4 +328,21 @@ class DirectoryLogTest {
             assertKind(closingListeners, CloseKind.LOCAL_FORCE, 0);
         }
     }
+
+    /** Its process was killed between its last record and the row. */
+    @Test
+    void aChannelThatWakesUpAbandonedWasNeverFunded() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
+            hub.chain.prunedBelow = FakeChain.HEIGHT - 10;
+            hub.startLog();
+            ChannelState closing = hub.show(1, TestStates.accepted(1).apply(new Event.NegotiationStarted()));
+            hub.awaitLogged(1, 1);
+            hub.channels.left(TestStates.ref(1));
+            hub.show(1, closing.apply(new Event.FundingAbandoned("it never came")));
+
+            assertKind(closingListeners, CloseKind.FUNDING_CANCELED, 0);
+            assertThat(hub.chain.read).isEmpty();
+        }
+    }
 }

@@ -79,4 +79,17 @@ class UnpublishedFundingTest {
             assertThat(restarted.chain.published).hasSize(1);
         }
     }
+
+    /** The peer has refused to sign, and the process was killed before any row: a survivor finds it in the journal. */
+    @Test
+    void aChannelThatEndedBeforeItsFirstRowIsNotPaid() throws Exception {
+        try (TestHub survivor = new TestHub(folder)) {
+            survivor.chain.prunedBelow = FakeChain.HEIGHT - 10;
+            survivor.startLog();
+            // Closed is the same with and without the peer's signature.
+            survivor.show(2, signedFor(funding(1_000)).apply(new Event.FundingAbandoned("the peer refused: no")));
+            survivor.awaitLogged(2, 1);
+            assertNotPublished(survivor, funding(1_000), "was given up");
+        }
+    }
 }

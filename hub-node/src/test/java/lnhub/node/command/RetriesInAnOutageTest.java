@@ -111,7 +111,7 @@ class RetriesInAnOutageTest {
         ChannelParams fundee = new ChannelParams(null, null, null, null, false, false, null, null, 0, null, null, 0,
                 false, null);
         log.tell(new DirectoryLog.StateChanged(new ChannelStateChanges.Change(new ChannelRef(Bytes32.ZEROES),
-                Optional.empty(), new Closed(fundee, null, Closed.GIVEN_UP, false), 1)));
+                Optional.empty(), new Closed(fundee, null, Closed.GIVEN_UP, false, true, Optional.empty()), 1)));
         assertTold(DirectoryLog.class, state);
     }
 

@@ -124,7 +124,13 @@ final class FormerChannels {
 
     record ClosedV1(ChannelParams params, Debts debts, String how) {
         Closed now() {
-            return new Closed(params, debts, how, false);
+            return new ClosedV2(params, debts, how, false).now();
+        }
+    }
+
+    record ClosedV2(ChannelParams params, Debts debts, String how, boolean lost) {
+        Closed now() {
+            return new Closed(params, debts, how, lost, false, Optional.empty());
         }
     }
 
@@ -204,6 +210,7 @@ final class FormerChannels {
         table.former(OnChain.class, 1, OnChainV1.class, OnChainV1::now);
         table.former(OnChain.class, 2, OnChainV2.class, OnChainV2::now);
         table.former(Closed.class, 1, ClosedV1.class, ClosedV1::now);
+        table.former(Closed.class, 2, ClosedV2.class, ClosedV2::now);
         table.former(Event.FundingSpent.class, 1, FundingSpentV1.class, FundingSpentV1::now);
     }
 }

@@ -73,7 +73,7 @@ public sealed interface ChannelState permits Unfunded, Live, Closed {
         return switch (this) {
             case Unfunded unfunded -> unfunded;
             case Live live -> live.with(live.funded().shown());
-            case Closed closed -> new Closed(closed.params(), closed.debts().shown(), closed.how(), closed.lost());
+            case Closed closed -> closed.with(closed.debts().shown());
         };
     }
 

@@ -2,7 +2,10 @@ package lnhub.protocol.channel;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.wire.ChannelReestablish;
@@ -12,15 +15,26 @@ import lnhub.protocol.wire.ChannelReestablish;
  *
  * @param how it ended, for people
  * @param lost whether the peer may have had HTLCs of ours of which we do not know any more
+ * @param abandoned whether it was given up without its funding in a block
+ * @param signed where that funding is ours and may still come: the peer may have forgotten the channel by then
  */
-public record Closed(ChannelParams params, Debts debts, String how, boolean lost) implements ChannelState {
+public record Closed(ChannelParams params, Debts debts, String how, boolean lost, boolean abandoned,
+        Optional<Commitments> signed) implements ChannelState {
     /** How an abandoned channel has ended. It is in journals: it stays as it is. */
     public static final String GIVEN_UP = "the operator has given it up";
     /** The same of one whose funding was not found after a start: the database may have lost funding_signed. */
     static final String RESTARTED = "restarted before funding_signed";
 
     static Closed of(Live state, String how) {
-        return new Closed(state.funded().params(), state.funded().debts(), how, state.isLost());
+        return new Closed(state.funded().params(), state.funded().debts(), how, state.isLost(), false,
+                Optional.empty());
+    }
+
+    static Closed withoutFunding(Live state, String how) {
+        Funded funded = state.funded();
+        boolean signed = how.equals(GIVEN_UP) && funded.params().funder() && !(state instanceof AwaitingSignature);
+        return new Closed(funded.params(), funded.debts(), how, state.isLost(), true,
+                signed ? Optional.of(funded.commitments()) : Optional.empty());
     }
 
     /** Whether our money may come all the same: anybody who has kept the funding transaction can publish it. */
@@ -28,8 +42,8 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
         return params.funder() && (how.equals(GIVEN_UP) || how.equals(RESTARTED));
     }
 
-    private Closed with(Debts debts) {
-        return new Closed(params, debts, how, lost);
+    Closed with(Debts debts) {
+        return new Closed(params, debts, how, lost, abandoned, signed);
     }
 
     @Override
@@ -49,11 +63,19 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
                     new Effect.Send(Channel.error(params.channelId(), "the channel is closed")));
             // The wallet was slow.
             case Command.CoinsReserved late -> Decision.of(link, new Effect.ReleaseCoins(late.purpose()));
-            case Command.Restore backup when mayBeFunded() -> NEW.decide(backup, link, context);
+            case Command.Restore backup when mayBeFunded() -> restore(backup, link, context);
             case Command.Close close -> refused(link);
             case Command.ForceClose close -> refused(link);
             default -> Decision.none(link);
         };
+    }
+
+    /** The log may not have it from then: its process may have died first. No later commitment revokes this one. */
+    private Decision restore(Command.Restore backup, Link link, Context context) {
+        Decision restored = NEW.decide(backup, link, context);
+        return signed.map(first -> restored.and(Decision.of(restored.link(), new Effect.Alert(
+                "it is restored. To close it without its peer, publish "
+                        + CommitmentTransactions.signedLocal(first, context.signer()).toHex())))).orElse(restored);
     }
 
     private Decision refused(Link link) {

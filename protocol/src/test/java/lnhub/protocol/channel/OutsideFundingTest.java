@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.Effect.Outcome;
+import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.FundingScript;
@@ -140,6 +141,19 @@ class OutsideFundingTest {
         alice.tell(new Command.FundingWithdrawn(Closed.GIVEN_UP));
         assertThat(claimedSat(pair.bob.last(Effect.PublishTx.class).orElseThrow().transaction()))
                 .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
+    }
+
+    @Test
+    void oneThatWasAbandonedSaysItsCommitmentAgainWhenItIsRestored() {
+        agree();
+        Commitments first = alice.commitments();
+        alice.tell(new Command.CaughtUp(alice.node.height));
+        alice.tell(new Command.FundingWithdrawn(Closed.GIVEN_UP));
+        String said = alice.last(Effect.Alert.class).orElseThrow().toString();
+        alice.crash();
+        alice.tell(new Command.Restore(first.params(), Optional.empty(), 1));
+        assertThat(alice.last(Effect.Alert.class).orElseThrow().toString()).contains("it is restored")
+                .endsWith(said.substring(said.lastIndexOf(" publish ")));
     }
 
     /** A channel that is being closed hears its peer before the search: that it is connected says nothing then. */
