@@ -17,6 +17,7 @@ import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -58,7 +59,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private final BegunChannels unrecorded;
     /** Channels hear of these under no connection's credit, and write for each connection: they must keep up. */
     private final Allowance comings = new Allowance(30);
-    private final Allowance errors = new Allowance(1_000);
+    private final ErrorsOfAPeer errors = new ErrorsOfAPeer();
     private final Allowance lastWords = new Allowance(1_000);
     private Optional<PeerCommand.Connected> current = Optional.empty();
     /** The connection before: what it says while it is being closed may come late. */
@@ -137,8 +138,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case PeerCommand.Opening open -> opening(state, open);
             case PeerCommand.Judged judged -> judged(state, judged);
             case PeerCommand.Unrouted unrouted -> unrouted(state, unrouted);
-            case PeerCommand.Failed failed when errors.take() -> failed(state, failed);
-            case PeerCommand.Failed tooMany -> { }
+            case PeerCommand.Failed failed -> failed(state, failed);
             case PeerCommand.Connect connect -> dialler.connect(connect, current.isPresent());
             case PeerCommand.Disconnect end -> disconnect(state, end);
             case PeerCommand.Dialled dialled -> dialler.dialled(dialled, current.isPresent());
@@ -364,19 +364,13 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
 
     /** Said right before the connection ended, it may be heard after that: the peer means its channels all the same. */
     private void failed(PeerState state, PeerCommand.Failed failed) {
-        failed(failed, state.channels());
+        ChannelCommand error = new ChannelCommand.Tell(new Command.PeerError(failed.text()));
+        errors.hearers(failed.channelId(), state.channels()).forEach(ref -> channel(ref, error));
         if (isCurrent(failed.connection())) {
-            opening.forEach((id, ref) -> failed(failed, Map.of(ref, id)));
-            opening.remove(failed.channelId());
+            List<ChannelRef> told = errors.hearersAmongNew(failed.channelId(), opening);
+            told.forEach(ref -> channel(ref, error));
+            told.forEach(ref -> opening.remove(failed.channelId(), ref));
         }
-    }
-
-    private void failed(PeerCommand.Failed failed, Map<ChannelRef, Bytes32> channels) {
-        channels.forEach((ref, id) -> {
-            if (failed.channelId().equals(Bytes32.ZEROES) || failed.channelId().equals(id)) {
-                channel(ref, new ChannelCommand.Tell(new Command.PeerError(failed.text())));
-            }
-        });
     }
 
     private boolean isCurrent(ActorRef<ConnectionCommand> connection) {

@@ -12,11 +12,14 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.TlvStream;
@@ -78,12 +81,33 @@ class RestlessPeerTest extends PeerFixture {
         assertThat(told().stream().filter(ChannelCommand.FromPeer.class::isInstance).count()).isBetween(100L, 1_300L);
     }
 
+    /** So many find room in the mailbox of one connection. */
+    @Test
+    void errorsForAllChannelsAreNotMultipliedByTheirNumber() {
+        List<PeerCommand.Register> others = IntStream.range(0, 50).mapToObj(n -> Hashes.sha256(new byte[n + 2]))
+                .map(id -> new PeerCommand.Register(new ChannelRef(id), id)).toList();
+        others.forEach(peer::tell);
+        channel.receiveSeveralMessages(others.size(), SOON);
+        connected();
+        for (int i = 0; i < 300; i++) {
+            peer.tell(new PeerCommand.Failed(connection.ref(), Bytes32.ZEROES, i + ": internal error"));
+        }
+        others.forEach(peer::tell);
+        long errors = 0;
+        for (int behindThem = 0; behindThem < others.size();) {
+            ChannelCommand told = channel.receiveMessage(SOON);
+            errors += told instanceof ChannelCommand.Tell ? 1 : 0;
+            behindThem += told instanceof ChannelCommand.Registered ? 1 : 0;
+        }
+        assertThat(errors).isBetween(50L, 3_000L);
+    }
+
     @Test
     void aChannelHearsOfFewOfManyErrors() {
         connected();
         for (int i = 0; i < 5_000; i++) {
             peer.tell(new PeerCommand.Failed(connection.ref(), Bytes32.ZEROES, "all is wrong"));
         }
-        assertThat(told().stream().filter(ChannelCommand.Tell.class::isInstance).count()).isBetween(100L, 1_100L);
+        assertThat(told().stream().filter(ChannelCommand.Tell.class::isInstance).count()).isBetween(30L, 100L);
     }
 }
