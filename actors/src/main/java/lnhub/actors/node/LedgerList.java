@@ -1,12 +1,12 @@
 package lnhub.actors.node;
 
 import java.sql.SQLException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -35,7 +35,8 @@ final class LedgerList<T> implements OperatorList<T> {
     private final Function<T, Ledger.Entry> entry;
     private final KryoCodec codec;
     private final Questions blocking;
-    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    /** The latest of each: a payer or a payee can make hundreds of revisions, of hundreds of kilobytes. */
+    private final SequencedMap<Bytes32, Waiting> waiting = new LinkedHashMap<>();
     private boolean writing;
     private CompletionStage<?> last = CompletableFuture.completedFuture(null);
 
@@ -44,6 +45,11 @@ final class LedgerList<T> implements OperatorList<T> {
     }
 
     private record Waiting(Ledger.Entry entry, CompletableFuture<Ledger.Row> written) {
+        Waiting then(Waiting next) {
+            boolean later = next.entry.revision() > entry.revision()
+                    || next.entry.state() == Ledger.State.SUCCEEDED && entry.state() != Ledger.State.SUCCEEDED;
+            return later ? new Waiting(next.entry, written) : this;
+        }
     }
 
     /** @param entry of a view, with what {@code codec} makes of it as its record */
@@ -61,14 +67,14 @@ final class LedgerList<T> implements OperatorList<T> {
         try {
             Waiting added = new Waiting(entry.apply(view), new CompletableFuture<>());
             synchronized (waiting) {
-                waiting.add(added);
+                Waiting latest = waiting.merge(added.entry().paymentHash(), added, Waiting::then);
+                last = waiting.lastEntry().getValue().written();
                 if (!writing) {
                     writing = true;
                     blocking.execute(this::write);
                 }
-                last = added.written();
+                return latest.written();
             }
-            return added.written();
         } catch (RuntimeException failed) {
             return CompletableFuture.failedFuture(failed);
         }
@@ -100,7 +106,7 @@ final class LedgerList<T> implements OperatorList<T> {
         synchronized (waiting) {
             List<Waiting> batch = new ArrayList<>();
             while (batch.size() < MOST_AT_ONCE && !waiting.isEmpty()) {
-                batch.add(waiting.remove());
+                batch.add(waiting.pollFirstEntry().getValue());
             }
             writing = !batch.isEmpty();
             return batch;
@@ -113,7 +119,7 @@ final class LedgerList<T> implements OperatorList<T> {
 
     /** Of what its entity shows: one that was there before there was a list is added now. */
     CompletionStage<Listed<T>> find(T view) {
-        Ledger.Entry now = entry.apply(view);
+        Ledger.Entry now = entry.apply(view).withoutRecord();
         return blocking.ask(() -> ledger.find(now.paymentHash()).filter(row -> row.has(now)))
                 .thenCompose(known -> known.isPresent() ? CompletableFuture.completedFuture(known.get()) : put(view))
                 .thenApply(this::listed);

@@ -84,20 +84,45 @@ class CopiesOfAnInvoiceBeforeItsRowTest {
 
     @Test
     void norForWhoFollowsInvoices() throws Exception {
-        Feed<ListedInvoice> followed = Feed.local(system, "invoices", ListedInvoice.class);
-        followed.listen(told -> { });
-        NodeFeeds feeds = new NodeFeeds(null, null, null, followed, null, null, null, null, null, null, null);
-
-        pay(3, paid -> new CompletableFuture<>(), news -> feeds.tell(news, list));
+        pay(3, paid -> new CompletableFuture<>(), followed());
 
         assertThat(recordsInMemory()).isLessThanOrEqualTo(FEW);
         assertThat(behindOthers.size()).as("questions to the database").isLessThanOrEqualTo(FEW);
     }
 
-    private void pay(int deliveries, OperatorList<InvoiceView> into, Consumer<InvoiceView> news) throws Exception {
-        Invoices invoices = Invoices.start(system, new InvoiceIssuer(InvoiceNetwork.REGTEST,
+    /** The payer's channel has ended on chain, and they were dust. */
+    @Test
+    void norForEachHeldPartThatIsGone() throws Exception {
+        Invoices invoices = invoices(list, followed());
+        StoredInvoice invoice = view(invoices.hold(TestStates.bytes32(2), WANTED).toCompletableFuture().get())
+                .invoice();
+        for (int id = 0; id < PARTS; id++) {
+            invoices.receive(TestStates.ref(1), part(invoice, id), HEIGHT, HEIGHT, TestStates.id(1));
+        }
+        for (int id = 0; id < PARTS; id++) {
+            invoices.receive(TestStates.ref(1), part(invoice, id).gone(), HEIGHT, HEIGHT, TestStates.id(1));
+        }
+        assertThat(view(invoices.lookup(invoice.paymentHash()).toCompletableFuture().get()).status())
+                .isEqualTo(InvoiceStatus.CANCELED);
+
+        assertThat(recordsInMemory()).isLessThanOrEqualTo(2 * FEW);
+    }
+
+    private Consumer<InvoiceView> followed() {
+        Feed<ListedInvoice> followed = Feed.local(system, "invoices", ListedInvoice.class);
+        followed.listen(told -> { });
+        NodeFeeds feeds = new NodeFeeds(null, null, null, followed, null, null, null, null, null, null, null);
+        return news -> feeds.tell(news, list);
+    }
+
+    private Invoices invoices(OperatorList<InvoiceView> into, Consumer<InvoiceView> news) {
+        return Invoices.start(system, new InvoiceIssuer(InvoiceNetwork.REGTEST,
                 PrivateKey.wrap(TestStates.bytes32(1).toArray()), SecretSource.of(new SecureRandom())),
                 (channel, answer) -> { }, Clock.systemUTC(), into, news);
+    }
+
+    private void pay(int deliveries, OperatorList<InvoiceView> into, Consumer<InvoiceView> news) throws Exception {
+        Invoices invoices = invoices(into, news);
         StoredInvoice invoice = view(invoices.add(WANTED).toCompletableFuture().get()).invoice();
         for (int round = 0; round < deliveries; round++) {
             for (int id = 0; id < PARTS; id++) {

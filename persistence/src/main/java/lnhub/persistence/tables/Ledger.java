@@ -44,6 +44,10 @@ public final class Ledger {
      */
     public record Entry(Bytes32 paymentHash, long revision, long begunMs, State state, long endsMs,
             Optional<Bytes32> address, byte[] record) {
+        /** To compare with a row later. */
+        public Entry withoutRecord() {
+            return new Entry(paymentHash, revision, begunMs, state, endsMs, address, new byte[0]);
+        }
     }
 
     /** @param number 1, 2, ... @param success the same among those that succeeded, 0 until then */
