@@ -63,7 +63,7 @@ final class ForwardDecider implements Decider {
     private Runnable unlisten = () -> { };
     private boolean sending;
     private long sendingSince;
-    private boolean over;
+    private volatile boolean over;
 
     /** What must be known of an HTLC to answer for it. @param onion hash of what the next node would get */
     private record Question(ChannelRef channel, Bytes32 paymentHash, Bytes32 onion, long expiry,
@@ -90,7 +90,7 @@ final class ForwardDecider implements Decider {
     }
 
     /** @param left told when the program has ended its stream itself */
-    static Decider start(ApiServices services, Updates<HeldForward> updates, Runnable left) {
+    static ForwardDecider start(ApiServices services, Updates<HeldForward> updates, Runnable left) {
         ForwardDecider decider = new ForwardDecider(services, updates, left);
         decider.listen();
         return decider;
@@ -98,6 +98,10 @@ final class ForwardDecider implements Decider {
 
     private synchronized void listen() {
         unlisten = services.news().plugins().held().listen(this::ask);
+    }
+
+    boolean isConnected() {
+        return !over;
     }
 
     // --- questions ---

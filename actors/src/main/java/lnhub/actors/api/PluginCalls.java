@@ -49,7 +49,9 @@ final class PluginCalls implements PluginApi {
             throw new Refused(Refused.Code.ALREADY_EXISTS, "interceptor already exists");
         }
         note.write(true);
-        return ForwardDecider.start(services, forwards, () -> note.write(false));
+        ForwardDecider program = ForwardDecider.start(services, forwards, () -> note.write(false));
+        note.repeatWhile(program::isConnected);
+        return program;
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import lnhub.actors.BriefFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,7 @@ final class ProgramNote {
     private final ApiServices services;
     private CompletionStage<Boolean> written = CompletableFuture.completedFuture(true);
     private long latest;
-    private boolean said;
+    private BooleanSupplier here = () -> false;
 
     ProgramNote(ApiServices services) {
         this.services = services;
@@ -28,9 +29,14 @@ final class ProgramNote {
                 services.system().executionContext());
     }
 
+    /** @param connected whether the program is still at this process */
+    synchronized void repeatWhile(BooleanSupplier connected) {
+        here = connected;
+    }
+
     /** The process that the program has left before may get its word to the database at any time after ours. */
     private synchronized void repeat() {
-        if (said && services.news().plugins().decided().getAsBoolean() && written.toCompletableFuture().isDone()) {
+        if (here.getAsBoolean() && written.toCompletableFuture().isDone()) {
             write(true);
         }
     }
@@ -38,7 +44,6 @@ final class ProgramNote {
     /** @param decides whether there is a program now that the next start is to wait for */
     synchronized void write(boolean decides) {
         long number = ++latest;
-        said = decides;
         written = written.thenCompose(before -> put(decides, number));
     }
 
