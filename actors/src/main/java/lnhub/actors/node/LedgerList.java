@@ -46,9 +46,7 @@ final class LedgerList<T> implements OperatorList<T> {
 
     private record Waiting(Ledger.Entry entry, CompletableFuture<Ledger.Row> written) {
         Waiting then(Waiting next) {
-            boolean later = next.entry.revision() > entry.revision()
-                    || next.entry.state() == Ledger.State.SUCCEEDED && entry.state() != Ledger.State.SUCCEEDED;
-            return later ? new Waiting(next.entry, written) : this;
+            return next.entry.follows(entry) ? new Waiting(next.entry, written) : this;
         }
     }
 

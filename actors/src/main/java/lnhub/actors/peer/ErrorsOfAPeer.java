@@ -8,7 +8,8 @@ import lnhub.protocol.units.ChannelRef;
 
 /**
  * Which channels hear of a peer's error. They do under no connection's credit, one error can mean all of them, and each
- * may answer it, or begin anew as over a new connection. One that is left out hears the last one from the connection.
+ * may answer it, or begin anew as over a new connection. An open one that is left out hears the last one from the
+ * connection, while that lasts.
  */
 final class ErrorsOfAPeer {
     /** As many as of new connections. */

@@ -36,7 +36,7 @@ public final class Ledger {
     /**
      * What became of one so far.
      *
-     * @param revision of two with the same hash the higher one stays
+     * @param revision of two with the same hash the higher one stays, unless only the other has succeeded
      * @param begunMs  when it began: with another time it has begun again
      * @param endsMs   from then on an open one has failed
      * @param address  by which it can be found, too
@@ -44,6 +44,16 @@ public final class Ledger {
      */
     public record Entry(Bytes32 paymentHash, long revision, long begunMs, State state, long endsMs,
             Optional<Bytes32> address, byte[] record) {
+        public boolean follows(Entry other) {
+            return follows(other.revision, other.state == State.SUCCEEDED);
+        }
+
+        /** Nothing undoes a success: what lacks it is older, or of a record that a failover has lost. */
+        private boolean follows(long otherRevision, boolean otherSucceeded) {
+            boolean succeeded = state == State.SUCCEEDED;
+            return succeeded == otherSucceeded ? revision > otherRevision : succeeded;
+        }
+
         /** To compare with a row later. */
         public Entry withoutRecord() {
             return new Entry(paymentHash, revision, begunMs, state, endsMs, address, new byte[0]);
@@ -52,9 +62,8 @@ public final class Ledger {
 
     /** @param number 1, 2, ... @param success the same among those that succeeded, 0 until then */
     public record Row(long number, long success, long revision, long begunMs, long listedMs, byte[] record) {
-        /** Nothing follows a success: a row without it is older, or of a record that a failover has lost. */
         public boolean has(Entry entry) {
-            return revision >= entry.revision() && (success > 0 || entry.state() != State.SUCCEEDED);
+            return !entry.follows(revision, success > 0);
         }
     }
 
