@@ -1,5 +1,6 @@
 package lnhub.node.bitcoind;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,7 +207,8 @@ public final class BitcoindChain implements Chain {
 
     @Override
     public CompletionStage<List<ChainTransaction>> unconfirmedSpends(Set<OutPoint> outputs) {
-        return shared(List.of("spends", Set.copyOf(outputs)), () -> node.unconfirmedSpends(outputs));
+        // Set.copyOf takes quadratic time where hash codes are close, and who pays us chooses them.
+        return shared(List.of("spends", new HashSet<>(outputs)), () -> node.unconfirmedSpends(outputs));
     }
 
     @Override
