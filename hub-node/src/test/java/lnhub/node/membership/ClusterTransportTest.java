@@ -154,6 +154,16 @@ class ClusterTransportTest {
         assertThat(isHungUpOn(founder, Optional.of(two), QUIET_MS)).isFalse();
     }
 
+    /** Each such connection has 90 KB of buffers on the heap, and there may be any number. */
+    @Test
+    @Tag("found")
+    void whoNeverBeginsTheHandshakeIsHungUpOn() throws Exception {
+        try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), address(founder()).getPort().orElseThrow())) {
+            silent.setSoTimeout(SOCKET_MS);
+            assertThat(silent.getInputStream().read()).isNegative();
+        }
+    }
+
     /** Akka's listening side says nothing before it is spoken to. */
     private static boolean isHungUpOn(ActorSystem system, Optional<ClusterTls> shown, int limitMs) throws Exception {
         try (SSLSocket socket = connect(system, shown)) {
