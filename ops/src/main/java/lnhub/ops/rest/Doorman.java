@@ -64,6 +64,11 @@ final class Doorman extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext client, Object message) throws Exception {
+        // Files and refusals are answered at once. Who asks on without reading would have them pile up.
+        if (message instanceof HttpRequest && !client.channel().isWritable()) {
+            refused = true;
+            client.pipeline().firstContext().close();
+        }
         if (!refused && message instanceof HttpRequest request && bringsWithoutMacaroon(request)) {
             refused = true;
             client.writeAndFlush(Exchange.refusal(Status.UNAUTHENTICATED.withDescription("expected 1 macaroon, got 0")))

@@ -1,0 +1,39 @@
+package lnhub.ops.rest;
+
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import lnhub.ops.FakeNode;
+import lnhub.ops.TestAccess;
+import lnhub.ops.api.ApiServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files of the page need no macaroon, and are no exchange that the next request would have to wait for. */
+@Timeout(200)
+class StrangerWhoDoesNotReadTest {
+    private static final int REQUESTS = 12_000;
+    /** Padded only so that the kernel cannot take them all: what was written, the server has answered. */
+    private static final byte[] REQUEST = ("GET /hub/page.css HTTP/1.1\r\nHost: localhost\r\nCookie: "
+            + "x".repeat(5_000) + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void isHungUpOnBeforeEightyMegabytesWaitForHim() throws Exception {
+        try (ApiServer server = TestAccess.serve(new FakeNode(), folder);
+                Socket socket = TestAccess.tls(folder).getSocketFactory()
+                        .createSocket(server.restAddress().getAddress(), server.restAddress().getPort())) {
+            socket.getOutputStream().write(REQUEST);
+            assertThatIOException().isThrownBy(() -> {
+                for (int count = 0; count < REQUESTS; count++) {
+                    socket.getOutputStream().write(REQUEST);
+                }
+            });
+        }
+    }
+}
