@@ -2,18 +2,21 @@ package lnhub.ops.access;
 
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Lets a call through only with a macaroon that allows it. */
 public final class AccessCheck implements ServerInterceptor {
@@ -32,8 +35,11 @@ public final class AccessCheck implements ServerInterceptor {
     public static final Context.Key<InetAddress> CLIENT = Context.key("client");
 
     private final Bakery bakery;
+    private final Consumer<ServerCall<?, ?>> allowed;
 
-    public AccessCheck(Bakery bakery) {
+    /** @param allowed told of each call that is let through, and is not open to everybody */
+    public AccessCheck(Bakery bakery, Consumer<ServerCall<?, ?>> allowed) {
+        this.allowed = allowed;
         this.bakery = bakery;
     }
 
@@ -47,7 +53,23 @@ public final class AccessCheck implements ServerInterceptor {
             call.close(refused.getStatus(), new Metadata());
             return new ServerCall.Listener<>() { };
         }
-        return Contexts.interceptCall(Context.current().withValue(CLIENT, client), call, headers, next);
+        ServerCall.Listener<Q> listener =
+                Contexts.interceptCall(Context.current().withValue(CLIENT, client), call, headers, next);
+        if (CallPermissions.of(call.getMethodDescriptor().getFullMethodName()).orElseThrow().isEmpty()) {
+            return withoutFields(call, listener);
+        }
+        allowed.accept(call);
+        return listener;
+    }
+
+    /** What everybody may ask has none. gRPC would keep unknown ones, a megabyte of which fits into a zipped packet. */
+    private static <Q> ServerCall.Listener<Q> withoutFields(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
+        return new SimpleForwardingServerCallListener<>(listener) {
+            @Override
+            public void onMessage(Q request) {
+                super.onMessage(call.getMethodDescriptor().parseRequest(InputStream.nullInputStream()));
+            }
+        };
     }
 
     private void check(ServerCall<?, ?> call, Metadata headers, InetAddress client) {

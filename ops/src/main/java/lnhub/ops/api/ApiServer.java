@@ -76,16 +76,17 @@ public final class ApiServer implements AutoCloseable {
                 Math.max(2, Runtime.getRuntime().availableProcessors()),
                 Thread.ofPlatform().daemon().name("api-", 0).factory());
         ends.push(handlers::shutdown);
-        AccessCheck check = new AccessCheck(access.bakery());
+        Strangers strangers = new Strangers();
+        AccessCheck check = new AccessCheck(access.bakery(), strangers::allowed);
         UnreadAnswers unread = new UnreadAnswers();
         HubMetrics metrics = new HubMetrics(node);
         ends.push(metrics::close);
         List<ServerServiceDefinition> services = services(node, access, metrics)
                 .map(service -> ServerInterceptors.intercept(service, unread, check)).toList();
         SslContext tls = GrpcSslContexts.configure(SslContextBuilder.forServer(access.identity())).build();
-        NettyServerBuilder listening = NettyServerBuilder.forAddress(rpc);
-        Server server = (access.plaintextHere() ? listening.protocolNegotiator(new OptionalTls(tls))
-                : listening.sslContext(tls))
+        Server server = NettyServerBuilder.forAddress(rpc)
+                .protocolNegotiator(new OptionalTls(tls, access.plaintextHere(), strangers))
+                .intercept(strangers)
                 .executor(handlers)
                 .maxInboundMessageSize(MAX_REQUEST_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)

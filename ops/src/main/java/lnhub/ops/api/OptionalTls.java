@@ -14,8 +14,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * Lets clients of this machine come without TLS as well, on the same port: the first byte that a client sends says what
- * it speaks. Anybody else must speak TLS. gRPC has no public way to choose that late.
+ * Shows each connection to {@link Strangers}, and can let clients of this machine come without TLS, on the same port:
+ * the first byte that a client sends says what it speaks. gRPC has no public way to do either.
  */
 final class OptionalTls implements ProtocolNegotiator {
     /** The type of a TLS record with a handshake (RFC 8446, section 5.1); HTTP/2 begins with a letter. */
@@ -23,8 +23,12 @@ final class OptionalTls implements ProtocolNegotiator {
 
     private final ProtocolNegotiator tls;
     private final ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();
+    private final boolean plaintextHere;
+    private final Strangers strangers;
 
-    OptionalTls(SslContext context) {
+    OptionalTls(SslContext context, boolean plaintextHere, Strangers strangers) {
+        this.plaintextHere = plaintextHere;
+        this.strangers = strangers;
         this.tls = InternalProtocolNegotiators.serverTls(context);
     }
 
@@ -52,6 +56,11 @@ final class OptionalTls implements ProtocolNegotiator {
             this.connection = connection;
         }
 
+        @Override
+        public void handlerAdded(ChannelHandlerContext client) {
+            strangers.connected(client.channel());
+        }
+
         /** Whoever comes next waits for this event. */
         @Override
         public void userEventTriggered(ChannelHandlerContext client, Object event) throws Exception {
@@ -65,7 +74,7 @@ final class OptionalTls implements ProtocolNegotiator {
         @Override
         protected void decode(ChannelHandlerContext client, ByteBuf in, List<Object> out) {
             boolean secure = in.getUnsignedByte(in.readerIndex()) == HANDSHAKE;
-            if (!secure && !isHere(client)) {
+            if (!secure && !(plaintextHere && isHere(client))) {
                 in.skipBytes(in.readableBytes());
                 client.close();
                 return;
