@@ -1,5 +1,7 @@
 package lnhub.routing.path;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,7 +21,8 @@ public record Avoid(Set<PublicKey> nodes, Map<DirectedChannel, Long> penaltiesMs
     public Avoid {
         nodes = Set.copyOf(nodes);
         penaltiesMsat = Map.copyOf(penaltiesMsat);
-        pairsMsat = Map.copyOf(pairsMsat);
+        // Map.copyOf takes quadratic time where hash codes are the same.
+        pairsMsat = Collections.unmodifiableMap(new HashMap<>(pairsMsat));
         if (Stream.of(penaltiesMsat, pairsMsat).flatMap(all -> all.values().stream()).anyMatch(one -> one < 0)) {
             throw new IllegalArgumentException("a penalty is not negative");
         }
