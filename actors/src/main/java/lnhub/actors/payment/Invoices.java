@@ -1,5 +1,7 @@
 package lnhub.actors.payment;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
@@ -27,15 +29,18 @@ public final class Invoices {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(20);
     /** Anybody may ask a shop for any number of them, and most are never paid: memory is for those in use. */
     private static final Duration IDLE = Duration.ofSeconds(10);
+    private static final int SALT_DIGITS = 16;
 
     private final ClusterSharding sharding;
     private final InvoiceIssuer issuer;
     private final InstantSource clock;
+    private final Bytes32 namingKey;
 
     private Invoices(ClusterSharding sharding, InvoiceIssuer issuer, InstantSource clock) {
         this.sharding = sharding;
         this.issuer = issuer;
         this.clock = clock;
+        this.namingKey = Hashes.hmacSha256(issuer.nodeKey().unsafeArray(), "names of invoices".getBytes(US_ASCII));
     }
 
     /**
@@ -52,7 +57,7 @@ public final class Invoices {
         ActorRef<InvoiceTurns.Message> turns =
                 system.systemActorOf(Behaviors.setup(InvoiceTurns::new), "invoice-turns", Props.empty());
         sharding.init(PlacedById.place(system, Entity.of(KEY, entity -> InvoiceTurns.inTurn(turns, read ->
-                        Behaviors.setup(context -> InvoiceEntity.create(Bytes32.fromHex(entity.getEntityId()), channels,
+                        Behaviors.setup(context -> InvoiceEntity.create(paymentHash(entity), channels,
                                 clock, list, residence(entity, context.getSelf(), sharding, read), news))))
                 .withStopMessage(new InvoiceCommand.Stop())
                 .withSettings(settings.withPassivationStrategy(
@@ -122,7 +127,13 @@ public final class Invoices {
         entity(delivery.paymentHash()).tell(new InvoiceCommand.Receive(channel, delivery, blockHeight, tip, name));
     }
 
+    private static Bytes32 paymentHash(EntityContext<InvoiceCommand> entity) {
+        return Bytes32.fromHex(entity.getEntityId().substring(SALT_DIGITS));
+    }
+
+    /** A payer chooses the hash, and must not choose the hash code of its name: a shard would take quadratic time. */
     private EntityRef<InvoiceCommand> entity(Bytes32 paymentHash) {
-        return sharding.entityRefFor(KEY, paymentHash.toHex());
+        String salt = Hashes.hmacSha256(namingKey.unsafeArray(), paymentHash.unsafeArray()).toHex();
+        return sharding.entityRefFor(KEY, salt.substring(0, SALT_DIGITS) + paymentHash.toHex());
     }
 }
