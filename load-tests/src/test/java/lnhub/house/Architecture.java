@@ -141,8 +141,9 @@ final class Architecture {
                         || access.getTarget().getName().equals("printStackTrace")));
     }
 
+    /** But for the class that takes gRPC's lines out of there. */
     static ArchRule logging() {
-        return noClasses().that().resideInAPackage("lnhub..").should()
+        return noClasses().that().resideInAPackage("lnhub..").and().doNotHaveSimpleName("GrpcLog").should()
                 .dependOnClassesThat().resideInAPackage("java.util.logging..");
     }
 }

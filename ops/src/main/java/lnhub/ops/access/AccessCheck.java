@@ -2,14 +2,12 @@ package lnhub.ops.access;
 
 import io.grpc.Context;
 import io.grpc.Contexts;
-import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -53,23 +51,10 @@ public final class AccessCheck implements ServerInterceptor {
             call.close(refused.getStatus(), new Metadata());
             return new ServerCall.Listener<>() { };
         }
-        ServerCall.Listener<Q> listener =
-                Contexts.interceptCall(Context.current().withValue(CLIENT, client), call, headers, next);
-        if (CallPermissions.of(call.getMethodDescriptor().getFullMethodName()).orElseThrow().isEmpty()) {
-            return withoutFields(call, listener);
+        if (!CallPermissions.of(call.getMethodDescriptor().getFullMethodName()).orElseThrow().isEmpty()) {
+            allowed.accept(call);
         }
-        allowed.accept(call);
-        return listener;
-    }
-
-    /** What everybody may ask has none. gRPC would keep unknown ones, a megabyte of which fits into a zipped packet. */
-    private static <Q> ServerCall.Listener<Q> withoutFields(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
-        return new SimpleForwardingServerCallListener<>(listener) {
-            @Override
-            public void onMessage(Q request) {
-                super.onMessage(call.getMethodDescriptor().parseRequest(InputStream.nullInputStream()));
-            }
-        };
+        return Contexts.interceptCall(Context.current().withValue(CLIENT, client), call, headers, next);
     }
 
     private void check(ServerCall<?, ?> call, Metadata headers, InetAddress client) {
@@ -84,10 +69,12 @@ public final class AccessCheck implements ServerInterceptor {
         if (all != null) {
             all.forEach(given::add);
         }
-        if (given.size() != 1) {
-            throw Bakery.unauthenticated("expected 1 macaroon, got " + given.size());
-        }
-        bakery.check(binary(given.getFirst()), needed, "/" + method, client);
+        bakery.check(onlyOne(given), needed, "/" + method, client);
+    }
+
+    /** @throws StatusRuntimeException unless that is one macaroon of ours, whatever it allows */
+    public static void requireKnown(Bakery bakery, List<String> given, InetAddress client) {
+        bakery.check(onlyOne(given), Set.of(), "", client);
     }
 
     /** Only who is on this machine gets so far without TLS, and only where that is allowed. */
@@ -105,9 +92,12 @@ public final class AccessCheck implements ServerInterceptor {
         return !(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress);
     }
 
-    private static byte[] binary(String hex) {
+    private static byte[] onlyOne(List<String> given) {
+        if (given.size() != 1) {
+            throw Bakery.unauthenticated("expected 1 macaroon, got " + given.size());
+        }
         try {
-            return HexFormat.of().parseHex(hex);
+            return HexFormat.of().parseHex(given.getFirst());
         } catch (IllegalArgumentException e) {
             throw Bakery.unauthenticated("the macaroon must be sent in hexadecimal");
         }

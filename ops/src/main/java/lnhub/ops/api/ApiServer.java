@@ -60,6 +60,7 @@ public final class ApiServer implements AutoCloseable {
      */
     public static ApiServer start(InetSocketAddress rpc, InetSocketAddress rest, NodeApi node, ServerAccess access)
             throws IOException {
+        GrpcLog.install();
         ApiServer server = new ApiServer();
         try {
             server.serve(rpc, rest, node, access);
@@ -104,7 +105,7 @@ public final class ApiServer implements AutoCloseable {
 
     private static Stream<BindableService> services(NodeApi node, ServerAccess access, HubMetrics metrics) {
         OpenStreams streams = new OpenStreams();
-        return Stream.of(new StateService(node),
+        return Stream.of(UnreadRequest.inAllOf(new StateService(node)),
                 new LightningService(node, new MacaroonCalls(access.bakery()), streams),
                 new RouterService(node, streams), new ChainNotifierService(node, streams),
                 // Some tools follow every open invoice by a stream, and begin them anew whenever they are looked at.

@@ -58,7 +58,7 @@ final class OptionalTls implements ProtocolNegotiator {
 
         @Override
         public void handlerAdded(ChannelHandlerContext client) {
-            strangers.connected(client.channel());
+            strangers.connected(client.channel(), connection.connection());
         }
 
         /** Whoever comes next waits for this event. */

@@ -9,6 +9,9 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Connection;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -25,8 +28,9 @@ import java.util.stream.Collectors;
 final class Strangers implements ServerInterceptor {
     private static final long ROOM_BYTES = 64 << 20;
     static final int MAX_CONNECTIONS = 256;
-    private static final int CALL_BYTES = 8 << 10;
-    /** A dozen bytes open a stream of HTTP/2. */
+    /** One that the transport refuses keeps its path three times over, and no interceptor hears of it. */
+    private static final int CALL_BYTES = 16 << 10;
+    /** A few bytes ask for an answer, which waits in objects of its own. */
     private static final int KEPT_PER_BYTE = 16;
 
     /** The oldest first. */
@@ -41,10 +45,17 @@ final class Strangers implements ServerInterceptor {
     }
 
     /** Before anything is read from it. */
-    void connected(Channel client) {
+    void connected(Channel client, Http2Connection calls) {
         // Without an address it has ended already.
         if (client.remoteAddress() instanceof InetSocketAddress remote) {
-            client.pipeline().addFirst(new Connection(new Ends(client.localAddress(), remote), remote.getAddress()));
+            Connection connection = new Connection(new Ends(client.localAddress(), remote), remote.getAddress());
+            calls.addListener(new Http2ConnectionAdapter() {
+                @Override
+                public void onStreamAdded(Http2Stream call) {
+                    count(connection, CALL_BYTES);
+                }
+            });
+            client.pipeline().addFirst(connection);
         }
     }
 
@@ -59,7 +70,7 @@ final class Strangers implements ServerInterceptor {
         ServerCall.Listener<Q> listener = next.startCall(call, headers);
         if (find(call) instanceof Connection still) {
             // Headers are compressed on their way.
-            count(still, CALL_BYTES + headers.toString().length());
+            count(still, headers.toString().length());
         }
         return listener;
     }
@@ -88,7 +99,8 @@ final class Strangers implements ServerInterceptor {
         while (allBytes > ROOM_BYTES) {
             Connection leaving = nextToLeave();
             forget(leaving);
-            leaving.socket.close();
+            // Not in the midst of what it reads.
+            leaving.socket.executor().execute(leaving.socket::close);
         }
     }
 

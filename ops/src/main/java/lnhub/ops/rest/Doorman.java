@@ -1,6 +1,6 @@
 package lnhub.ops.rest;
 
-import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -11,10 +11,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import lnhub.ops.access.AccessCheck;
+import lnhub.ops.access.Bakery;
 
 /**
  * What is held of requests in memory before anybody reads them: of so many connections at most, of one address and of
- * all, and nothing of those that show no macaroon.
+ * all, and nothing of those that show no macaroon of ours.
  */
 final class Doorman extends ChannelInboundHandlerAdapter {
     static final int MAX_CONNECTIONS = 300;
@@ -22,11 +24,13 @@ final class Doorman extends ChannelInboundHandlerAdapter {
     static final int MAX_OF_ONE = 100;
 
     private final Connections connections;
+    private final Bakery bakery;
     private InetAddress from;
     private boolean refused;
 
     /** @param connections of all clients */
-    Doorman(Connections connections) {
+    Doorman(Connections connections, Bakery bakery) {
+        this.bakery = bakery;
         this.connections = connections;
     }
 
@@ -69,10 +73,8 @@ final class Doorman extends ChannelInboundHandlerAdapter {
             refused = true;
             client.pipeline().firstContext().close();
         }
-        if (!refused && message instanceof HttpRequest request && bringsWithoutMacaroon(request)) {
-            refused = true;
-            client.writeAndFlush(Exchange.refusal(Status.UNAUTHENTICATED.withDescription("expected 1 macaroon, got 0")))
-                    .addListener(ChannelFutureListener.CLOSE);
+        if (!refused && message instanceof HttpRequest request && hasBody(request)) {
+            requireMacaroon(client, request);
         }
         if (refused) {
             ReferenceCountUtil.release(message);
@@ -82,8 +84,16 @@ final class Doorman extends ChannelInboundHandlerAdapter {
     }
 
     /** No call with a body is open to everybody. */
-    private static boolean bringsWithoutMacaroon(HttpRequest request) {
-        return !request.headers().contains(RestHandler.MACAROON)
-                && (HttpUtil.isTransferEncodingChunked(request) || HttpUtil.getContentLength(request, 0L) > 0);
+    private void requireMacaroon(ChannelHandlerContext client, HttpRequest request) {
+        try {
+            AccessCheck.requireKnown(bakery, request.headers().getAll(RestHandler.MACAROON), from);
+        } catch (StatusRuntimeException unknown) {
+            refused = true;
+            client.writeAndFlush(Exchange.refusal(unknown.getStatus())).addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    private static boolean hasBody(HttpRequest request) {
+        return HttpUtil.isTransferEncodingChunked(request) || HttpUtil.getContentLength(request, 0L) > 0;
     }
 }

@@ -79,11 +79,11 @@ public final class RestServer implements AutoCloseable {
                     protected void initChannel(SocketChannel client) {
                         boolean mayLook = access.pageHere()
                                 && client.remoteAddress().getAddress().isLoopbackAddress();
-                        client.pipeline().addLast(
+                        client.pipeline().addLast(new DeafClient(),
                                 mayLook ? new OptionalSslHandler(tls) : tls.newHandler(client.alloc()),
                                 new IdleStateHandler(true, 0, 0, IDLE_SECONDS, TimeUnit.SECONDS),
                                 new HttpServerCodec(MAX_LINE, MAX_HEADERS, MAX_CHUNK),
-                                new HttpServerKeepAliveHandler(), new Doorman(connections),
+                                new HttpServerKeepAliveHandler(), new Doorman(connections, access.bakery()),
                                 new HttpObjectAggregator(maxBytes),
                                 new RestHandler(methods, services, unread));
                     }

@@ -2,6 +2,7 @@ package lnhub.ops.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
@@ -14,11 +15,14 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
 import lnhub.ops.lnrpc.GetInfoRequest;
@@ -66,7 +70,7 @@ class StrangersCallsTest extends ApiFixture {
     void heFollowsTheStateOnlySoOften() {
         var first = StateGrpc.newBlockingStub(stranger).subscribeState(SubscribeStateRequest.getDefaultInstance());
         first.next();
-        assertThat(IntStream.range(0, 8_000).takeWhile(count -> follows()).count()).isGreaterThan(1_000);
+        assertThat(IntStream.range(0, 5_000).takeWhile(count -> follows()).count()).isGreaterThan(1_000);
         assertThatThrownBy(first::hasNext).isInstanceOf(StatusRuntimeException.class);
     }
 
@@ -75,17 +79,30 @@ class StrangersCallsTest extends ApiFixture {
         lightning.getInfo(GetInfoRequest.getDefaultInstance());
         List<Socket> silent = new ArrayList<>();
         try {
+            silent.add(shaken());
             while (silent.size() < 3 * Strangers.MAX_CONNECTIONS) {
                 silent.add(new Socket(server.address().getAddress(), server.address().getPort()));
             }
             silent.getFirst().setSoTimeout(60_000);
-            assertThat(silent.getFirst().getInputStream().read()).isNegative();
+            assertThat(catchThrowable(silent.getFirst().getInputStream()::readAllBytes)
+                    instanceof SocketTimeoutException).as("it stays").isFalse();
             assertThat(channel.getState(false)).isEqualTo(ConnectivityState.READY);
         } finally {
             for (Socket each : silent) {
                 each.close();
             }
         }
+    }
+
+    /** Then the server has it before all others. */
+    private Socket shaken() throws Exception {
+        SSLSocket socket = (SSLSocket) TestAccess.tls(folder).getSocketFactory()
+                .createSocket(server.address().getAddress(), server.address().getPort());
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
     }
 
     private boolean follows() {

@@ -91,8 +91,8 @@ class RawClientsTest {
     @ParameterizedTest
     @ValueSource(strings = {"\"+1e600000000\"", "\".1e600000000\"", "'1e600000000'", "\"\\u0031e600000000\"",
         "\"1\\u0065600000000\"", "\"\\u0661e600000000\""})
-    void aStrangerCannotStopTheThreadOfAllClients(String number) throws Exception {
-        assertThat(status(post("/v1/switch", "Grpc-Metadata-macaroon: 00\r\n", "{\"start_time\":" + number + "}")))
+    void nobodyCanStopTheThreadOfAllClients(String number) throws Exception {
+        assertThat(status(post("/v1/switch", macaroon, "{\"start_time\":" + number + "}")))
                 .contains("400");
     }
 

@@ -1,0 +1,146 @@
+package lnhub.ops.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import com.sun.management.ThreadMXBean;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
+import java.util.zip.GZIPOutputStream;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import lnhub.ops.TestAccess;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** What a stranger can say in HTTP/2 that no library would. */
+@Isolated("it reads the log and the allocations of threads, which all tests share")
+@Timeout(200)
+class StrangersFramesTest extends ApiFixture {
+    private static final int DATA = 0;
+    private static final int HEADERS = 1;
+    private static final int RESET = 3;
+    private static final int SETTINGS = 4;
+    private static final int END_STREAM = 1;
+    private static final int END_HEADERS = 4;
+    /** In HPACK, as the next two: POST, https. */
+    private static final String POST = "\u0083\u0087";
+    private static final String LONG_PATH = "D\u007f\u00a1\u001e" + "x".repeat(4_000);
+    private static final String THE_SAME_AGAIN = "\u00be";
+    private static final String GET_STATE = POST + header(":path", "/lnrpc.State/GetState")
+            + header("content-type", "application/grpc") + header("te", "trailers");
+
+    /** No interceptor sees these calls. Each refusal repeats the path, in a buffer of three times its length. */
+    @Test
+    void refusalsOfTheTransportCountToo() throws Exception {
+        try (Stranger one = new Stranger(); Stranger two = new Stranger(); Stranger three = new Stranger()) {
+            assertThatIOException().as("hung up on before 290 MB wait").isThrownBy(() -> {
+                for (int count = 0; count < 8_000; count++) {
+                    for (Stranger each : List.of(one, two, three)) {
+                        each.open(POST + (count == 0 ? LONG_PATH : THE_SAME_AGAIN));
+                        each.awaitAnswer();
+                    }
+                }
+            });
+        }
+    }
+
+    @Test
+    void heDoesNotWriteTheLog() throws Exception {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        StreamHandler asStandardError = new StreamHandler(log, new SimpleFormatter());
+        Logger.getLogger("").addHandler(asStandardError);
+        try (Stranger stranger = new Stranger()) {
+            for (int count = 0; count < 20; count++) {
+                stranger.open(GET_STATE + header("grpc-timeout", "soon"));
+                stranger.awaitAnswer();
+            }
+        } finally {
+            Logger.getLogger("").removeHandler(asStandardError);
+            asStandardError.close();
+        }
+        assertThat(log.size()).isLessThan(20_000);
+    }
+
+    /** Unknown groups within each other: every two bytes become a map with a list. */
+    @Test
+    void aZippedPacketIsNotMadeIntoObjects() throws Exception {
+        ByteArrayOutputStream zipped = new ByteArrayOutputStream();
+        try (GZIPOutputStream zip = new GZIPOutputStream(zipped)) {
+            zip.write(bytes(("\013".repeat(20) + "\014".repeat(20)).repeat(25_000)));
+        }
+        try (Stranger stranger = new Stranger()) {
+            long before = allocatedByHandlers();
+            stranger.open(GET_STATE + header("grpc-encoding", "gzip"));
+            stranger.send(DATA, END_STREAM, ByteBuffer.allocate(5 + zipped.size()).put((byte) 1)
+                    .putInt(zipped.size()).put(zipped.toByteArray()).array());
+            stranger.awaitAnswer();
+            assertThat(allocatedByHandlers() - before).isLessThan(64L << 20);
+        }
+    }
+
+    private static long allocatedByHandlers() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        return Thread.getAllStackTraces().keySet().stream().filter(each -> each.getName().startsWith("api-"))
+                .mapToLong(each -> threads.getThreadAllocatedBytes(each.threadId())).sum();
+    }
+
+    private static String header(String name, String value) {
+        return "\0" + (char) name.length() + name + (char) value.length() + value;
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** His streams have a window of 0: he takes headers, and no data. */
+    private final class Stranger implements AutoCloseable {
+        private final SSLSocket socket;
+        private int stream;
+
+        Stranger() throws Exception {
+            socket = (SSLSocket) TestAccess.tls(folder).getSocketFactory()
+                    .createSocket(server.address().getAddress(), server.address().getPort());
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {"h2"});
+            socket.setSSLParameters(parameters);
+            socket.setTcpNoDelay(true);
+            socket.getOutputStream().write(bytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"));
+            send(SETTINGS, 0, new byte[] {0, 4, 0, 0, 0, 0});
+        }
+
+        void open(String headers) throws IOException {
+            stream = (stream + 1) | 1;
+            send(HEADERS, END_HEADERS, bytes(headers));
+        }
+
+        void send(int type, int flags, byte[] content) throws IOException {
+            socket.getOutputStream().write(ByteBuffer.allocate(9 + content.length).putInt(content.length << 8 | type)
+                    .put((byte) flags).putInt(stream).put(content).array());
+        }
+
+        void awaitAnswer() throws IOException {
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            int type;
+            do {
+                int lengthAndType = in.readInt();
+                in.readFully(new byte[5 + (lengthAndType >>> 8)]);
+                type = lengthAndType & 0xff;
+            } while (type != HEADERS && type != RESET);
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+}
