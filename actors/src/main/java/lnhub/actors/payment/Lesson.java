@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentEvent.PaymentSucceeded;
+import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.onion.FailureMessage;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.path.NodePair;
 
 /**
@@ -26,7 +29,18 @@ public record Lesson(NodePair pair, boolean success, long amountMsat, long atMs)
         Optional<Attempt> last = payment.attempts().stream().filter(attempt -> !attempt.isOpen())
                 .max(Comparator.comparingLong(Lesson::endedMs));
         return last.filter(ended -> payment.attempts().stream()
-                .noneMatch(attempt -> attempt.start().atMs() > endedMs(ended))).map(Lesson::of).orElse(List.of());
+                .noneMatch(attempt -> attempt.start().atMs() > endedMs(ended)))
+                .map(ended -> withoutSlander(ended, payment.order())).orElse(List.of());
+    }
+
+    /** A payee may invent a channel between any two nodes: that it fails says nothing of those that they have. */
+    private static List<Lesson> withoutSlander(Attempt attempt, PaymentOrder order) {
+        List<RouteHop> hops = attempt.start().hops();
+        List<ShortChannelId> hinted = order.hints().stream().flatMap(hint -> hint.hops().stream())
+                .map(RoutingHint.Hop::shortChannelId).toList();
+        List<NodePair> ofOthers = IntStream.range(1, hops.size() - 1)
+                .filter(i -> hinted.contains(hops.get(i).shortChannelId())).mapToObj(i -> pair(hops, i)).toList();
+        return of(attempt).stream().filter(lesson -> lesson.success() || !ofOthers.contains(lesson.pair())).toList();
     }
 
     private static long endedMs(Attempt attempt) {

@@ -80,7 +80,7 @@ class DeliveriesThatPileUpTest {
         // The last to be told anything, so none is told to stop after it.
         invoices.lookup(KNOWN).toCompletableFuture().get();
         others.awaitAssert(Duration.ofSeconds(90), Duration.ofSeconds(1),
-                () -> assertThat(inMemory()).doesNotContain(KNOWN.toHex()));
+                () -> assertThat(inMemory()).noneMatch(id -> id.endsWith(KNOWN.toHex())));
 
         for (int i = 0; i < HTLCS * REPETITIONS; i++) {
             deliver(i % HTLCS);
