@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Lets a call through only with a macaroon that allows it. */
 public final class AccessCheck implements ServerInterceptor {
@@ -33,11 +32,8 @@ public final class AccessCheck implements ServerInterceptor {
     public static final Context.Key<InetAddress> CLIENT = Context.key("client");
 
     private final Bakery bakery;
-    private final Consumer<ServerCall<?, ?>> allowed;
 
-    /** @param allowed told of each call that is let through, and is not open to everybody */
-    public AccessCheck(Bakery bakery, Consumer<ServerCall<?, ?>> allowed) {
-        this.allowed = allowed;
+    public AccessCheck(Bakery bakery) {
         this.bakery = bakery;
     }
 
@@ -51,10 +47,17 @@ public final class AccessCheck implements ServerInterceptor {
             call.close(refused.getStatus(), new Metadata());
             return new ServerCall.Listener<>() { };
         }
-        if (!CallPermissions.of(call.getMethodDescriptor().getFullMethodName()).orElseThrow().isEmpty()) {
-            allowed.accept(call);
-        }
         return Contexts.interceptCall(Context.current().withValue(CLIENT, client), call, headers, next);
+    }
+
+    /** Whether this call is let through, and would not be for everybody. */
+    public boolean isOfAClient(ServerCall<?, ?> call, Metadata headers) {
+        try {
+            check(call, headers, client(call, headers));
+            return !CallPermissions.of(call.getMethodDescriptor().getFullMethodName()).orElseThrow().isEmpty();
+        } catch (StatusRuntimeException refusedLater) {
+            return false;
+        }
     }
 
     private void check(ServerCall<?, ?> call, Metadata headers, InetAddress client) {

@@ -28,6 +28,8 @@ public final class Bakery {
     /** The first byte of an identifier, before the message. */
     private static final byte IDENTIFIER_VERSION = 3;
     private static final int NONCE_BYTES = 16;
+    /** Each is an HMAC, before it is known whether anybody has signed them. */
+    private static final int MAX_CAVEATS = 64;
 
     private final RootKeys keys;
     private final InstantSource clock;
@@ -72,6 +74,9 @@ public final class Bakery {
             id = id(macaroon);
         } catch (IllegalArgumentException e) {
             throw unauthenticated(e.getMessage());
+        }
+        if (macaroon.caveats().size() > MAX_CAVEATS) {
+            throw unauthenticated("a macaroon may have " + MAX_CAVEATS + " caveats, got " + macaroon.caveats().size());
         }
         if (!macaroon.isSignedWith(key(id))) {
             throw unauthenticated("verification failed: signature mismatch after caveat verification");

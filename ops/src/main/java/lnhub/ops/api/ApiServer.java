@@ -77,8 +77,8 @@ public final class ApiServer implements AutoCloseable {
                 Math.max(2, Runtime.getRuntime().availableProcessors()),
                 Thread.ofPlatform().daemon().name("api-", 0).factory());
         ends.push(handlers::shutdown);
-        Strangers strangers = new Strangers();
-        AccessCheck check = new AccessCheck(access.bakery(), strangers::allowed);
+        AccessCheck check = new AccessCheck(access.bakery());
+        Strangers strangers = new Strangers(check, handlers);
         UnreadAnswers unread = new UnreadAnswers();
         HubMetrics metrics = new HubMetrics(node);
         ends.push(metrics::close);
@@ -87,8 +87,7 @@ public final class ApiServer implements AutoCloseable {
         SslContext tls = GrpcSslContexts.configure(SslContextBuilder.forServer(access.identity())).build();
         Server server = NettyServerBuilder.forAddress(rpc)
                 .protocolNegotiator(new OptionalTls(tls, access.plaintextHere(), strangers))
-                .intercept(strangers)
-                .executor(handlers)
+                .directExecutor().callExecutor(strangers)
                 .maxInboundMessageSize(MAX_REQUEST_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .maxInboundMetadataSize(MAX_HEADER_BYTES)

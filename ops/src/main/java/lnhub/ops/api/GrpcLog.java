@@ -1,5 +1,7 @@
 package lnhub.ops.api;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -9,8 +11,8 @@ import java.util.logging.SimpleFormatter;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings gRPC's warnings into the hub's log, one a minute. It would write them to standard error itself, and wait for
- * that; and a stranger gets two stack traces for fifteen bytes.
+ * Brings gRPC's warnings into the hub's log, one of each level a minute. It would write them to standard error itself,
+ * and wait for that; and a stranger gets two stack traces for fifteen bytes.
  */
 final class GrpcLog extends Handler {
     private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(GrpcLog.class);
@@ -19,7 +21,7 @@ final class GrpcLog extends Handler {
     private static final long EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_LENGTH = 300;
 
-    private long nextAt = System.nanoTime();
+    private final Map<Level, Long> lastAt = new HashMap<>();
     private long leftOut;
 
     static synchronized void install() {
@@ -32,7 +34,7 @@ final class GrpcLog extends Handler {
 
     @Override
     public synchronized void publish(LogRecord said) {
-        if (System.nanoTime() - nextAt < 0) {
+        if (lastAt.get(said.getLevel()) instanceof Long last && System.nanoTime() - last < EVERY_NANOS) {
             leftOut++;
             return;
         }
@@ -42,7 +44,7 @@ final class GrpcLog extends Handler {
         (said.getLevel() == Level.SEVERE ? LOG.atWarn().setCause(said.getThrown()) : LOG.atInfo()).log(
                 "gRPC: {} ({} others were left out)",
                 text.substring(0, Math.min(text.length(), MAX_LENGTH)).replaceAll("\\P{Print}", "?"), leftOut);
-        nextAt = System.nanoTime() + EVERY_NANOS;
+        lastAt.put(said.getLevel(), System.nanoTime());
         leftOut = 0;
     }
 

@@ -3,8 +3,7 @@ package lnhub.ops.api;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
+import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
@@ -18,21 +17,29 @@ import java.net.SocketAddress;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import lnhub.ops.access.AccessCheck;
 
 /**
  * The gRPC connections over which no macaroon has allowed a call yet. gRPC bounds neither their number nor what they
  * make it keep: requests that are never ended, refusals that are never read. So all that they have ever said counts,
  * and when that is too much, the address that has most loses its heaviest connection.
  */
-final class Strangers implements ServerInterceptor {
+final class Strangers implements ServerCallExecutorSupplier {
     private static final long ROOM_BYTES = 64 << 20;
     static final int MAX_CONNECTIONS = 256;
-    /** One that the transport refuses keeps its path three times over, and no interceptor hears of it. */
+    /** One that the transport refuses keeps its path three times over, and reaches no executor. */
     private static final int CALL_BYTES = 16 << 10;
     /** A few bytes ask for an answer, which waits in objects of its own. */
     private static final int KEPT_PER_BYTE = 16;
 
+    private final AccessCheck check;
+    private final Executor handlers;
+    private final Set<Ends> clients = ConcurrentHashMap.newKeySet();
     /** The oldest first. */
     private final Map<Ends, Connection> connections = new LinkedHashMap<>();
     private long allBytes;
@@ -42,6 +49,12 @@ final class Strangers implements ServerInterceptor {
             return new Ends(call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR),
                     call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
         }
+    }
+
+    /** @param handlers for the calls of clients */
+    Strangers(AccessCheck check, Executor handlers) {
+        this.check = check;
+        this.handlers = handlers;
     }
 
     /** Before anything is read from it. */
@@ -59,24 +72,31 @@ final class Strangers implements ServerInterceptor {
         }
     }
 
-    /** From now on its connection is a client's. */
-    void allowed(ServerCall<?, ?> call) {
-        forget(find(call));
-    }
-
+    /** A stranger is answered by the thread that reads him: in a queue his calls would outlast his connection. */
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
-            ServerCallHandler<Q, A> next) {
-        ServerCall.Listener<Q> listener = next.startCall(call, headers);
-        if (find(call) instanceof Connection still) {
-            // Headers are compressed on their way.
-            count(still, headers.toString().length());
+    public <Q, A> Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+        Ends ends = Ends.of(call);
+        if (clients.contains(ends)) {
+            return handlers;
         }
-        return listener;
+        Optional<Connection> stranger = find(ends);
+        if (check.isOfAClient(call, headers)) {
+            stranger.ifPresent(this::becomesAClient);
+            return handlers;
+        }
+        // Headers are compressed on their way.
+        stranger.ifPresent(still -> count(still, headers.toString().length()));
+        return null;
     }
 
-    private synchronized Connection find(ServerCall<?, ?> call) {
-        return connections.get(Ends.of(call));
+    private void becomesAClient(Connection connection) {
+        forget(connection);
+        clients.add(connection.ends);
+        connection.socket.channel().closeFuture().addListener(closed -> clients.remove(connection.ends));
+    }
+
+    private synchronized Optional<Connection> find(Ends ends) {
+        return Optional.ofNullable(connections.get(ends));
     }
 
     private synchronized void admit(Connection connection) {
@@ -138,9 +158,15 @@ final class Strangers implements ServerInterceptor {
 
         @Override
         public void channelRead(ChannelHandlerContext client, Object said) {
-            long length = ((ByteBuf) said).readableBytes();
-            client.fireChannelRead(said);
-            count(this, length * KEPT_PER_BYTE);
+            if (clients.contains(ends)) {
+                client.fireChannelRead(said);
+            } else if (find(ends).isPresent()) {
+                long length = ((ByteBuf) said).readableBytes();
+                client.fireChannelRead(said);
+                count(this, length * KEPT_PER_BYTE);
+            } else {
+                ((ByteBuf) said).release(); // he has to leave
+            }
         }
     }
 }

@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.ReferenceCountUtil;
@@ -89,7 +90,9 @@ final class Doorman extends ChannelInboundHandlerAdapter {
             AccessCheck.requireKnown(bakery, request.headers().getAll(RestHandler.MACAROON), from);
         } catch (StatusRuntimeException unknown) {
             refused = true;
-            client.writeAndFlush(Exchange.refusal(unknown.getStatus())).addListener(ChannelFutureListener.CLOSE);
+            FullHttpResponse refusal = Exchange.refusal(unknown.getStatus());
+            HttpUtil.setKeepAlive(refusal, false);
+            client.writeAndFlush(refusal).addListener(ChannelFutureListener.CLOSE);
         }
     }
 

@@ -157,7 +157,7 @@ final class Exchange extends ClientCall.Listener<Message> {
         return Unpooled.wrappedBuffer(pieces.size(), pieces.toArray(ByteBuf[]::new));
     }
 
-    static HttpObject refusal(Status status) {
+    static FullHttpResponse refusal(Status status) {
         return whole(HttpStatus.of(status.getCode()), JSON, json(error(status)));
     }
 

@@ -13,6 +13,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
@@ -82,7 +83,7 @@ public final class RestServer implements AutoCloseable {
                         client.pipeline().addLast(new DeafClient(),
                                 mayLook ? new OptionalSslHandler(tls) : tls.newHandler(client.alloc()),
                                 new IdleStateHandler(true, 0, 0, IDLE_SECONDS, TimeUnit.SECONDS),
-                                new HttpServerCodec(MAX_LINE, MAX_HEADERS, MAX_CHUNK),
+                                new HttpServerCodec(limits()),
                                 new HttpServerKeepAliveHandler(), new Doorman(connections, access.bakery()),
                                 new HttpObjectAggregator(maxBytes),
                                 new RestHandler(methods, services, unread));
@@ -93,6 +94,11 @@ public final class RestServer implements AutoCloseable {
             throw new IOException("cannot listen on " + bind + ": " + bound.cause().getMessage(), bound.cause());
         }
         return new RestServer(bound.channel(), threads);
+    }
+
+    private static HttpDecoderConfig limits() {
+        return new HttpDecoderConfig().setMaxInitialLineLength(MAX_LINE).setMaxHeaderSize(MAX_HEADERS)
+                .setMaxChunkSize(MAX_CHUNK).setHeadersFactory(new FewHeaders()).setTrailersFactory(new FewHeaders());
     }
 
     /** As Netty's builder does it; but that loads Bouncy Castle first, for a third of a second. */

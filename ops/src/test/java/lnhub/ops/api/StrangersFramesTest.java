@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("it reads the log and the allocations of threads, which all tests share")
 @Timeout(200)
 class StrangersFramesTest extends ApiFixture {
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int DATA = 0;
     private static final int HEADERS = 1;
     private static final int RESET = 3;
@@ -38,6 +39,11 @@ class StrangersFramesTest extends ApiFixture {
     private static final String THE_SAME_AGAIN = "\u00be";
     private static final String GET_STATE = POST + header(":path", "/lnrpc.State/GetState")
             + header("content-type", "application/grpc") + header("te", "trailers");
+    private static final String GET_INFO = POST + header(":path", "/lnrpc.Lightning/GetInfo")
+            + header("content-type", "application/grpc") + header("te", "trailers");
+    /** Of root key 0, with as many empty caveats as HPACK's table takes: each is an HMAC. */
+    private static final String FORGED = "@\010macaroon\u007f\u009f\u001e"
+            + "0202040312013000" + "020000".repeat(652) + "000620" + "00".repeat(32);
 
     /** No interceptor sees these calls. Each refusal repeats the path, in a buffer of three times its length. */
     @Test
@@ -79,19 +85,31 @@ class StrangersFramesTest extends ApiFixture {
             zip.write(bytes(("\013".repeat(20) + "\014".repeat(20)).repeat(25_000)));
         }
         try (Stranger stranger = new Stranger()) {
-            long before = allocatedByHandlers();
+            long before = THREADS.getTotalThreadAllocatedBytes();
             stranger.open(GET_STATE + header("grpc-encoding", "gzip"));
             stranger.send(DATA, END_STREAM, ByteBuffer.allocate(5 + zipped.size()).put((byte) 1)
                     .putInt(zipped.size()).put(zipped.toByteArray()).array());
             stranger.awaitAnswer();
-            assertThat(allocatedByHandlers() - before).isLessThan(64L << 20);
+            assertThat(THREADS.getTotalThreadAllocatedBytes() - before).isLessThan(128L << 20);
         }
     }
 
+    /** In their queue they would pile up, though the room of a connection that has ended is free again. */
+    @Test
+    void hisCallsDoNotGoToTheHandlers() throws Exception {
+        long before = allocatedByHandlers();
+        try (Stranger stranger = new Stranger()) {
+            for (int count = 0; count < 500; count++) {
+                stranger.open(GET_INFO + (count == 0 ? FORGED : THE_SAME_AGAIN));
+                stranger.awaitAnswer();
+            }
+        }
+        assertThat(allocatedByHandlers() - before).isLessThan(1 << 20);
+    }
+
     private static long allocatedByHandlers() {
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         return Thread.getAllStackTraces().keySet().stream().filter(each -> each.getName().startsWith("api-"))
-                .mapToLong(each -> threads.getThreadAllocatedBytes(each.threadId())).sum();
+                .mapToLong(each -> THREADS.getThreadAllocatedBytes(each.threadId())).sum();
     }
 
     private static String header(String name, String value) {

@@ -2,10 +2,14 @@ package lnhub.ops.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchIOException;
 
+import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import javax.net.ssl.SSLSocket;
 import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
@@ -15,8 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What a stranger can make the REST port keep without ending any request. */
+@Isolated("it measures the heap")
 @Timeout(200)
 class StrangersBelowTheDoormanTest {
     /** Of 40 bytes each: several times what the kernel takes. */
@@ -54,6 +60,40 @@ class StrangersBelowTheDoormanTest {
                 stranger.startHandshake();
             }
         });
+    }
+
+    /** Each counts as two bytes, and is three objects. */
+    @Test
+    void tinyHeadersThatNeverEndDoNotFillTheHeap() throws Exception {
+        byte[] head = ("GET /v1/state HTTP/1.1\r\n" + "a:\r\n".repeat(32_000)).getBytes(StandardCharsets.US_ASCII);
+        var sockets = TestAccess.tls(folder).getSocketFactory();
+        List<Socket> his = new ArrayList<>();
+        long before = heapMb();
+        try {
+            // The one thread reads the earlier ones while it shakes hands with the next.
+            while (his.size() < Doorman.MAX_OF_ONE - 1) {
+                his.add(sockets.createSocket(wire.getInetAddress(), wire.getPort()));
+                catchIOException(() -> his.getLast().getOutputStream().write(head));
+            }
+            assertThat(heapMb() - before).as("megabytes of one address").isLessThan(64);
+        } finally {
+            for (Socket each : his) {
+                each.close();
+            }
+        }
+    }
+
+    private static long heapMb() {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
+    }
+
+    /** Else a client with a pool sends its next request, with a good macaroon, into a connection that is closed. */
+    @Test
+    void whoIsHungUpOnForHisMacaroonIsToldSo() throws Exception {
+        stranger.getOutputStream().write(("POST /v1/invoices HTTP/1.1\r\nHost: localhost\r\n"
+                + "Grpc-Metadata-macaroon: 00\r\nContent-Length: 2\r\n\r\n{}").getBytes(StandardCharsets.US_ASCII));
+        assertThat(stranger.getInputStream().readAllBytes()).asString().containsIgnoringCase("connection: close");
     }
 
     @Test
