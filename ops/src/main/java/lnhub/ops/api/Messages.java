@@ -15,6 +15,7 @@ import lnhub.protocol.wire.Features;
 
 /** How values that occur everywhere look in lnd's messages. */
 final class Messages {
+    private static final int MAX_UNKNOWN_FEATURES = 32;
     /** lnd's names for features, by the even bit. */
     private static final Map<Integer, String> FEATURE_NAMES = Map.ofEntries(
             Map.entry(0, "data-loss-protect"), Map.entry(4, "upfront-shutdown-script"), Map.entry(6, "gossip-queries"),
@@ -61,10 +62,12 @@ final class Messages {
         return Math.addExact(Math.multiplyExact(instant.getEpochSecond(), 1_000_000_000L), instant.getNano());
     }
 
+    /** Of unknown bits only the first few: anybody may set thousands, and each takes a hundred bytes here. */
     static Map<Integer, Feature> features(Features features) {
         Map<Integer, Feature> set = new TreeMap<>();
+        int unknown = 0;
         for (int bit = 0; bit < features.bitLength(); bit++) {
-            if (features.isSet(bit)) {
+            if (features.isSet(bit) && (FEATURE_NAMES.containsKey(bit & ~1) || unknown++ < MAX_UNKNOWN_FEATURES)) {
                 String name = FEATURE_NAMES.get(bit & ~1);
                 set.put(bit, Feature.newBuilder().setName(name == null ? "unknown" : name).setIsKnown(name != null)
                         .setIsRequired((bit & 1) == 0).build());
