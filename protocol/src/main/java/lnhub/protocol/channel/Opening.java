@@ -7,6 +7,7 @@ import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.AcceptChannel;
 import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.Features;
@@ -93,7 +94,10 @@ final class Opening {
                 return format;
             }
         }
-        throw Violation.warn("channel_type " + type.bits().toHex() + " is not one of static_remotekey, anchors");
+        // A long one would not fit into the answer.
+        String named = type.bits().length() > Bytes32.SIZE ? "of " + type.bits().length() + " bytes"
+                : type.bits().toHex();
+        throw Violation.warn("channel_type " + named + " is not one of static_remotekey, anchors");
     }
 
     static void check(OpenChannel m, Command.PeerFeatures features, Context context) {
