@@ -39,6 +39,7 @@ final class OptionalTls implements ProtocolNegotiator {
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
+        NoTrailers.in(connection.decoder());
         return new FirstByte(connection);
     }
 

@@ -2,6 +2,7 @@ package lnhub.ops.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import com.sun.management.ThreadMXBean;
 import java.io.ByteArrayOutputStream;
@@ -105,6 +106,47 @@ class StrangersFramesTest extends ApiFixture {
             }
         }
         assertThat(allocatedByHandlers() - before).isLessThan(1 << 20);
+    }
+
+    /** Each comma begins a value with its own copy of the name: 64 MB here, 1 GB with all that headers may have. */
+    @Test
+    void theNameOfATrailerIsNotCopiedForEachComma() throws Exception {
+        String eightThousand = "\u007f\u00c1\u003d";
+        byte[] trailer = bytes("\0" + eightThousand + "x".repeat(7_996) + "-bin" + eightThousand + ",".repeat(8_000));
+        try (Stranger stranger = new Stranger()) {
+            stranger.open(GET_INFO);
+            stranger.awaitAnswer();
+        }
+        try (Stranger stranger = new Stranger()) {
+            long before = THREADS.getTotalThreadAllocatedBytes();
+            stranger.open(GET_STATE);
+            stranger.send(HEADERS, END_HEADERS | END_STREAM, trailer);
+            catchIOException(stranger::awaitAnswer);
+            assertThat(THREADS.getTotalThreadAllocatedBytes() - before).isLessThan(32L << 20);
+        }
+    }
+
+    /** gRPC takes trailers for another call, and never ends the first one: the timer of its deadline keeps it. */
+    @Test
+    void callsWithTrailersDoNotOutlastTheirConnection() throws Exception {
+        long before = heapMb();
+        for (int connections = 0; connections < 50; connections++) {
+            try (Stranger stranger = new Stranger()) {
+                catchIOException(() -> {
+                    for (int count = 0; count < 1_000; count++) {
+                        stranger.open(GET_STATE + header("grpc-timeout", "9999H"));
+                        stranger.send(HEADERS, END_HEADERS | END_STREAM, bytes(GET_STATE));
+                        stranger.awaitAnswer();
+                    }
+                });
+            }
+        }
+        assertThat(heapMb() - before).as("megabytes after he has left").isLessThan(60);
+    }
+
+    private static long heapMb() {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
     }
 
     private static long allocatedByHandlers() {
