@@ -10,7 +10,7 @@ import lnhub.protocol.units.ShortChannelId;
 
 /** The bytes of hop payloads (BOLT 4, "payload format"; BOLT 1, "Type-Length-Value Format"). */
 final class HopPayloadCodec {
-    /** Each takes a hundred bytes in memory. Further ones are unknown to us, and so ignored if odd (BOLT 1). */
+    /** Each takes a hundred bytes in memory. Further ones are not refused: an HTLC that waits may have them. */
     private static final int MAX_CUSTOM = 32;
     static final long AMT_TO_FORWARD = 2;
     static final long OUTGOING_CLTV_VALUE = 4;
@@ -117,9 +117,10 @@ final class HopPayloadCodec {
             paymentMetadata = Bytes.wrap(tlv.value(0, length));
             return true;
         }
-        boolean hasRoom = custom.size() < MAX_CUSTOM || tlv.type() == HopPayload.Final.KEYSEND_PREIMAGE;
-        if (last && hasRoom && Long.compareUnsigned(tlv.type(), HopPayload.Final.FIRST_CUSTOM) >= 0) {
-            custom.put(tlv.type(), Bytes.wrap(tlv.value(0, length)));
+        if (last && Long.compareUnsigned(tlv.type(), HopPayload.Final.FIRST_CUSTOM) >= 0) {
+            if (custom.size() < MAX_CUSTOM || tlv.type() == HopPayload.Final.KEYSEND_PREIMAGE) {
+                custom.put(tlv.type(), Bytes.wrap(tlv.value(0, length)));
+            }
             return tlv.type() != HopPayload.Final.KEYSEND_PREIMAGE || length == Bytes32.SIZE;
         }
         return (tlv.type() & 1) == 1;

@@ -36,6 +36,17 @@ class TinyCustomRecordsTest {
         assertThat((bytesAlive() - before) / waiting.size()).as("bytes for each").isLessThan(7 << 10);
     }
 
+    /** The payload of an HTLC that waits is read anew after each start, and its channel throws if it is invalid. */
+    @Test
+    void whatAnEarlierBuildHasAcceptedStaysValid() {
+        Map<Long, Bytes> records = LongStream.range(0, 33).boxed()
+                .collect(Collectors.toMap(i -> HopPayload.Final.FIRST_CUSTOM + i, i -> Bytes.wrap(new byte[1])));
+        Bytes payload = new HopPayload.Final(1_000, 800_000, Optional.of(Bytes32.ZEROES), 1_000, Optional.empty(),
+                records).encode();
+
+        assertThat(HopPayload.decode(payload, true)).isInstanceOf(PayloadResult.Valid.class);
+    }
+
     private static long bytesAlive() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
