@@ -37,7 +37,7 @@ public final class ApiServer implements AutoCloseable {
     /** No request that we know of comes near it. */
     static final int MAX_REQUEST_BYTES = 1 << 20;
     /** Macaroons that allow single calls are long. */
-    private static final int MAX_HEADER_BYTES = 65_536;
+    static final int MAX_HEADER_BYTES = 65_536;
     /** How often clients may ask whether we are still there, and how often we ask them: as lnd. */
     private static final int ASKED_SECONDS = 5;
     private static final int ASKING_SECONDS = 60;

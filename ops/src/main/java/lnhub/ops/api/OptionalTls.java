@@ -9,9 +9,11 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.ByteToMessageDecoder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Shows each connection to {@link Strangers}, and can let clients of this machine come without TLS, on the same port:
@@ -39,7 +41,6 @@ final class OptionalTls implements ProtocolNegotiator {
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
-        NoTrailers.in(connection.decoder());
         return new FirstByte(connection);
     }
 
@@ -52,6 +53,7 @@ final class OptionalTls implements ProtocolNegotiator {
     private final class FirstByte extends ByteToMessageDecoder {
         private final GrpcHttp2ConnectionHandler connection;
         private ProtocolNegotiationEvent begun;
+        private Optional<Strangers.Connection> stranger;
 
         private FirstByte(GrpcHttp2ConnectionHandler connection) {
             this.connection = connection;
@@ -59,7 +61,7 @@ final class OptionalTls implements ProtocolNegotiator {
 
         @Override
         public void handlerAdded(ChannelHandlerContext client) {
-            strangers.connected(client.channel(), connection.connection());
+            stranger = strangers.connected(client.channel());
         }
 
         /** Whoever comes next waits for this event. */
@@ -75,13 +77,17 @@ final class OptionalTls implements ProtocolNegotiator {
         @Override
         protected void decode(ChannelHandlerContext client, ByteBuf in, List<Object> out) {
             boolean secure = in.getUnsignedByte(in.readerIndex()) == HANDSHAKE;
-            if (!secure && !(plaintextHere && isHere(client))) {
+            if (stranger.isEmpty() || !secure && !(plaintextHere && isHere(client))) {
                 in.skipBytes(in.readableBytes());
                 client.close();
                 return;
             }
             client.pipeline().addAfter(client.name(), null, (secure ? tls : plaintext).newHandler(connection));
             client.fireUserEventTriggered(begun);
+            if (secure) {
+                client.pipeline().addAfter(client.pipeline().context(SslHandler.class).name(), null,
+                        new StrangersFrames(stranger.get()));
+            }
             // What has been read goes on to whom was added.
             client.pipeline().remove(this);
         }

@@ -8,9 +8,6 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Connection;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -32,7 +29,6 @@ import lnhub.ops.access.AccessCheck;
 final class Strangers implements ServerCallExecutorSupplier {
     private static final long ROOM_BYTES = 64 << 20;
     static final int MAX_CONNECTIONS = 256;
-    /** One that the transport refuses keeps its path three times over, and reaches no executor. */
     private static final int CALL_BYTES = 16 << 10;
     /** A few bytes ask for an answer, which waits in objects of its own. */
     private static final int KEPT_PER_BYTE = 16;
@@ -43,6 +39,8 @@ final class Strangers implements ServerCallExecutorSupplier {
     /** The oldest first. */
     private final Map<Ends, Connection> connections = new LinkedHashMap<>();
     private long allBytes;
+    /** Of those that were hung up on: their thread reads all its other connections before it lets go of that. */
+    private long leavingBytes;
 
     private record Ends(SocketAddress local, SocketAddress remote) {
         static Ends of(ServerCall<?, ?> call) {
@@ -57,19 +55,14 @@ final class Strangers implements ServerCallExecutorSupplier {
         this.handlers = handlers;
     }
 
-    /** Before anything is read from it. */
-    void connected(Channel client, Http2Connection calls) {
-        // Without an address it has ended already.
-        if (client.remoteAddress() instanceof InetSocketAddress remote) {
-            Connection connection = new Connection(new Ends(client.localAddress(), remote), remote.getAddress());
-            calls.addListener(new Http2ConnectionAdapter() {
-                @Override
-                public void onStreamAdded(Http2Stream call) {
-                    count(connection, CALL_BYTES);
-                }
-            });
-            client.pipeline().addFirst(connection);
+    /** Before anything is read from it. @return nothing if it has ended already */
+    Optional<Connection> connected(Channel client) {
+        if (!(client.remoteAddress() instanceof InetSocketAddress remote)) {
+            return Optional.empty();
         }
+        Connection connection = new Connection(new Ends(client.localAddress(), remote), remote.getAddress());
+        client.pipeline().addFirst(connection);
+        return Optional.of(connection);
     }
 
     /** A stranger is answered by the thread that reads him: in a queue his calls would outlast his connection. */
@@ -79,13 +72,10 @@ final class Strangers implements ServerCallExecutorSupplier {
         if (clients.contains(ends)) {
             return handlers;
         }
-        Optional<Connection> stranger = find(ends);
         if (check.isOfAClient(call, headers)) {
-            stranger.ifPresent(this::becomesAClient);
+            find(ends).ifPresent(this::becomesAClient);
             return handlers;
         }
-        // Headers are compressed on their way.
-        stranger.ifPresent(still -> count(still, headers.toString().length()));
         return null;
     }
 
@@ -116,12 +106,28 @@ final class Strangers implements ServerCallExecutorSupplier {
             connection.bytes += bytes;
             allBytes += bytes;
         }
-        while (allBytes > ROOM_BYTES) {
-            Connection leaving = nextToLeave();
-            forget(leaving);
-            // Not in the midst of what it reads.
-            leaving.socket.executor().execute(leaving.socket::close);
+        if (leavingBytes > 2 * ROOM_BYTES) {
+            dismiss(connection);
         }
+        while (allBytes > ROOM_BYTES) {
+            dismiss(nextToLeave());
+        }
+    }
+
+    private synchronized void dismiss(Connection leaving) {
+        if (connections.get(leaving.ends) == leaving) {
+            forget(leaving);
+            leavingBytes += leaving.bytes;
+            // Not in the midst of what it reads.
+            leaving.socket.executor().execute(() -> {
+                leaving.socket.close();
+                left(leaving);
+            });
+        }
+    }
+
+    private synchronized void left(Connection connection) {
+        leavingBytes -= connection.bytes;
     }
 
     private Connection nextToLeave() {
@@ -137,7 +143,8 @@ final class Strangers implements ServerCallExecutorSupplier {
         return bytes * MAX_CONNECTIONS / ROOM_BYTES;
     }
 
-    private final class Connection extends ChannelInboundHandlerAdapter {
+    /** Counts what comes over it. */
+    final class Connection extends ChannelInboundHandlerAdapter {
         private final Ends ends;
         private final InetAddress from;
         /** Below TLS and HTTP/2, which would say goodbye and wait. */
@@ -149,18 +156,35 @@ final class Strangers implements ServerCallExecutorSupplier {
             this.from = from;
         }
 
+        boolean isClient() {
+            return clients.contains(ends);
+        }
+
+        boolean mayStay() {
+            return find(ends).isPresent();
+        }
+
+        /** @param headerBytes as they are in memory: on their way they are compressed */
+        void calls(int headerBytes) {
+            count(this, CALL_BYTES + headerBytes);
+        }
+
+        void hangUp() {
+            dismiss(this);
+        }
+
         @Override
         public void handlerAdded(ChannelHandlerContext client) {
             socket = client;
             admit(this);
-            client.channel().closeFuture().addListener(closed -> forget(this));
+            client.channel().closeFuture().addListener(closed -> hangUp());
         }
 
         @Override
         public void channelRead(ChannelHandlerContext client, Object said) {
-            if (clients.contains(ends)) {
+            if (isClient()) {
                 client.fireChannelRead(said);
-            } else if (find(ends).isPresent()) {
+            } else if (mayStay()) {
                 long length = ((ByteBuf) said).readableBytes();
                 client.fireChannelRead(said);
                 count(this, length * KEPT_PER_BYTE);

@@ -135,7 +135,8 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         client.channel().config().setAutoRead(true);
         why.ifPresent(words -> client.write(new TextWebSocketFrame(words)));
         client.writeAndFlush(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
-        client.executor().schedule(() -> client.close(), GOODBYE_SECONDS, TimeUnit.SECONDS);
+        var patience = client.executor().schedule(() -> client.close(), GOODBYE_SECONDS, TimeUnit.SECONDS);
+        client.channel().closeFuture().addListener(closed -> patience.cancel(false));
     }
 
     /** A client may be silent for long, but must answer when it is asked whether it is still there. */

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
@@ -144,6 +146,44 @@ class StrangersFramesTest extends ApiFixture {
         assertThat(heapMb() - before).as("megabytes after he has left").isLessThan(60);
     }
 
+    /** Netty takes gRPC's complaint, which quotes the name, for a format: 50 MB of blanks here, or any number. */
+    @Test
+    void theNameOfAHeaderIsNoFormat() throws Exception {
+        for (String name : List.of("A%50000000%", ":%50000000%")) {
+            try (Stranger stranger = new Stranger()) {
+                stranger.open(GET_INFO);
+                stranger.awaitAnswer();
+                long before = THREADS.getTotalThreadAllocatedBytes();
+                stranger.open(header(name, "x"));
+                catchIOException(stranger::awaitAnswer);
+                assertThat(THREADS.getTotalThreadAllocatedBytes() - before).as(name.substring(0, 1))
+                        .isLessThan(32L << 20);
+            }
+        }
+    }
+
+    /** Refusals of 45 KB wait until their thread has read all its connections, also those that have to leave. */
+    @Test
+    void longRefusalsOfManyConnectionsDoNotPileUp() throws Exception {
+        String remembered = "D\025/lnrpc.State/GetState_\020application/grpc@\015grpc-encoding\u007f\u00bd\u001d"
+                + "\u00ff".repeat(3_900);
+        List<Stranger> all = new ArrayList<>();
+        while (all.size() < 40) {
+            all.add(new Stranger());
+            all.getLast().open(POST + remembered);
+            catchIOException(all.getLast()::awaitAnswer);
+        }
+        long before = heapMb();
+        all.forEach(each -> catchIOException(() -> each.openAtOnce(400, POST + "\u00c0\u00bf\u00be")));
+        Thread reading = Thread.ofPlatform().start(() -> all.forEach(each -> catchIOException(each::awaitAnswer)));
+        long most = before;
+        while (!reading.join(Duration.ofMillis(100))) {
+            most = Math.max(most, heapMb());
+        }
+        all.forEach(each -> catchIOException(each::close));
+        assertThat(most - before).as("megabytes, of a room of 64").isLessThan(200);
+    }
+
     private static long heapMb() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
@@ -181,6 +221,16 @@ class StrangersFramesTest extends ApiFixture {
         void open(String headers) throws IOException {
             stream = (stream + 1) | 1;
             send(HEADERS, END_HEADERS, bytes(headers));
+        }
+
+        void openAtOnce(int calls, String headers) throws IOException {
+            ByteBuffer frames = ByteBuffer.allocate(calls * (9 + headers.length()));
+            while (frames.hasRemaining()) {
+                stream = (stream + 1) | 1;
+                frames.putInt(headers.length() << 8 | HEADERS).put((byte) END_HEADERS).putInt(stream)
+                        .put(bytes(headers));
+            }
+            socket.getOutputStream().write(frames.array());
         }
 
         void send(int type, int flags, byte[] content) throws IOException {
