@@ -38,7 +38,9 @@ public record PendingClaim(OutPoint outPoint, long amountSat, int fromHeight, Op
      */
     public static Optional<PendingClaim> ofCommitment(OnChain state, int height, int cltvExpiryDelta,
             IntUnaryOperator feerateWithin) {
-        if (state.facts().spend().isPresent() || state.transaction().isEmpty() || state.lost()) {
+        // A stranger can name anybody's output as his funding.
+        if (state.facts().spend().isPresent() || state.transaction().isEmpty() || state.lost()
+                || state.funded().awaitsFunding()) {
             return Optional.empty();
         }
         Commitments commitments = state.funded().commitments();
