@@ -70,7 +70,7 @@ final class PluginCalls implements PluginApi {
 
     @Override
     public Subscription messages(Updates<PeerMessage> messages) {
-        return services.news().plugins().heard().listen(messages::next)::run;
+        return services.news().plugins().heard().listen(new HeardMessages(messages)::heard)::run;
     }
 
     @Override
