@@ -44,6 +44,8 @@ import lnhub.protocol.units.ShortChannelId;
 final class ChannelQueries {
     /** One answer holds them all: 100,000 are some tens of megabytes. */
     private static final int MAX_CLOSED = 100_000;
+    /** Strangers can give up so many openings every day. */
+    private static final int MAX_NEVER_FUNDED = 1_000;
     private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(3);
 
     private final ApiServices services;
@@ -220,8 +222,10 @@ final class ChannelQueries {
 
     CompletionStage<List<ClosedChannel>> closed() {
         ChannelClosings closings = services.tables().closings();
-        return services.tables().ask(() -> Tables.all(closings::ended, ChannelClosings.Closing::entityId, MAX_CLOSED)
-                .stream().map(ChannelQueries::closed).toList());
+        String unfunded = CloseKind.FUNDING_CANCELED.name();
+        return services.tables().ask(() -> Stream.concat(Tables.<ChannelClosings.Closing>all((after, limit) ->
+                        closings.ended(unfunded, after, limit), ChannelClosings.Closing::entityId, MAX_CLOSED).stream(),
+                closings.ofPeers(unfunded, MAX_NEVER_FUNDED).stream()).map(ChannelQueries::closed).toList());
     }
 
     private static ClosedChannel closed(ChannelClosings.Closing closing) {

@@ -25,6 +25,8 @@ import lnhub.routing.graph.Node;
 
 /** The network as gossip has it. */
 final class GraphQueries {
+    /** Anybody can announce 146 for each of his nodes. */
+    private static final int MAX_ADDRESSES = 8;
     private final ApiServices services;
 
     GraphQueries(ApiServices services) {
@@ -61,8 +63,9 @@ final class GraphQueries {
 
     private static List<String> addresses(Bytes descriptors) {
         try {
-            return NodeAddress.decode(descriptors).stream().map(address -> address.host().contains(":")
-                    ? "[" + address.host() + "]:" + address.port() : address.host() + ":" + address.port()).toList();
+            return NodeAddress.decode(descriptors).stream().limit(MAX_ADDRESSES).map(address ->
+                    (address.host().contains(":") ? "[" + address.host() + "]" : address.host()) + ":" + address.port())
+                    .toList();
         } catch (MalformedMessage malformed) {
             return List.of();
         }

@@ -71,13 +71,23 @@ public final class ChannelClosings {
     /**
      * The channels that have ended, by entity id.
      *
+     * @param without a kind that is left out where a peer has begun the channel, see {@link #ofPeers}
      * @param after the last entity id of the page before, "" for the first page
      * @param limit 1 to {@link #MAX_LIMIT}
      */
-    public List<Closing> ended(String after, int limit) throws SQLException {
+    public List<Closing> ended(String without, String after, int limit) throws SQLException {
         Sql.requireLimit(limit, MAX_LIMIT);
         return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM channel_closing WHERE ended = TRUE "
-                + "AND entity_id > ? ORDER BY entity_id FETCH FIRST ? ROWS ONLY", ChannelClosings::read, after, limit);
+                + "AND (initiator = TRUE OR kind <> ?) AND entity_id > ? ORDER BY entity_id FETCH FIRST ? ROWS ONLY",
+                ChannelClosings::read, without, after, limit);
+    }
+
+    /** Some of the channels that peers began, and that have ended in this way. */
+    public List<Closing> ofPeers(String kind, int limit) throws SQLException {
+        Sql.requireLimit(limit, MAX_LIMIT);
+        return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM channel_closing WHERE ended = TRUE "
+                + "AND initiator = FALSE AND kind = ? ORDER BY entity_id FETCH FIRST ? ROWS ONLY",
+                ChannelClosings::read, kind, limit);
     }
 
     /** The funding transactions of the channels that this node began, and that ended in this way. Reads the table. */

@@ -58,13 +58,13 @@ class OperatorTablesTest {
             ChannelClosings closings = new ChannelClosings(tables);
             closings.put(closing(1, 5, "LOCAL_FORCE", 0, false));
             assertThat(closings.get("channel-1")).contains(closing(1, 5, "LOCAL_FORCE", 0, false));
-            assertThat(closings.ended("", 10)).isEmpty();
+            assertThat(closings.ended("", "", 10)).isEmpty();
             closings.put(closing(1, 9, "BREACH", 120, true));
             closings.put(closing(1, 8, "REMOTE_FORCE", 119, false));
             closings.put(closing(2, 1, "COOPERATIVE", 118, true));
-            assertThat(closings.ended("", 10)).containsExactly(closing(1, 9, "BREACH", 120, true),
+            assertThat(closings.ended("", "", 10)).containsExactly(closing(1, 9, "BREACH", 120, true),
                     closing(2, 1, "COOPERATIVE", 118, true));
-            assertThat(closings.ended("channel-1", 10)).hasSize(1);
+            assertThat(closings.ended("", "channel-1", 10)).hasSize(1);
             assertThat(closings.get("channel-3")).isEmpty();
             assertThat(closings.get(new OutPoint(TXID, FUNDING.index()))).isEmpty();
             closings.put(new Closing("channel-4", 1, new OutPoint(TXID, 4), PEER, Optional.empty(), 5, true, "BREACH",
