@@ -100,6 +100,13 @@ final class StrangersFrames extends ByteToMessageDecoder {
             connection.calls(length);
         }
 
+        /** The only other frame with headers. */
+        @Override
+        public void onPushPromiseRead(ChannelHandlerContext client, int stream, int promised, Http2Headers headers,
+                int padding) {
+            throw new IllegalArgumentException("clients do not push");
+        }
+
         private static void require(boolean holds, String otherwise) {
             if (!holds) {
                 throw new IllegalArgumentException(otherwise);

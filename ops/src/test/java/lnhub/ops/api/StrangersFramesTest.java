@@ -34,6 +34,7 @@ class StrangersFramesTest extends ApiFixture {
     private static final int HEADERS = 1;
     private static final int RESET = 3;
     private static final int SETTINGS = 4;
+    private static final int PUSH_PROMISE = 5;
     private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
     /** In HPACK, as the next two: POST, https. */
@@ -159,6 +160,21 @@ class StrangersFramesTest extends ApiFixture {
                 assertThat(THREADS.getTotalThreadAllocatedBytes() - before).as(name.substring(0, 1))
                         .isLessThan(32L << 20);
             }
+        }
+    }
+
+    /** Netty decodes its headers before it says that clients do not push. */
+    @Test
+    void norIsTheNameInAPromiseToPush() throws Exception {
+        String promisedStream = "\0\0\0\2";
+        try (Stranger stranger = new Stranger()) {
+            stranger.open(GET_INFO);
+            stranger.awaitAnswer();
+            long before = THREADS.getTotalThreadAllocatedBytes();
+            stranger.open(GET_STATE);
+            stranger.send(PUSH_PROMISE, END_HEADERS, bytes(promisedStream + header("A%50000000%", "x")));
+            catchIOException(stranger::awaitAnswer);
+            assertThat(THREADS.getTotalThreadAllocatedBytes() - before).isLessThan(32L << 20);
         }
     }
 
