@@ -81,6 +81,10 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
 
     /** Fees may have risen since it was agreed. Nothing is at stake but time: it is looked at every few blocks. */
     private Decision payForIt(Link link, Context context) {
+        if (funded.awaitsFunding()) {
+            // Strangers can have a thousand such: they get one call a block, and nothing of the wallet.
+            return Decision.of(link, new Effect.PublishAgain(transaction));
+        }
         int waited = link.chain().spend().map(seen -> context.blocksWaited(seen.height())).orElse(0);
         return waited == 0 || waited % FeePolicy.PATIENCE != 0 ? Decision.none(link)
                 : Decision.of(link, inMempool(funded, link, context).orElse(this).child(link, context));
@@ -183,7 +187,9 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
 
     private void watch(DecisionDraft draft) {
         funded.missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
-        draft.effect(new Effect.PublishAgain(transaction));
+        if (!funded.awaitsFunding()) {
+            draft.effect(new Effect.PublishAgain(transaction));
+        }
         draft.effect(Live.watch(funded));
     }
 

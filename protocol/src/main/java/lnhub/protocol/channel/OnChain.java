@@ -204,6 +204,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         DecisionDraft draft = new DecisionDraft(link);
         Forwarding.repeatDebts(this, draft, context);
         Holding.askOnChain(this, draft, context);
+        if (funded.awaitsFunding() && facts.spend().isEmpty()) {
+            // Strangers can have a thousand such: the commitment is handed to bitcoind again only with a block.
+            draft.effect(Live.watch(funded));
+            return draft.decision();
+        }
         return new Enforcement(this, draft, context).advance();
     }
 
