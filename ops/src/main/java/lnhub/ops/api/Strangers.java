@@ -15,7 +15,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
@@ -35,7 +34,7 @@ final class Strangers implements ServerCallExecutorSupplier {
 
     private final AccessCheck check;
     private final Executor handlers;
-    private final Set<Ends> clients = ConcurrentHashMap.newKeySet();
+    private final Map<Ends, Connection> clients = new ConcurrentHashMap<>();
     /** The oldest first. */
     private final Map<Ends, Connection> connections = new LinkedHashMap<>();
     private long allBytes;
@@ -69,7 +68,7 @@ final class Strangers implements ServerCallExecutorSupplier {
     @Override
     public <Q, A> Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
         Ends ends = Ends.of(call);
-        if (clients.contains(ends)) {
+        if (clients.containsKey(ends)) {
             return handlers;
         }
         if (check.isOfAClient(call, headers)) {
@@ -81,8 +80,8 @@ final class Strangers implements ServerCallExecutorSupplier {
 
     private void becomesAClient(Connection connection) {
         forget(connection);
-        clients.add(connection.ends);
-        connection.socket.channel().closeFuture().addListener(closed -> clients.remove(connection.ends));
+        clients.put(connection.ends, connection);
+        connection.socket.channel().closeFuture().addListener(closed -> clients.remove(connection.ends, connection));
     }
 
     private synchronized Optional<Connection> find(Ends ends) {
@@ -90,13 +89,15 @@ final class Strangers implements ServerCallExecutorSupplier {
     }
 
     private synchronized void admit(Connection connection) {
-        forget(connections.get(connection.ends));
+        // One that was reset may still be read by another thread.
+        find(connection.ends).ifPresent(this::dismiss);
+        clients.remove(connection.ends);
         connections.put(connection.ends, connection);
         count(connection, ROOM_BYTES / MAX_CONNECTIONS);
     }
 
     private synchronized void forget(Connection connection) {
-        if (connection != null && connections.remove(connection.ends, connection)) {
+        if (connections.remove(connection.ends, connection)) {
             allBytes -= connection.bytes;
         }
     }
@@ -157,11 +158,11 @@ final class Strangers implements ServerCallExecutorSupplier {
         }
 
         boolean isClient() {
-            return clients.contains(ends);
+            return clients.get(ends) == this;
         }
 
         boolean mayStay() {
-            return find(ends).isPresent();
+            return find(ends).orElse(null) == this;
         }
 
         /** @param headerBytes as they are in memory: on their way they are compressed */

@@ -63,11 +63,12 @@ final class StrangersFrames extends ByteToMessageDecoder {
     private boolean isPlain(ChannelHandlerContext client, ByteBuf frame) {
         try {
             reader.readFrame(client, frame, calls);
+            return connection.mayStay();
         } catch (Http2Exception | RuntimeException refused) {
             LOG.debug("a stranger is hung up on", refused);
             connection.hangUp();
+            return false;
         }
-        return connection.mayStay();
     }
 
     @Override
