@@ -288,7 +288,8 @@ final class OwnChannels {
     }
 
     private void say(OwnChannel channel, ChannelUpdate update) {
-        if (!channel.isAnnounced()) {
+        // A public channel is used for some blocks before a graph has it.
+        if (!channel.isAnnounced() || graph.get().channel(update.shortChannelId()).isEmpty()) {
             said.accept(new SharedGossip.Unannounced(update.shortChannelId(), channel.local().peer(),
                     Optional.of(update), Optional.empty()));
         }
