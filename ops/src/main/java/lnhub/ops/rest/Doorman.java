@@ -26,11 +26,13 @@ final class Doorman extends ChannelInboundHandlerAdapter {
 
     private final Connections connections;
     private final Bakery bakery;
+    private final StrangersBytes said;
     private InetAddress from;
     private boolean refused;
 
     /** @param connections of all clients */
-    Doorman(Connections connections, Bakery bakery) {
+    Doorman(Connections connections, Bakery bakery, StrangersBytes said) {
+        this.said = said;
         this.bakery = bakery;
         this.connections = connections;
     }
@@ -77,10 +79,23 @@ final class Doorman extends ChannelInboundHandlerAdapter {
         if (!refused && message instanceof HttpRequest request && hasBody(request)) {
             requireMacaroon(client, request);
         }
+        if (!refused && message instanceof HttpRequest request && !said.isKnown() && isOfAClient(client, request)) {
+            said.known();
+        }
         if (refused) {
             ReferenceCountUtil.release(message);
         } else {
             super.channelRead(client, message);
+        }
+    }
+
+    private boolean isOfAClient(ChannelHandlerContext client, HttpRequest request) {
+        try {
+            AccessCheck.requireKnown(bakery, Upgrade.isWanted(request.headers()) ? Upgrade.macaroons(request.headers())
+                    : RestHandler.macaroons(request.headers()), from);
+            return true;
+        } catch (StatusRuntimeException unknown) {
+            return RestHandler.isWithoutTls(client);
         }
     }
 

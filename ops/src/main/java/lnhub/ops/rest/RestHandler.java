@@ -96,7 +96,7 @@ final class RestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     /** Only somebody on this machine gets so far. */
-    private static boolean isWithoutTls(ChannelHandlerContext client) {
+    static boolean isWithoutTls(ChannelHandlerContext client) {
         return client.pipeline().get(SslHandler.class) == null;
     }
 
@@ -116,7 +116,7 @@ final class RestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     /** Prometheus before version 2.55 can send a secret in no other header than Authorization. */
-    private static List<String> macaroons(HttpHeaders headers) {
+    static List<String> macaroons(HttpHeaders headers) {
         List<String> given = headers.getAll(MACAROON);
         String authorization = headers.get(HttpHeaderNames.AUTHORIZATION, "");
         return given.isEmpty() && authorization.startsWith(BEARER)
@@ -132,7 +132,9 @@ final class RestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     /** A stream may be silent for long; a client that neither asks nor waits may not. */
     @Override
     public void userEventTriggered(ChannelHandlerContext client, Object event) throws Exception {
-        if (event instanceof IdleStateEvent && exchange.isEmpty()) {
+        // The first event comes even while a long answer is being read.
+        if (event instanceof IdleStateEvent idle && exchange.isEmpty()
+                && (!idle.isFirst() || client.channel().isWritable())) {
             client.close();
         } else {
             super.userEventTriggered(client, event);

@@ -29,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.Collection;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
@@ -71,6 +72,7 @@ public final class RestServer implements AutoCloseable {
         EventLoopGroup threads = new MultiThreadIoEventLoopGroup(THREADS,
                 Thread.ofPlatform().daemon().name("rest-", 0).factory(), NioIoHandler.newFactory());
         Doorman.Connections connections = new Doorman.Connections();
+        Semaphore ofStrangers = new Semaphore(StrangersBytes.SHARED_BYTES);
         UnreadAnswers unread = new UnreadAnswers();
         ChannelFuture bound = new ServerBootstrap().group(threads).channel(NioServerSocketChannel.class)
                 // Who vanished without a word while it followed a stream is noticed in the end.
@@ -80,11 +82,12 @@ public final class RestServer implements AutoCloseable {
                     protected void initChannel(SocketChannel client) {
                         boolean mayLook = access.pageHere()
                                 && client.remoteAddress().getAddress().isLoopbackAddress();
-                        client.pipeline().addLast(new DeafClient(),
+                        StrangersBytes said = new StrangersBytes(ofStrangers);
+                        client.pipeline().addLast(said,
                                 mayLook ? new OptionalSslHandler(tls) : tls.newHandler(client.alloc()),
                                 new IdleStateHandler(true, 0, 0, IDLE_SECONDS, TimeUnit.SECONDS),
                                 new HttpServerCodec(limits()),
-                                new HttpServerKeepAliveHandler(), new Doorman(connections, access.bakery()),
+                                new HttpServerKeepAliveHandler(), new Doorman(connections, access.bakery(), said),
                                 new HttpObjectAggregator(maxBytes),
                                 new RestHandler(methods, services, unread));
                     }

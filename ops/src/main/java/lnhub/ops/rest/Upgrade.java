@@ -73,7 +73,7 @@ final class Upgrade {
         line.replace(client.name(), "web-socket", socket);
     }
 
-    private static List<String> macaroons(HttpHeaders headers) {
+    static List<String> macaroons(HttpHeaders headers) {
         List<String> named = headers.getAll(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).stream()
                 .flatMap(names -> Stream.of(names.split(","))).map(String::strip)
                 .filter(name -> name.regionMatches(true, 0, PROTOCOL, 0, PROTOCOL.length()))

@@ -8,6 +8,7 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
@@ -17,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
+import lnhub.ops.access.UnreadAnswers;
 import lnhub.ops.lnrpc.LightningGrpc;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +93,17 @@ class SilentSocketTest {
         EmbeddedChannel client = client(LightningGrpc.getOpenChannelMethod(), "/v1/channels/stream?method=POST");
         assertThat(client.isOpen()).isTrue();
         silence(client, IdleStateEvent.FIRST_READER_IDLE_STATE_EVENT);
+        assertThat(client.isOpen()).isFalse();
+    }
+
+    /** Netty tells of the first silence though an answer is flowing out, of further ones only when that is stuck. */
+    @Test
+    void whoStillReadsALongAnswerIsNotSentAway() {
+        EmbeddedChannel client = new EmbeddedChannel(new RestHandler(Map.of(), QUIET, new UnreadAnswers()));
+        client.write(Unpooled.wrappedBuffer(new byte[1 << 20]));
+        silence(client, IdleStateEvent.FIRST_ALL_IDLE_STATE_EVENT);
+        assertThat(client.isOpen()).isTrue();
+        silence(client, IdleStateEvent.ALL_IDLE_STATE_EVENT);
         assertThat(client.isOpen()).isFalse();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
 
+import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,7 @@ class StrangersBelowTheDoormanTest {
         wire.setSoTimeout(60_000);
         wire.connect(server.restAddress());
         stranger = (SSLSocket) TestAccess.tls(folder).getSocketFactory()
-                .createSocket(wire, "localhost", wire.getPort(), true);
+                .createSocket(wire, "localhost", wire.getPort(), false);
         stranger.startHandshake();
     }
 
@@ -58,6 +59,37 @@ class StrangersBelowTheDoormanTest {
         assertThatIOException().isThrownBy(() -> {
             for (int count = 0; count < UPDATES; count++) {
                 stranger.startHandshake();
+            }
+        });
+    }
+
+    /** Java keeps each one for a handshake that never comes: in 10 bytes, or in 48 if it asks for no answer. */
+    @Test
+    void whoChangesHisKeysWithoutEndIsHungUpOnThoughHeReads() {
+        Thread.ofPlatform().daemon().start(() ->
+                catchIOException(() -> wire.getInputStream().transferTo(OutputStream.nullOutputStream())));
+        byte[] keepsHimFromBeingIdle = "GET /none HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+        assertThatIOException().isThrownBy(() -> {
+            for (int count = 0; count < UPDATES; count++) {
+                stranger.startHandshake();
+                if (count % 100 == 0) {
+                    stranger.getOutputStream().write(keepsHimFromBeingIdle);
+                }
+            }
+        });
+    }
+
+    /** After his close_notify TLS takes nothing more, and Netty keeps for it all that comes. */
+    @Test
+    void whoSaysOnAfterHisGoodbyeIsHungUpOn() throws Exception {
+        byte[] headOfARecord = {23, 3, 3, 0, 32};
+        byte[] megabyte = new byte[1 << 20];
+        stranger.shutdownOutput();
+        assertThat(wire.isOutputShutdown()).isFalse();
+        assertThatIOException().as("hung up on before 64 MB are kept").isThrownBy(() -> {
+            wire.getOutputStream().write(headOfARecord);
+            for (int count = 0; count < 64; count++) {
+                wire.getOutputStream().write(megabyte);
             }
         });
     }
