@@ -85,6 +85,7 @@ final class OwnChannels {
                     .ifPresent(this::heard);
         });
         settle(channel, reconnected);
+        publishIfUnheard(now.shortChannelId());
     }
 
     /** Another member may have hosted it before: its last word is ours. */
@@ -288,8 +289,9 @@ final class OwnChannels {
     }
 
     private void say(OwnChannel channel, ChannelUpdate update) {
-        // A public channel is used for some blocks before a graph has it.
-        if (!channel.isAnnounced() || graph.get().channel(update.shortChannelId()).isEmpty()) {
+        // A public channel is used for some blocks before a graph has it; what was said then must not go stale.
+        if (!channel.isAnnounced() || graph.get().channel(update.shortChannelId()).isEmpty()
+                || unannounced.ours(update.shortChannelId()).isPresent()) {
             said.accept(new SharedGossip.Unannounced(update.shortChannelId(), channel.local().peer(),
                     Optional.of(update), Optional.empty()));
         }
