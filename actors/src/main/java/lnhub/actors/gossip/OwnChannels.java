@@ -95,8 +95,9 @@ final class OwnChannels {
                 known -> known.direction(1 - directionOf(now.peer()))).map(Direction::update);
         Optional<ChannelUpdate> ours = unannounced.ours(now.shortChannelId());
         // Both, because the next one must be newer than either.
-        ours.ifPresent(channel::adopt);
+        ours.ifPresent(channel::heardOurOwn);
         announced.ifPresent(channel::adopt);
+        ours.filter(last -> isNewer(last, announced)).ifPresent(channel::adopt);
         unannounced.theirs(now.shortChannelId()).ifPresent(channel::heard);
         return channel;
     }
