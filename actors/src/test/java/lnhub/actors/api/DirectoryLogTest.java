@@ -15,6 +15,7 @@ import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChainFacts;
 import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
@@ -106,7 +107,9 @@ class DirectoryLogTest {
                 TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
                 hub.nanos.set(100);
                 hub.startLog();
-                hub.show(n, TestStates.awaitingSignature(n).apply(new Event.FundingAbandoned("no")));
+                // As it is read from a snapshot of then.
+                hub.show(n, new Closed(params, ((Live) TestStates.normal(n)).funded().debts(), "no", false, false,
+                        Optional.empty()));
                 assertKind(closingListeners, CloseKind.FUNDING_CANCELED, 0);
                 assertThat(hub.tables.directory().get(TestStates.ref(n).toHex()).orElseThrow().state())
                         .isEqualTo("Closed");

@@ -105,7 +105,7 @@ class PluginCallsTest {
     @Test
     void aProgramThatComesWhileTheDatabaseIsAwayIsWaitedForAfterTheNextStart() throws Exception {
         rename("hub_program", "away");
-        plugins.decideForwards(forwards);
+        plugins.decideForwards(forwards).cancel();
         hub.awaitWritten();
         rename("away", "hub_program");
         hub.woken.awaitAssert(Duration.ofSeconds(30), () -> {

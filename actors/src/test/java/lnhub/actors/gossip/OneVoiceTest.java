@@ -40,7 +40,7 @@ class OneVoiceTest extends GossipFixture {
         old.has(ID, A, true, true, Party.POLICY, Optional.of(other.connection()));
         old.announces(ID, A);
         eventually(() -> assertThat(announcement(host)).isPresent());
-        assertThat(update(host)).contains(update(old).orElseThrow());
+        eventually(() -> assertThat(update(host)).isPresent().isEqualTo(update(old)));
         rest();
     }
 

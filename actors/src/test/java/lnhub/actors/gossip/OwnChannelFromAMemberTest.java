@@ -32,7 +32,8 @@ class OwnChannelFromAMemberTest extends GossipFixture {
         eventually(() -> assertKnown(host, ID));
         passes(TestNode.LIMITS.disableDelay());
 
-        eventually(() -> assertThat(other.graph.ownUpdate(ID, US.id())).get().as("disabled")
-                .returns(true, Direction::isDisabled));
+        int ours = US.id().compareTo(A.id()) < 0 ? 0 : 1;
+        eventually(() -> assertThat(other.graph().channel(ID).flatMap(channel -> channel.direction(ours))
+                .map(Direction::update)).get().as("disabled").returns(true, Direction::isDisabled));
     }
 }

@@ -20,11 +20,13 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A payer chooses the name of an invoice's entity, and with it the shard and the hash code. Channels deliver again
  * every five seconds, and what the shard has not passed on by then piles up in its mailbox.
  */
+@Isolated("it compares times, and starts tens of thousands of entities")
 @Timeout(300)
 class HashesWithOneHashCodeTest {
     private static final int SLOTS = 240;

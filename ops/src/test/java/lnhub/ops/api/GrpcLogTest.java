@@ -10,13 +10,17 @@ import org.junit.jupiter.api.Test;
 /** What of gRPC's lines reaches the log. */
 class GrpcLogTest {
     @Test
-    @SuppressWarnings("serial")
-    void aStrangersWarningDoesNotHideWhatAServiceHasThrown() {
-        AtomicBoolean taken = new AtomicBoolean();
+    void aStrangersWarningHidesHisNextButNotWhatAServiceHasThrown() {
         GrpcLog log = new GrpcLog();
-        log.publish(new LogRecord(Level.WARNING, "Exception in onHeadersRead()"));
+        assertThat(takes(log, Level.WARNING)).isTrue();
+        assertThat(takes(log, Level.WARNING)).isFalse();
+        assertThat(takes(log, Level.SEVERE)).isTrue();
+    }
 
-        log.publish(new LogRecord(Level.SEVERE, "Exception while executing runnable") {
+    @SuppressWarnings("serial")
+    private static boolean takes(GrpcLog log, Level level) {
+        AtomicBoolean taken = new AtomicBoolean();
+        log.publish(new LogRecord(level, "Exception while executing runnable") {
             @Override
             public Throwable getThrown() {
                 taken.set(true);
@@ -24,6 +28,6 @@ class GrpcLogTest {
             }
         });
 
-        assertThat(taken).isTrue();
+        return taken.get();
     }
 }

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import lnhub.ops.access.AccessCheck;
 import org.junit.jupiter.api.Test;
 
@@ -32,13 +33,26 @@ class StrangerFromTheSamePortTest {
         assertThat(passes(first, A_FORMAT_AS_A_NAME)).isFalse();
     }
 
-    private EmbeddedChannel connect() {
-        EmbeddedChannel socket = new EmbeddedChannel() {
+    @Test
+    void theRoomOfThoseWhoLeaveIsFreeOnlyWhenTheirThreadHasClosedThem() {
+        List<EmbeddedChannel> leaving = List.of(socket(), socket(), socket());
+        leaving.forEach(each -> strangers.connected(each).orElseThrow().calls(50 << 20));
+        assertThat(strangers.connected(socket()).orElseThrow().mayStay()).isFalse();
+        leaving.forEach(EmbeddedChannel::runPendingTasks);
+        assertThat(strangers.connected(socket()).orElseThrow().mayStay()).isTrue();
+    }
+
+    private static EmbeddedChannel socket() {
+        return new EmbeddedChannel() {
             @Override
             protected SocketAddress remoteAddress0() {
                 return HIS;
             }
         };
+    }
+
+    private EmbeddedChannel connect() {
+        EmbeddedChannel socket = socket();
         socket.pipeline().addLast(new StrangersFrames(strangers.connected(socket).orElseThrow()));
         assertThat(passes(socket, PREFACE)).isTrue();
         return socket;

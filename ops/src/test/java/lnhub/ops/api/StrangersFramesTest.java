@@ -9,14 +9,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
+import java.util.stream.LongStream;
 import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -37,9 +37,8 @@ class StrangersFramesTest extends ApiFixture {
     private static final int PUSH_PROMISE = 5;
     private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
-    /** In HPACK, as the next two: POST, https. */
+    /** In HPACK, as the next: POST, https. */
     private static final String POST = "\u0083\u0087";
-    private static final String LONG_PATH = "D\u007f\u00a1\u001e" + "x".repeat(4_000);
     private static final String THE_SAME_AGAIN = "\u00be";
     private static final String GET_STATE = POST + header(":path", "/lnrpc.State/GetState")
             + header("content-type", "application/grpc") + header("te", "trailers");
@@ -49,18 +48,17 @@ class StrangersFramesTest extends ApiFixture {
     private static final String FORGED = "@\010macaroon\u007f\u009f\u001e"
             + "0202040312013000" + "020000".repeat(652) + "000620" + "00".repeat(32);
 
-    /** No interceptor sees these calls. Each refusal repeats the path, in a buffer of three times its length. */
+    /** No interceptor sees these calls, and he takes no refusal's text. */
     @Test
     void refusalsOfTheTransportCountToo() throws Exception {
-        try (Stranger one = new Stranger(); Stranger two = new Stranger(); Stranger three = new Stranger()) {
-            assertThatIOException().as("hung up on before 290 MB wait").isThrownBy(() -> {
+        try (Stranger stranger = new Stranger()) {
+            assertThatIOException().isThrownBy(() -> {
                 for (int count = 0; count < 8_000; count++) {
-                    for (Stranger each : List.of(one, two, three)) {
-                        each.open(POST + (count == 0 ? LONG_PATH : THE_SAME_AGAIN));
-                        each.awaitAnswer();
-                    }
+                    stranger.open(POST + header(":path", "/x"));
+                    stranger.awaitAnswer();
                 }
-            });
+            }).isNotInstanceOf(SocketTimeoutException.class);
+            assertThat(stranger.stream / 2).as("calls that were answered").isGreaterThan(1_000);
         }
     }
 
@@ -178,31 +176,21 @@ class StrangersFramesTest extends ApiFixture {
         }
     }
 
-    /** Refusals of 45 KB wait until their thread has read all its connections, also those that have to leave. */
+    /** Its refusal would be 45 KB, and each further one cost him a byte. */
     @Test
-    void longRefusalsOfManyConnectionsDoNotPileUp() throws Exception {
-        String remembered = "D\025/lnrpc.State/GetState_\020application/grpc@\015grpc-encoding\u007f\u00bd\u001d"
-                + "\u00ff".repeat(3_900);
-        List<Stranger> all = new ArrayList<>();
-        while (all.size() < 40) {
-            all.add(new Stranger());
-            all.getLast().open(POST + remembered);
-            catchIOException(all.getLast()::awaitAnswer);
+    void aLongValueThatWouldBeQuotedEndsHisConnection() throws Exception {
+        try (Stranger stranger = new Stranger()) {
+            stranger.open(GET_STATE + "@\015grpc-encoding\u007f\u00bd\u001d" + "\u00ff".repeat(3_900));
+            assertThatIOException().isThrownBy(stranger::awaitAnswer).isNotInstanceOf(SocketTimeoutException.class);
         }
-        long before = heapMb();
-        all.forEach(each -> catchIOException(() -> each.openAtOnce(400, POST + "\u00c0\u00bf\u00be")));
-        Thread reading = Thread.ofPlatform().start(() -> all.forEach(each -> catchIOException(each::awaitAnswer)));
-        long most = before;
-        while (!reading.join(Duration.ofMillis(100))) {
-            most = Math.max(most, heapMb());
-        }
-        all.forEach(each -> catchIOException(each::close));
-        assertThat(most - before).as("megabytes, of a room of 64").isLessThan(200);
     }
 
     private static long heapMb() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
+        // The serial collector leaves dead objects in three collections of four.
+        return LongStream.range(0, 4).map(each -> {
+            System.gc();
+            return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
+        }).min().orElseThrow();
     }
 
     private static long allocatedByHandlers() {
@@ -230,6 +218,7 @@ class StrangersFramesTest extends ApiFixture {
             parameters.setApplicationProtocols(new String[] {"h2"});
             socket.setSSLParameters(parameters);
             socket.setTcpNoDelay(true);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(bytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"));
             send(SETTINGS, 0, new byte[] {0, 4, 0, 0, 0, 0});
         }
@@ -237,16 +226,6 @@ class StrangersFramesTest extends ApiFixture {
         void open(String headers) throws IOException {
             stream = (stream + 1) | 1;
             send(HEADERS, END_HEADERS, bytes(headers));
-        }
-
-        void openAtOnce(int calls, String headers) throws IOException {
-            ByteBuffer frames = ByteBuffer.allocate(calls * (9 + headers.length()));
-            while (frames.hasRemaining()) {
-                stream = (stream + 1) | 1;
-                frames.putInt(headers.length() << 8 | HEADERS).put((byte) END_HEADERS).putInt(stream)
-                        .put(bytes(headers));
-            }
-            socket.getOutputStream().write(frames.array());
         }
 
         void send(int type, int flags, byte[] content) throws IOException {

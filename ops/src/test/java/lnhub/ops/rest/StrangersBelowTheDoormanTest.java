@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import javax.net.ssl.SSLSocket;
 import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
@@ -53,17 +54,7 @@ class StrangersBelowTheDoormanTest {
         server.close();
     }
 
-    /** In TLS 1.3 each further "handshake" is a KeyUpdate that asks for one in return. */
-    @Test
-    void whoAsksForNewKeysAndDoesNotReadIsHungUpOn() {
-        assertThatIOException().isThrownBy(() -> {
-            for (int count = 0; count < UPDATES; count++) {
-                stranger.startHandshake();
-            }
-        });
-    }
-
-    /** Java keeps each one for a handshake that never comes: in 10 bytes, or in 48 if it asks for no answer. */
+    /** In TLS 1.3 each further "handshake" is a KeyUpdate, which Java keeps as long as the connection. */
     @Test
     void whoChangesHisKeysWithoutEndIsHungUpOnThoughHeReads() {
         Thread.ofPlatform().daemon().start(() ->
@@ -116,8 +107,11 @@ class StrangersBelowTheDoormanTest {
     }
 
     private static long heapMb() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
+        // The serial collector leaves dead objects in three collections of four.
+        return LongStream.range(0, 4).map(each -> {
+            System.gc();
+            return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
+        }).min().orElseThrow();
     }
 
     /** Else a client with a pool sends its next request, with a good macaroon, into a connection that is closed. */

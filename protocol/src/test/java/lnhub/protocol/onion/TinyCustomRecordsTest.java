@@ -48,7 +48,10 @@ class TinyCustomRecordsTest {
     }
 
     private static long bytesAlive() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        // The serial collector leaves dead objects in three collections of four.
+        return LongStream.range(0, 4).map(each -> {
+            System.gc();
+            return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        }).min().orElseThrow();
     }
 }

@@ -7,14 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
+import lnhub.ops.access.ClientAccess;
 import lnhub.ops.api.ApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of the page need no macaroon, and are no exchange that the next request would have to wait for. */
+/** The files of the page are no exchange that the next request would have to wait for. */
 @Timeout(200)
-class StrangerWhoDoesNotReadTest {
+class ClientWhoDoesNotReadTest {
     private static final int REQUESTS = 12_000;
     /** Padded only so that the kernel cannot take them all: what was written, the server has answered. */
     private static final byte[] REQUEST = ("GET /hub/page.css HTTP/1.1\r\nHost: localhost\r\nCookie: "
@@ -28,7 +29,9 @@ class StrangerWhoDoesNotReadTest {
         try (ApiServer server = TestAccess.serve(new FakeNode(), folder);
                 Socket socket = TestAccess.tls(folder).getSocketFactory()
                         .createSocket(server.restAddress().getAddress(), server.restAddress().getPort())) {
-            socket.getOutputStream().write(REQUEST);
+            socket.getOutputStream().write(("GET /hub/page.css HTTP/1.1\r\nGrpc-Metadata-macaroon: "
+                    + ClientAccess.of(folder).macaroon().orElseThrow() + "\r\n\r\n")
+                    .getBytes(StandardCharsets.US_ASCII));
             assertThatIOException().isThrownBy(() -> {
                 for (int count = 0; count < REQUESTS; count++) {
                     socket.getOutputStream().write(REQUEST);
