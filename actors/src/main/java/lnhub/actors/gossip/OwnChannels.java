@@ -255,6 +255,7 @@ final class OwnChannels {
             if (first) {
                 settle(channel, false);
             }
+            publishIfUnheard(m.shortChannelId());
         }
     }
 
