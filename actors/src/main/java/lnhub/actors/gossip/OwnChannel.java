@@ -69,7 +69,9 @@ final class OwnChannel {
 
     /** An update that another member made: it is ours if it says the same, and else we have to say ours again. */
     void heardOfMember(ChannelUpdate m) {
-        if (update.filter(last -> last.timestamp() > m.timestamp() || last.equals(m)).isPresent()) {
+        // Before we have spoken, a peer may have told us a later one of our former life.
+        if (update.map(ChannelUpdate::timestamp).orElse(lastTimestamp) > m.timestamp()
+                || update.equals(Optional.of(m))) {
             return;
         }
         heardOurOwn(m);
