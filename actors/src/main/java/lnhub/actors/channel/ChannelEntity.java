@@ -387,7 +387,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
             return;
         }
         pulse.begin();
-        // A write that seemed to fail may have ended it.
+        // It may have ended right before an exception restarted it.
         services.node().channels().seen(ref).ifPresent(last -> effects.stateChanged(last.state(), state));
         show(state, false);
         effects.recovered(state);

@@ -49,7 +49,7 @@ class EndedChannelTest extends ChannelEntityFixture {
 
     /** Else this process would keep it, and sign updates for it, for as long as it runs. */
     @Test
-    void leavesGossipThoughItsLastWriteSeemedToFail() {
+    void leavesGossipThoughAnExceptionFollowedItsLastWrite() {
         ActorRef<ChannelCommand> channel = recovered(TestStates.normalEvents(1));
         TestProbe<ChannelCommand.Snapshot> answered = kit.createTestProbe();
         channel.tell(new ChannelCommand.Query(answered.ref()));
