@@ -18,13 +18,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.actors.NodeApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
@@ -86,11 +83,7 @@ public final class HubNode implements RunningNode {
     private static final String ACTORS_ENDED =
             "its actors have ended by themselves; the lines above say why: start it again";
 
-    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
-    private final CompletableFuture<Void> terminated = new CompletableFuture<>();
-    private final AtomicBoolean stopping = new AtomicBoolean();
-    /** Others may have taken this one's place already: it waits for nobody to do so. */
-    private volatile boolean replaced;
+    private final Lifetime lifetime = new Lifetime(this::fallSilent);
     private PublicKey nodeId;
     private InetSocketAddress lightning;
     private ApiServer api;
@@ -110,15 +103,14 @@ public final class HubNode implements RunningNode {
         CompletableFuture<HubNode> started = new CompletableFuture<>();
         HubNode node = new HubNode();
         // That thread may wait for minutes, and this be a member meanwhile, which the others would take for dead.
-        signal.thenCompose(_ -> node.stop()).whenComplete((_, _) -> started.completeExceptionally(stoppedEarly()));
+        signal.thenCompose(_ -> node.stop())
+                .whenComplete((_, _) -> started.completeExceptionally(Lifetime.stoppedEarly()));
         Thread.ofPlatform().name("start").start(() -> {
             try {
                 node.run(NodeConfig.of(config), config);
                 started.complete(node);
             } catch (Exception | Error failed) {
-                // What ends now does so for this reason, and needs no other.
-                node.stopping.set(true);
-                node.closeAll();
+                node.lifetime.startFailed();
                 started.completeExceptionally(failed);
             }
         });
@@ -254,17 +246,8 @@ public final class HubNode implements RunningNode {
         Durability.warnings(tables).forEach(LOG::warn);
     }
 
-    /** @throws IllegalStateException when the node is stopped while it starts: it is to start nothing more */
-    private synchronized <T extends AutoCloseable> T own(T resource) {
-        resources.push(resource);
-        if (stopping.get()) {
-            throw stoppedEarly();
-        }
-        return resource;
-    }
-
-    private static IllegalStateException stoppedEarly() {
-        return new IllegalStateException("the node was stopped while it started; the log says why");
+    private <T extends AutoCloseable> T own(T resource) {
+        return lifetime.own(resource);
     }
 
     /**
@@ -274,7 +257,7 @@ public final class HubNode implements RunningNode {
     private void handOver() throws Exception {
         Transport transport = assembly.transport();
         transport.stopListening();
-        if (!replaced) {
+        if (!lifetime.isForcedToEnd()) {
             assembly.actors().handOver();
         }
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseClusterShardingShutdownRegion(), "connections",
@@ -322,12 +305,12 @@ public final class HubNode implements RunningNode {
 
     @Override
     public CompletionStage<Void> stop() {
-        stop(Optional.empty());
-        return terminated;
+        lifetime.stop(Optional.empty());
+        return terminated();
     }
 
     private CompletionStage<Void> stopAsTold() {
-        if (!stopping.get()) {
+        if (!lifetime.isStopping()) {
             LOG.warn("the process ends: it was told to over its API, as by \"hub stop\": start it again when you like");
         }
         return stop();
@@ -335,27 +318,14 @@ public final class HubNode implements RunningNode {
 
     /** @param why what has happened, and what to do about it, in one line */
     private void stop(String why) {
-        stop(Optional.of(new IllegalStateException(why)));
+        lifetime.stop(Optional.of(new IllegalStateException(why)));
     }
 
-    /** Only the first reason counts: whatever stops, the actors stop too. */
-    private void stop(Optional<Exception> why) {
-        if (!stopping.compareAndSet(false, true)) {
-            return;
+    /** Another process may speak for this node now: peers are to hear nothing more from here. */
+    private void fallSilent() {
+        if (assembly != null) {
+            assembly.transport().close();
         }
-        replaced = why.isPresent();
-        why.ifPresent(reason -> LOG.error("the process ends: {}", reason.getMessage()));
-        // By itself: the log leaves out what follows from an outage of the database.
-        why.map(Exception::getCause).ifPresent(cause -> LOG.error("its cause", cause));
-        Thread.ofPlatform().name("stop").start(() -> {
-            if (why.isPresent() && assembly != null) {
-                // Another process may speak for this node now: peers are to hear nothing more from here.
-                assembly.transport().close();
-            }
-            Exception failed = closeAll();
-            why.or(() -> Optional.ofNullable(failed))
-                    .ifPresentOrElse(terminated::completeExceptionally, () -> terminated.complete(null));
-        });
     }
 
     /** Peers could take what they like while this node does not see it: whoever supervises it may start it again. */
@@ -364,7 +334,8 @@ public final class HubNode implements RunningNode {
         if (why instanceof ChainException) {
             stop(blind + "start it again with a bitcoind that has the blocks; " + why.getMessage());
         } else {
-            stop(Optional.of(new IllegalStateException(blind + "start it again, and report what follows", why)));
+            lifetime.stop(Optional.of(
+                    new IllegalStateException(blind + "start it again, and report what follows", why)));
         }
     }
 
@@ -373,23 +344,9 @@ public final class HubNode implements RunningNode {
         stop("another process keeps this node's wallet, or a backup was restored: start this one again");
     }
 
-    /** Last opened, first closed; every one, whatever the others say. */
-    private synchronized Exception closeAll() {
-        Exception first = null;
-        while (!resources.isEmpty()) {
-            try {
-                resources.pop().close();
-            } catch (Exception failed) {
-                LOG.warn("something did not stop in order", failed);
-                first = first == null ? failed : first;
-            }
-        }
-        return first;
-    }
-
     @Override
     public CompletionStage<Void> terminated() {
-        return terminated;
+        return lifetime.terminated();
     }
 
     private static String whyLeftOut(Membership membership) {

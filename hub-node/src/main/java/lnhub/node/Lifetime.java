@@ -1,0 +1,93 @@
+package lnhub.node;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a process has opened, and its end: once, for the first reason, last opened first closed. */
+final class Lifetime {
+    private static final Logger LOG = LoggerFactory.getLogger(HubNode.class);
+
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final CompletableFuture<Void> terminated = new CompletableFuture<>();
+    private final AtomicBoolean stopping = new AtomicBoolean();
+    private final Runnable fallSilent;
+    private volatile boolean forced;
+
+    /** @param fallSilent comes before all else when the process has to end */
+    Lifetime(Runnable fallSilent) {
+        this.fallSilent = fallSilent;
+    }
+
+    /** @throws IllegalStateException when the node is stopped while it starts: it is to start nothing more */
+    synchronized <T extends AutoCloseable> T own(T resource) {
+        resources.push(resource);
+        if (stopping.get()) {
+            throw stoppedEarly();
+        }
+        return resource;
+    }
+
+    static IllegalStateException stoppedEarly() {
+        return new IllegalStateException("the node was stopped while it started; the log says why");
+    }
+
+    /** What ends now does so for this reason, and needs no other. Blocks. */
+    void startFailed() {
+        stopping.set(true);
+        closeAll();
+    }
+
+    /** Only the first reason counts: whatever stops, the actors stop too. */
+    void stop(Optional<Exception> why) {
+        if (!stopping.compareAndSet(false, true)) {
+            return;
+        }
+        forced = why.isPresent();
+        why.ifPresent(reason -> LOG.error("the process ends: {}", reason.getMessage()));
+        // By itself: the log leaves out what follows from an outage of the database.
+        why.map(Exception::getCause).ifPresent(cause -> LOG.error("its cause", cause));
+        Thread.ofPlatform().name("stop").start(() -> end(why));
+    }
+
+    private void end(Optional<Exception> why) {
+        if (why.isPresent()) {
+            fallSilent.run();
+        }
+        Exception failed = closeAll();
+        why.or(() -> Optional.ofNullable(failed))
+                .ifPresentOrElse(terminated::completeExceptionally, () -> terminated.complete(null));
+    }
+
+    /** Every one, whatever the others say. */
+    private synchronized Exception closeAll() {
+        Exception first = null;
+        while (!resources.isEmpty()) {
+            try {
+                resources.pop().close();
+            } catch (Exception failed) {
+                LOG.warn("something did not stop in order", failed);
+                first = first == null ? failed : first;
+            }
+        }
+        return first;
+    }
+
+    boolean isStopping() {
+        return stopping.get();
+    }
+
+    /** Others may have taken this one's place already: it waits for nobody to do so. */
+    boolean isForcedToEnd() {
+        return forced;
+    }
+
+    CompletionStage<Void> terminated() {
+        return terminated;
+    }
+}
