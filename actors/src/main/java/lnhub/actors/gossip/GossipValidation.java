@@ -1,11 +1,11 @@
 package lnhub.actors.gossip;
 
 import akka.actor.typed.javadsl.ActorContext;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +38,7 @@ final class GossipValidation {
 
     private final ActorContext<GossipCommand> context;
     private final Executor executor;
-    private final Deque<Task> ours = new ArrayDeque<>();
+    private final SequencedMap<Object, Task> ours = new LinkedHashMap<>();
     private List<Task> turn = List.of();
     private NetworkView view;
 
@@ -55,7 +55,12 @@ final class GossipValidation {
 
     /** Our own tasks go before those of peers. */
     void submit(Step step, Consumer<Outcome> then) {
-        ours.add(new Task(step, then));
+        submitOnce(new Object(), step, then);
+    }
+
+    /** Not while one about the same waits: peers have their channels repeat themselves by connecting anew. */
+    void submitOnce(Object about, Step step, Consumer<Outcome> then) {
+        ours.putIfAbsent(about, new Task(step, then));
     }
 
     /** Begins a turn, if none is running and there is anything to do. @param peers tasks of peers, while there are */
@@ -65,7 +70,7 @@ final class GossipValidation {
         }
         List<Task> tasks = new ArrayList<>(TURN);
         while (tasks.size() < TURN && !ours.isEmpty()) {
-            tasks.add(ours.remove());
+            tasks.add(ours.pollFirstEntry().getValue());
         }
         Optional<Task> more = Optional.empty();
         while (tasks.size() < TURN && (more = peers.get()).isPresent()) {

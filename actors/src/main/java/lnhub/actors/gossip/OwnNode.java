@@ -10,6 +10,7 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.NodeAnnouncement;
+import lnhub.routing.gossip.GossipRules;
 import lnhub.routing.gossip.LocalGossip;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
@@ -38,7 +39,7 @@ final class OwnNode {
      */
     Optional<NodeAnnouncement> missing(Graph graph) {
         return graph.node(services.nodeId())
-                .filter(node -> node.announcement().isEmpty())
+                .filter(node -> !isUnderWay && node.announcement().isEmpty())
                 .filter(node -> node.channels().stream().flatMap(id -> graph.channel(id).stream())
                         .anyMatch(channel -> update(channel).isPresent()))
                 .map(node -> again());
@@ -54,11 +55,12 @@ final class OwnNode {
     /**
      * A newer one, if the one in the graph says anything else: that of a former life, or of a member of this node
      * that was configured differently. Not while the last one is on its way into the graph: others count how often a
-     * node speaks.
+     * node speaks. Also if a clock that was ahead has given it a time at which others do not take it.
      */
     Optional<NodeAnnouncement> renewed(Graph graph) {
         return graph.node(services.nodeId()).flatMap(Node::announcement)
-                .filter(known -> !isUnderWay && !saysTheSame(known))
+                .filter(known -> !isUnderWay
+                        && (!saysTheSame(known) || GossipRules.isFuture(known.timestamp(), services.nowSeconds())))
                 .map(this::afterHearing);
     }
 
