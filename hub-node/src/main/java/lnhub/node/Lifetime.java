@@ -16,12 +16,18 @@ final class Lifetime {
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final CompletableFuture<Void> terminated = new CompletableFuture<>();
     private final AtomicBoolean stopping = new AtomicBoolean();
+    private final CompletableFuture<Optional<Exception>> ending = new CompletableFuture<>();
     private final Runnable fallSilent;
     private volatile boolean forced;
 
     /** @param fallSilent comes before all else when the process has to end */
     Lifetime(Runnable fallSilent) {
         this.fallSilent = fallSilent;
+        // Now: when the process has to end the machine may have no thread left.
+        Thread.ofPlatform().daemon().name("stop").uncaughtExceptionHandler((_, failed) -> {
+            LOG.warn("something did not stop in order", failed);
+            terminated.completeExceptionally(failed);
+        }).start(() -> end(ending.join()));
     }
 
     /** @throws IllegalStateException when the node is stopped while it starts: it is to start nothing more */
@@ -39,7 +45,7 @@ final class Lifetime {
 
     /** What ends now does so for this reason, and needs no other. Blocks. */
     void startFailed() {
-        stopping.set(true);
+        stop(Optional.empty());
         closeAll();
     }
 
@@ -52,7 +58,7 @@ final class Lifetime {
         why.ifPresent(reason -> LOG.error("the process ends: {}", reason.getMessage()));
         // By itself: the log leaves out what follows from an outage of the database.
         why.map(Exception::getCause).ifPresent(cause -> LOG.error("its cause", cause));
-        Thread.ofPlatform().name("stop").start(() -> end(why));
+        ending.complete(why);
     }
 
     private void end(Optional<Exception> why) {
