@@ -18,10 +18,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import lnhub.actors.NodeApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
@@ -50,6 +53,7 @@ import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.journal.JournalTrial;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.Compaction;
 import lnhub.persistence.tables.Durability;
@@ -78,6 +82,8 @@ public final class HubNode implements RunningNode {
             + "processes without it: start it again once the database answers on this machine";
     private static final String DEAF = "its bitcoind has been silent for ten minutes, or forbids claims, unlike that "
             + "of another process: the others take its channels; start it again once its bitcoind answers";
+    private static final String NO_JOURNAL = "its journal has had no connection for ten minutes: the others take its "
+            + "channels; see the database's max_connections, and start it again";
     private static final String REPLACED = "another process runs this node in place of this one: stop that one before "
             + "you start this one again, or set hub.cluster.enabled = true in both";
     private static final String ACTORS_ENDED =
@@ -152,10 +158,17 @@ public final class HubNode implements RunningNode {
                 acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT, random)
                         .yielding(membership::mayBeReplaced)), epoch::isLost, this::blind, membership::mayBeReplaced);
         keepReserve(config.chain(), network.isMainnet(), settings.channels().maxAcceptedHtlcs());
-        membership.follow(() -> Duration.between(view.reliableAt(chain), Instant.now()), () -> stop(DEAF));
+        JournalTrial pool = new JournalTrial(system);
+        leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool);
         membership.join(system);
         listen(config, seed, tables);
-        settle(chain, view, random);
+        settle(chain, view, pool, random);
+    }
+
+    /** Without its journal a process protects its channels as little as without the chain. */
+    private void leaveWhenUnfit(Membership membership, Supplier<Duration> chainSilent, JournalTrial pool) {
+        membership.follow(() -> Collections.max(List.of(chainSilent.get(), pool.silent())),
+                () -> stop(pool.silent().compareTo(chainSilent.get()) > 0 ? NO_JOURNAL : DEAF));
     }
 
     /** Named after the node, since Akka joins only namesakes: another node may have a dead process's address now. */
@@ -167,7 +180,7 @@ public final class HubNode implements RunningNode {
     }
 
     /** Only from other processes channels will move here. Who is the first has them all now, and no time to lose. */
-    private void settle(Chain chain, ChainView view, SecureRandom random) {
+    private void settle(Chain chain, ChainView view, JournalTrial pool, SecureRandom random) {
         Cluster cluster = Cluster.get(system);
         Settled settled = Settled.in(Adapter.toTyped(system));
         if (!cluster.state().members().exists(other -> other.isOlderThan(cluster.selfMember()))) {
@@ -180,7 +193,7 @@ public final class HubNode implements RunningNode {
             return null;
         });
         ChainTrial trial = new ChainTrial(chain, view);
-        settled.after(SETTLING, () -> trial.isPassed() && !rehearsal.isAlive());
+        settled.after(SETTLING, () -> trial.isPassed() && pool.isPassed() && !rehearsal.isAlive());
     }
 
     private void keepReserve(NodeConfig.Chain config, boolean mainnet, int slots) {

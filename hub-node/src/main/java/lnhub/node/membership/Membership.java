@@ -97,7 +97,7 @@ public final class Membership implements AutoCloseable {
     /**
      * A member that hears nothing of the chain leaves to the others what it has, if they do: the node's wallet too.
      *
-     * @param chainSilent for how long the chain has not been heard of
+     * @param chainSilent for how long the chain has not been heard of, or nothing of it could be recorded
      * @param outdone     told when this process is to end for it
      */
     public synchronized void follow(Supplier<Duration> chainSilent, Runnable outdone) {
