@@ -27,6 +27,8 @@ import picocli.CommandLine.Spec;
 final class StartCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(StartCommand.class);
     private static final long STOP_SECONDS = 10;
+    /** As with -XX:+ExitOnOutOfMemoryError. */
+    private static final int NO_MEMORY = 3;
 
     private final RunningNode.Starter nodes;
 
@@ -46,6 +48,7 @@ final class StartCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         // A standby that takes over a database often gets its name: Java would go on to the old address for 30 seconds.
         Security.setProperty("networkaddress.cache.ttl", "3");
+        Thread.setDefaultUncaughtExceptionHandler(StartCommand::died);
         Config config = NodeConfig.read(file);
         Path folder = NodeConfig.of(config).dataFolder();
         Files.createDirectories(folder);
@@ -91,6 +94,23 @@ final class StartCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (ExecutionException e) {
             return ExitCode.SOFTWARE;
+        }
+    }
+
+    /**
+     * Java ends by itself only for a full heap. What the thread was to do is never answered, and the journal may wait
+     * for it for ever. Not in order: that needs threads.
+     */
+    private static void died(Thread thread, Throwable why) {
+        if (!(why instanceof OutOfMemoryError)) {
+            LOG.error("the thread {} has died", thread.getName(), why);
+            return;
+        }
+        try {
+            LOG.error("the process ends: {}: allow it more threads or memory, and start it again", why.getMessage());
+            ImpatientConsole.awaitLastLine();
+        } finally {
+            Runtime.getRuntime().halt(NO_MEMORY);
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import lnhub.node.HubNode;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EndBesideAStalledLogTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String WHY = "the database is an older one";
+    private static final String NO_THREAD = "unable to create native thread\n";
 
     @TempDir
     private Path folder;
@@ -58,6 +60,17 @@ class EndBesideAStalledLogTest {
         assertThat(Files.readString(folder.resolve("log"))).contains("the process ends: it was sent SIGTERM");
     }
 
+    /** Slick, for one, never answers what such a thread was to write, and all later events wait for that. */
+    @Test
+    void aThreadThatDiesForWantOfThreadsEndsTheProcess() throws IOException {
+        start(Duration.ofSeconds(3), true, true);
+        assertThat(hub.inputReader().readLine()).contains("listens on");
+        hub.outputWriter().append(NO_THREAD).flush();
+        assertThat(hub.onExit()).succeedsWithin(PATIENCE);
+        assertThat(hub.exitValue()).isEqualTo(3);
+        assertThat(Files.readString(folder.resolve("log"))).contains("the process ends: unable to create native");
+    }
+
     private void start(Duration stall, boolean starts, boolean runs) throws IOException {
         Path config = Files.writeString(folder.resolve("node.conf"),
                 "hub { data-folder = \"" + folder.resolve("data") + "\", chain { user = u, password = p } }");
@@ -75,6 +88,9 @@ class EndBesideAStalledLogTest {
             end.completeExceptionally(new IllegalStateException(HubNode.CUT_OFF));
         }
         System.setErr(pipe);
+        Thread.ofPlatform().daemon().start(() -> {
+            throw new OutOfMemoryError(new Scanner(System.in).nextLine());
+        });
         CompletableFuture<RunningNode> node = Boolean.getBoolean("starts")
                 ? CompletableFuture.completedFuture(until(end))
                 : CompletableFuture.failedFuture(new IllegalStateException(WHY));
