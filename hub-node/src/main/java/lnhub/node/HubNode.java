@@ -82,8 +82,8 @@ public final class HubNode implements RunningNode {
             + "processes without it: start it again once the database answers on this machine";
     private static final String DEAF = "its bitcoind has been silent for ten minutes, or forbids claims, unlike that "
             + "of another process: the others take its channels; start it again once its bitcoind answers";
-    private static final String NO_JOURNAL = "its journal has had no connection for ten minutes: the others take its "
-            + "channels; see the database's max_connections, and start it again";
+    private static final String NO_POOL = "one of its pools has had no connection for ten minutes: the others take "
+            + "its channels; see the database's max_connections, and start it again";
     private static final String REPLACED = "another process runs this node in place of this one: stop that one before "
             + "you start this one again, or set hub.cluster.enabled = true in both";
     private static final String ACTORS_ENDED =
@@ -159,16 +159,18 @@ public final class HubNode implements RunningNode {
                         .yielding(membership::mayBeReplaced)), epoch::isLost, this::blind, membership::mayBeReplaced);
         keepReserve(config.chain(), network.isMainnet(), settings.channels().maxAcceptedHtlcs());
         JournalTrial pool = new JournalTrial(system);
-        leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool);
+        leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool, epoch);
         membership.join(system);
         listen(config, seed, tables);
         settle(chain, view, pool, random);
     }
 
-    /** Without its journal a process protects its channels as little as without the chain. */
-    private void leaveWhenUnfit(Membership membership, Supplier<Duration> chainSilent, JournalTrial pool) {
-        membership.follow(() -> Collections.max(List.of(chainSilent.get(), pool.silent())),
-                () -> stop(pool.silent().compareTo(chainSilent.get()) > 0 ? NO_JOURNAL : DEAF));
+    /** Without its journal, or its tables, a process protects its channels as little as without the chain. */
+    private void leaveWhenUnfit(Membership membership, Supplier<Duration> chainSilent, JournalTrial pool,
+            DatabaseEpoch epoch) {
+        Supplier<Duration> pools = () -> Collections.max(List.of(pool.silent(), epoch.silent()));
+        membership.follow(() -> Collections.max(List.of(chainSilent.get(), pools.get())),
+                () -> stop(pools.get().compareTo(chainSilent.get()) > 0 ? NO_POOL : DEAF));
     }
 
     /** Named after the node, since Akka joins only namesakes: another node may have a dead process's address now. */

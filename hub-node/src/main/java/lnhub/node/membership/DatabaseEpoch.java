@@ -67,6 +67,7 @@ public final class DatabaseEpoch implements AutoCloseable {
     private final Consumer<String> older;
     private final Noted beforeStart;
     private volatile Noted last;
+    private volatile long advancedNanos = System.nanoTime();
     private long advances;
     private boolean withdrawn;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
@@ -285,6 +286,7 @@ public final class DatabaseEpoch implements AutoCloseable {
                 return;
             }
             last = new Noted(next.get(), last.adopted(), ++advances < LASTING, last.made());
+            advancedNanos = System.nanoTime();
             disk.write(() -> write(file, last));
         } catch (SQLException away) {
             // Membership asks more often, and tells of it.
@@ -314,6 +316,11 @@ public final class DatabaseEpoch implements AutoCloseable {
         } catch (IOException failed) {
             LOG.warn("Delete {} before this folder is given another database: {}", file, failed.toString());
         }
+    }
+
+    /** For how long it has not advanced: by the connections that the wallet and the other tables need too. */
+    public Duration silent() {
+        return Duration.ofNanos(System.nanoTime() - advancedNanos);
     }
 
     Seen seen() {

@@ -52,6 +52,23 @@ class DatabaseEpochTest {
         }
     }
 
+    /** A member leaves its channels to the others by that. */
+    @Test
+    void itIsSilentFromItsLastAdvanceOn() throws Exception {
+        HikariDataSource tables = JournalConfig.dataSource(
+                JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 2);
+        Schema.migrate(tables);
+        try (DatabaseEpoch running = DatabaseEpoch.open(folder, tables, OlderDatabase.REFUSE, told::add)) {
+            long before = System.nanoTime();
+            running.advance();
+            assertThat(running.silent().toNanos()).isLessThanOrEqualTo(System.nanoTime() - before);
+            tables.close();
+            long closed = System.nanoTime();
+            running.advance();
+            assertThat(System.nanoTime() - closed).isLessThanOrEqualTo(running.silent().toNanos());
+        }
+    }
+
     /** Which of a cluster's processes has seen what the older database lacks is chance: it tells the others. */
     @Test
     void whatOneProcessFindsEndsAllAndHoldsForWhoeverStarts() throws Exception {
