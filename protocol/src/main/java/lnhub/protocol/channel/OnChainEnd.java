@@ -23,6 +23,8 @@ final class OnChainEnd {
     private static final int LONGEST_WAIT = 2_016;
     /** But so many after an outage, however long that was: the other channel has all its blocks to search. */
     private static final int SHORTEST_WAIT = 36;
+    /** An invoice may take a minute to answer, and the next block may come at once. */
+    private static final int PAYEES_WAIT = 6;
 
     private OnChainEnd() {
     }
@@ -84,13 +86,14 @@ final class OnChainEnd {
     /**
      * However long ago it has expired, a preimage claims it until the peer takes it back: after an outage the channel
      * that carries it on may be about to find one. And that channel must hear of it when he does. An invoice
-     * may have been paid by it just before: that has a block's time to say so again.
+     * may have been paid by it just before: that has some blocks' time to say so again.
      */
     private static boolean awaitsOutcome(ChainClaims.HtlcOutput output, OnChain state, Context context) {
         return state.funded().commitments().received().get(output.htlc().id())
                 .filter(Htlc.Received::isUndecided)
                 .flatMap(Htlc.Received::assignment)
-                .filter(to -> to instanceof Assignment.ToChannel || context.blocksWaited(0) == 0).isPresent();
+                .filter(to -> to instanceof Assignment.ToChannel || context.blocksWaited(0) < PAYEES_WAIT)
+                .isPresent();
     }
 
     /** Whether the operator may still settle it, for a hold invoice, or a program that decides what is forwarded. */

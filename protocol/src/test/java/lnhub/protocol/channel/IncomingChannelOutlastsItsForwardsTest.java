@@ -91,6 +91,7 @@ class IncomingChannelOutlastsItsForwardsTest {
         mine(UPSTREAM_EXPIRY + 6 - up.ledger.height());
         incoming.startAfterOutage();
         incoming.tell(new Command.PayDebts());
+        mine(2); // the invoice waits for its row, and blocks may follow each other within seconds
         incoming.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         mine(12);
         assertThat(up.gainedSat(incoming) - beforeSat).as("what the payer has paid").isEqualTo(HTLC_SAT);
