@@ -79,13 +79,13 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private boolean sureOfOpen;
 
     private InvoiceEntity(Bytes32 paymentHash, ChannelGateway channels, InstantSource clock,
-            OperatorList<InvoiceView> list, Residence residence, Consumer<InvoiceView> news,
+            InvoiceRows rows, Residence residence, Consumer<InvoiceView> news,
             TimerScheduler<InvoiceCommand> timers,
             Backlog<InvoiceCommand, InvoiceEvent, InvoiceState> backlog) {
         super(PersistenceId.of("invoice", paymentHash.toHex()));
         this.channels = channels;
         this.clock = clock;
-        this.listing = new InvoiceListing(list, news);
+        this.listing = new InvoiceListing(rows, news);
         this.residence = residence;
         this.timers = timers;
         this.backlog = backlog;
@@ -95,10 +95,10 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
 
     /** @param news told when an invoice is made and of each change of its status; never blocks */
     static Behavior<InvoiceCommand> create(Bytes32 paymentHash, ChannelGateway channels, InstantSource clock,
-            OperatorList<InvoiceView> list, Residence residence, Consumer<InvoiceView> news) {
+            InvoiceRows rows, Residence residence, Consumer<InvoiceView> news) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers ->
                 Backlog.<InvoiceCommand, InvoiceEvent, InvoiceState>of(InvoiceCommand.class, context, new Next(),
-                        backlog -> new InvoiceEntity(paymentHash, channels, clock, list, residence, news, timers,
+                        backlog -> new InvoiceEntity(paymentHash, channels, clock, rows, residence, news, timers,
                                 backlog))));
     }
 
@@ -188,7 +188,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         boolean unasked = state.invoice().isEmpty() && !state.isClosed();
         if (unasked && FinalNode.isKeysend(receive.delivery())) {
             // Recorded: another delivery may know of fewer blocks, or reckon with fewer, and would be taken.
-            return FinalNode.isTooShort(receive.delivery(), height)
+            return FinalNode.isTooShort(receive.delivery(), height) || listing.isFarBehind()
                     ? refuse(List.of(receive), late -> unknown(late, height)) : accept(receive);
         }
         if (state.invoice().isEmpty() || state.isClosed()

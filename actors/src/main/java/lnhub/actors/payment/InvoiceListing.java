@@ -11,16 +11,15 @@ import java.util.function.Consumer;
 final class InvoiceListing {
     /** Longer than a frozen process holds the list, or questions of the API are ahead; far less than a block. */
     private static final long WITHIN_SECONDS = 60;
-    private static final long AGAIN_SECONDS = 5;
 
-    private final OperatorList<InvoiceView> list;
+    private final InvoiceRows rows;
     private final Consumer<InvoiceView> news;
     private CompletableFuture<Object> written = CompletableFuture.completedFuture(null);
     private long writtenRevision;
     private long toldRevision;
 
-    InvoiceListing(OperatorList<InvoiceView> list, Consumer<InvoiceView> news) {
-        this.list = list;
+    InvoiceListing(InvoiceRows rows, Consumer<InvoiceView> news) {
+        this.rows = rows;
         this.news = news;
     }
 
@@ -35,7 +34,7 @@ final class InvoiceListing {
     void list(InvoiceView view) {
         if (written.isDone() || writtenRevision != view.revision()) {
             writtenRevision = view.revision();
-            written = put(view);
+            written = rows.write(view);
         }
     }
 
@@ -45,9 +44,7 @@ final class InvoiceListing {
         written.copy().completeOnTimeout(null, WITHIN_SECONDS, TimeUnit.SECONDS).thenRun(then);
     }
 
-    /** Until it is there: nobody else would list it, and it would be shown as never paid. */
-    private CompletableFuture<Object> put(InvoiceView view) {
-        return list.put(view).toCompletableFuture().<Object>thenApply(row -> null).exceptionallyComposeAsync(
-                failed -> put(view), CompletableFuture.delayedExecutor(AGAIN_SECONDS, TimeUnit.SECONDS));
+    boolean isFarBehind() {
+        return rows.areMany();
     }
 }

@@ -56,9 +56,10 @@ public final class Invoices {
         ClusterShardingSettings settings = ClusterShardingSettings.create(system);
         ActorRef<InvoiceTurns.Message> turns =
                 system.systemActorOf(Behaviors.setup(InvoiceTurns::new), "invoice-turns", Props.empty());
+        InvoiceRows rows = new InvoiceRows(list);
         sharding.init(PlacedById.place(system, Entity.of(KEY, entity -> InvoiceTurns.inTurn(turns, read ->
                         Behaviors.setup(context -> InvoiceEntity.create(paymentHash(entity), channels,
-                                clock, list, residence(entity, context.getSelf(), sharding, read), news))))
+                                clock, rows, residence(entity, context.getSelf(), sharding, read), news))))
                 .withStopMessage(new InvoiceCommand.Stop())
                 .withSettings(settings.withPassivationStrategy(
                         settings.passivationStrategySettings().withIdleEntityPassivation(IDLE)))));

@@ -43,6 +43,7 @@ abstract class InvoiceHarness {
     TestProbe<InvoiceAnswer> answers;
     StoredInvoice invoice;
     Bytes32 preimage;
+    InvoiceRows rows;
     ActorRef<InvoiceCommand> entity;
 
     @AfterAll
@@ -57,6 +58,7 @@ abstract class InvoiceHarness {
         answers = kit.createTestProbe();
         passivations = new AtomicInteger();
         news = new CopyOnWriteArrayList<>();
+        rows = new InvoiceRows(Fixtures.unlisted());
         invoice = issue(AMOUNT);
         preimage = invoice.preimage().orElseThrow();
         entity = spawn();
@@ -69,7 +71,7 @@ abstract class InvoiceHarness {
 
     ActorRef<InvoiceCommand> spawn() {
         return kit.spawn(InvoiceEntity.create(invoice.paymentHash(), channels, clock,
-                Fixtures.unlisted(), new Residence(() -> { }, passivations::incrementAndGet, () -> { }), news::add));
+                rows, new Residence(() -> { }, passivations::incrementAndGet, () -> { }), news::add));
     }
 
     String persistenceId() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.onion.HopPayload;
@@ -46,6 +47,21 @@ class KeysendAfterAnOutageTest extends InvoiceHarness {
             assertThat(channels.next().command().toString()).contains("Rejected");
         }
         assertThat(TestJournal.events(persistenceId())).isEqualTo(InvoiceState.MAX_REFUSED);
+    }
+
+    /** Each would wait in memory for its row, for a millisatoshi. */
+    @Test
+    void noneIsTakenWhileTheListIsFarBehind() {
+        CompletableFuture<Void> hanging = new CompletableFuture<>();
+        rows = new InvoiceRows(_ -> hanging);
+        crash();
+        for (int row = 0; row < InvoiceRows.MANY; row++) {
+            rows.write(null);
+        }
+        assertThat(receive(CHANNEL, keysend(1)).isFulfilled()).isFalse();
+        hanging.complete(null);
+        assertThat(receive(CHANNEL, keysend(1)).isFulfilled()).as("what was refused").isFalse();
+        assertThat(receive(CHANNEL, keysend(2)).isFulfilled()).isTrue();
     }
 
     private Effect.Deliver keysend(long htlcId) {
