@@ -70,6 +70,7 @@ import org.slf4j.LoggerFactory;
 public final class HubNode implements RunningNode {
     private static final Logger LOG = LoggerFactory.getLogger(HubNode.class);
     private static final Duration DATABASE_WITHIN = Duration.ofMinutes(1);
+    private static final Duration END_WITHIN = Duration.ofMinutes(2);
     private static final long CHAIN_SECONDS = 30;
     private static final Duration CHAIN_PAUSE = Duration.ofSeconds(2);
     private static final int TABLE_CONNECTIONS = 5;
@@ -89,7 +90,7 @@ public final class HubNode implements RunningNode {
     private static final String ACTORS_ENDED =
             "its actors have ended by themselves; the lines above say why: start it again";
 
-    private final Lifetime lifetime = new Lifetime(this::fallSilent);
+    private final Lifetime lifetime = new Lifetime(this::fallSilent, END_WITHIN);
     private PublicKey nodeId;
     private InetSocketAddress lightning;
     private ApiServer api;

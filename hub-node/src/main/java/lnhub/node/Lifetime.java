@@ -1,10 +1,12 @@
 package lnhub.node;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,11 +20,16 @@ final class Lifetime {
     private final AtomicBoolean stopping = new AtomicBoolean();
     private final CompletableFuture<Optional<Exception>> ending = new CompletableFuture<>();
     private final Runnable fallSilent;
+    private final Duration endWithin;
     private volatile boolean forced;
 
-    /** @param fallSilent comes before all else when the process has to end */
-    Lifetime(Runnable fallSilent) {
+    /**
+     * @param fallSilent comes before all else when the process has to end
+     * @param endWithin  after which it counts as ended, whatever is still being closed
+     */
+    Lifetime(Runnable fallSilent, Duration endWithin) {
         this.fallSilent = fallSilent;
+        this.endWithin = endWithin;
         // Now: when the process has to end the machine may have no thread left.
         Thread.ofPlatform().daemon().name("stop").uncaughtExceptionHandler((_, failed) -> {
             LOG.warn("something did not stop in order", failed);
@@ -59,6 +66,16 @@ final class Lifetime {
         // By itself: the log leaves out what follows from an outage of the database.
         why.map(Exception::getCause).ifPresent(cause -> LOG.error("its cause", cause));
         ending.complete(why);
+        // On the thread of all timeouts, which is there since the start.
+        terminated.exceptionally(_ -> null).orTimeout(endWithin.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> giveUp());
+    }
+
+    private Void giveUp() {
+        String late = "The node has not stopped within " + endWithin.toSeconds() + " s";
+        LOG.error("{}: it is left to recover from its journal", late);
+        terminated.completeExceptionally(new IllegalStateException(late));
+        return null;
     }
 
     private void end(Optional<Exception> why) {

@@ -330,7 +330,8 @@ public final class LightningTransport implements Transport {
         channels.newCloseFuture().awaitUninterruptibly(settings.closeTimeout().toMillis());
         channels.close().awaitUninterruptibly();
         if (ownThreads) {
-            threads.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly();
+            // Netty says so on a new thread, and never if the machine has none.
+            threads.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
         }
     }
 }
