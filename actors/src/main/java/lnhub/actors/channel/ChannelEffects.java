@@ -50,6 +50,7 @@ final class ChannelEffects {
     private final List<ActorRef<Effect.Outcome>> waiting = new ArrayList<>();
     private Optional<ActorRef<Effect.Outcome>> asking = Optional.empty();
     private boolean answered;
+    private boolean signsOnAnswer;
     /** How many connections had ended when the peer's entity last said that it has this channel durably. */
     private OptionalInt registered = OptionalInt.empty();
     /** The operator wants the network to leave it alone. */
@@ -271,6 +272,7 @@ final class ChannelEffects {
 
     /** At once, behind what already waits in the mailbox; or behind what comes within some time. */
     private void requestSign(Effect.RequestSign request) {
+        signsOnAnswer = false;
         ChannelCommand sign = new ChannelCommand.Tell(new Command.Sign());
         Duration wait = services.settings().signDelay().multipliedBy(request.patience())
                 .plusMillis(request.afterMs());
@@ -287,6 +289,7 @@ final class ChannelEffects {
      * expires, and cost the channel: who was silent is asked first (BOLT 2, "Committing Updates So Far").
      */
     void askPeer() {
+        signsOnAnswer = true;
         peer.connection().ifPresent(connection -> {
             connection.tell(new ConnectionCommand.AskPeer(context.getSelf()));
             // Between processes the question may get lost.
@@ -294,9 +297,15 @@ final class ChannelEffects {
         });
     }
 
-    void peerIsThere() {
-        timers.cancel(SIGN);
+    /** @return whether to sign now. The answer to an earlier question shows no consent to a lower fee rate */
+    boolean peerIsThere(boolean lowersFee) {
         peer.heard();
+        if (lowersFee && !signsOnAnswer) {
+            return false;
+        }
+        signsOnAnswer = false;
+        timers.cancel(SIGN);
+        return true;
     }
 
     private void fund(Effect.FundChannel fund) {

@@ -195,11 +195,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     }
 
     private Effect<Event.Recorded, ChannelState> peerIsThere(ChannelState state, ActorRef<ConnectionCommand> over) {
-        if (!peer.isCurrent(over)) {
-            return Effect().none();
-        }
-        effects.peerIsThere();
-        return told(state, new Command.Sign());
+        return peer.isCurrent(over) && effects.peerIsThere(link.lowersFee())
+                ? told(state, new Command.Sign()) : Effect().none();
     }
 
     /** What was on its way when a channel came to its end, or to nothing, is no reason to part from the peer. */

@@ -64,6 +64,7 @@ class OvertakenMessageTest extends ChannelEntityFixture {
         connect(1);
         channel.tell(new ChannelCommand.Tell(new Command.OfferHtlc(
                 new Offer(new Origin.Local(HASH, 1), 0, 5_000_000, HASH, 700, ONION))));
+        channel.tell(new ChannelCommand.Tell(new Command.Sign()));
         channel.tell(new ChannelCommand.PeerIsThere(connection.ref()));
         next(CommitmentSigned.class);
     }
