@@ -110,15 +110,14 @@ public final class HubNode implements RunningNode {
         CompletableFuture<HubNode> started = new CompletableFuture<>();
         HubNode node = new HubNode();
         // That thread may wait for minutes, and this be a member meanwhile, which the others would take for dead.
-        signal.thenCompose(_ -> node.stop())
-                .whenComplete((_, _) -> started.completeExceptionally(Lifetime.stoppedEarly()));
+        signal.thenRun(node::stop);
+        node.terminated().whenComplete((_, _) -> started.completeExceptionally(node.lifetime.whyNotStarted()));
         Thread.ofPlatform().name("start").start(() -> {
             try {
                 node.run(NodeConfig.of(config), config);
                 started.complete(node);
             } catch (Exception | Error failed) {
-                node.lifetime.startFailed();
-                started.completeExceptionally(failed);
+                node.lifetime.startFailed(failed);
             }
         });
         return started;

@@ -22,6 +22,7 @@ final class Lifetime {
     private final Runnable fallSilent;
     private final Duration endWithin;
     private volatile boolean forced;
+    private volatile Throwable notStarted = stoppedEarly();
 
     /**
      * @param fallSilent comes before all else when the process has to end
@@ -46,14 +47,22 @@ final class Lifetime {
         return resource;
     }
 
-    static IllegalStateException stoppedEarly() {
+    private static IllegalStateException stoppedEarly() {
         return new IllegalStateException("the node was stopped while it started; the log says why");
     }
 
     /** What ends now does so for this reason, and needs no other. Blocks. */
-    void startFailed() {
+    void startFailed(Throwable why) {
+        if (!stopping.get()) {
+            notStarted = why;
+        }
         stop(Optional.empty());
         closeAll();
+    }
+
+    /** Not what a start runs into once it is being stopped. */
+    Throwable whyNotStarted() {
+        return notStarted;
     }
 
     /** Only the first reason counts: whatever stops, the actors stop too. */
