@@ -188,7 +188,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         boolean unasked = state.invoice().isEmpty() && !state.isClosed();
         if (unasked && FinalNode.isKeysend(receive.delivery())) {
             // Recorded: another delivery may know of fewer blocks, or reckon with fewer, and would be taken.
-            return FinalNode.isTooShort(receive.delivery(), height) || listing.isFarBehind()
+            return FinalNode.isTooShort(receive.delivery(), height)
                     ? refuse(List.of(receive), late -> unknown(late, height)) : accept(receive);
         }
         if (state.invoice().isEmpty() || state.isClosed()
@@ -205,6 +205,10 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     }
 
     private Effect<InvoiceEvent, InvoiceState> accept(Receive receive) {
+        if (listing.isFarBehind()) {
+            // It keeps its slot, and is delivered again. A refusal would be a record that costs its payer nothing.
+            return Effect().none().thenRun(this::leaveIfUnknown);
+        }
         Bytes32 preimage = receive.delivery().payload().keysendPreimage().orElseThrow();
         StoredInvoice invoice = StoredInvoice.ofKeysend(receive.delivery().paymentHash(), preimage,
                 receive.delivery().amountMsat(), clock.millis());

@@ -49,7 +49,7 @@ class KeysendAfterAnOutageTest extends InvoiceHarness {
         assertThat(TestJournal.events(persistenceId())).isEqualTo(InvoiceState.MAX_REFUSED);
     }
 
-    /** Each would wait in memory for its row, for a millisatoshi. */
+    /** Each would wait in memory for its row, for a satoshi. */
     @Test
     void noneIsTakenWhileTheListIsFarBehind() {
         CompletableFuture<Void> hanging = new CompletableFuture<>();
@@ -58,10 +58,12 @@ class KeysendAfterAnOutageTest extends InvoiceHarness {
         for (int row = 0; row < InvoiceRows.MANY; row++) {
             rows.write(null);
         }
-        assertThat(receive(CHANNEL, keysend(1)).isFulfilled()).isFalse();
+        entity.tell(new InvoiceCommand.Receive(CHANNEL, keysend(1), HEIGHT));
+        entity.tell(new InvoiceCommand.Lookup(answers.ref()));
+        assertThat(answers.receiveMessage()).isInstanceOf(InvoiceAnswer.Unknown.class);
+        assertThat(TestJournal.events(persistenceId())).isZero();
         hanging.complete(null);
-        assertThat(receive(CHANNEL, keysend(1)).isFulfilled()).as("what was refused").isFalse();
-        assertThat(receive(CHANNEL, keysend(2)).isFulfilled()).isTrue();
+        assertThat(receive(CHANNEL, keysend(1)).isFulfilled()).isTrue();
     }
 
     private Effect.Deliver keysend(long htlcId) {
