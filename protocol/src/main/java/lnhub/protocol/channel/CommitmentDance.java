@@ -37,7 +37,8 @@ final class CommitmentDance {
         boolean due = link.isUp() && !commitments.remote().awaitingRevocation()
                 && (!link.proposed().isEmpty() || commitments.unsigned() > 0);
         if (!due) {
-            return Decision.none(link.signing(Link.Signing.NONE));
+            boolean mayObject = link.signing() == Link.Signing.UNOPPOSED && link.lowersFee();
+            return Decision.none(mayObject ? link : link.signing(Link.Signing.NONE));
         }
         if (isTooMuchForFunder(commitments, link.proposed())) {
             // Updates that were sent can only be taken back with the connection.

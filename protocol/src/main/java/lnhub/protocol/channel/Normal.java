@@ -171,7 +171,7 @@ public record Normal(Funded funded) implements Live {
             return Decision.none(link);
         }
         boolean isLower = change.feeratePerKw() < commitments.feeratePerKw();
-        if (isLower && (link.signing() == Link.Signing.NOW || !link.patience().mayLowerFee(context.nowMs()))) {
+        if (isLower && (link.signing() != Link.Signing.NONE || !link.patience().mayLowerFee(context.nowMs()))) {
             return Decision.none(link);
         }
         // What is signed was looked at when the change was found due.
