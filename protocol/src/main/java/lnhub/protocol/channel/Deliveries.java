@@ -61,10 +61,10 @@ final class Deliveries {
                 && !ChainFacts.isBuried(spend.height(), told + 1, context.policy().buriedDepth())).isPresent();
     }
 
-    /** After an outage a channel may be at its end at once: a payee has a block's time to hear what is gone. */
+    /** After an outage a channel may be at its end at once: a payee has some blocks' time to hear what is gone. */
     static boolean mayBeUnheard(OnChain state, ChainClaims claims, Context context) {
         Map<Long, OutPoint> outputs = outputs(claims);
-        return context.blocksWaited(0) == 0
+        return context.blocksWaited(0) < OnChainEnd.PAYEES_WAIT
                 && unanswered(state).stream().anyMatch(htlc -> !outputs.containsKey(htlc.id()));
     }
 

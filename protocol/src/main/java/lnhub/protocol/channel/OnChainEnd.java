@@ -24,7 +24,7 @@ final class OnChainEnd {
     /** But so many after an outage, however long that was: the other channel has all its blocks to search. */
     private static final int SHORTEST_WAIT = 36;
     /** An invoice may take a minute to answer, and the next block may come at once. */
-    private static final int PAYEES_WAIT = 6;
+    static final int PAYEES_WAIT = 6;
 
     private OnChainEnd() {
     }
