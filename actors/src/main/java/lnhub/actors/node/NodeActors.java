@@ -287,7 +287,7 @@ public final class NodeActors {
                         new HubPayees(invoices, payments, outside.view(), directory), directory, localEntities,
                         gossip, feeds.held()::tell),
                 new ChannelServices.Tables(ChannelLogs.forwards(system, outside.database(), this::tell),
-                        ChannelLogs.revoked(system, outside.database(), this::tell), outside.lost()));
+                        ChannelLogs.revoked(system, outside.database(), localEntities::tell), outside.lost()));
     }
 
     /** Those that forward most wake up first, here too when the process that has them now dies. */
