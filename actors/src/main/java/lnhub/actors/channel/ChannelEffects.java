@@ -186,6 +186,10 @@ final class ChannelEffects {
         }
     }
 
+    void giveBackAgain() {
+        onChain.giveBackAgain();
+    }
+
     /** Nothing is left of this channel that its peer could speak of. */
     void ended(PublicKey remoteNodeId) {
         entities.peer(remoteNodeId).tell(new PeerCommand.Ended(ref));

@@ -58,6 +58,8 @@ final class OnChainEffects {
     private final Set<Bytes32> lacking = ConcurrentHashMap.newKeySet();
     /** For these the wallet keeps no coins that the channel was not told of, by a crash or an answer that was lost. */
     private final Set<Bytes32> accounted = ConcurrentHashMap.newKeySet();
+    /** What is being given back, or could not be; until coins are asked for again. */
+    private final Map<Bytes32, CompletableFuture<Void>> givenBack = new ConcurrentHashMap<>();
 
     /** @param self tells the channel; any thread may call it */
     OnChainEffects(ChannelRef ref, ChannelServices services, Consumer<Command> self) {
@@ -148,6 +150,7 @@ final class OnChainEffects {
             return CompletableFuture.supplyAsync(List::of);
         }
         accounted.remove(reserve.purpose());
+        givenBack.remove(reserve.purpose());
         return findWallet().thenCompose(known -> coinsFor(reserve)).whenComplete((coins, failure) -> {
             if (failure == null || StageFailure.cause(failure) instanceof InsufficientFunds) {
                 turns.answered(reserve, failure == null ? coins : List.of(), services.chain().view().height());
@@ -229,7 +232,17 @@ final class OnChainEffects {
     }
 
     private void giveBack(Bytes32 purpose) {
-        services.chain().wallet().releaseFees(purpose).whenComplete((done, failure) -> {
+        givenBack.compute(purpose, (same, before) -> release(purpose));
+    }
+
+    /** With each look. The wallet would take six blocks to free them by itself, and a claim may have fewer. */
+    void giveBackAgain() {
+        givenBack.keySet().forEach(purpose -> givenBack.computeIfPresent(purpose, (same, last) ->
+                !last.isDone() ? last : last.isCompletedExceptionally() ? release(purpose) : null));
+    }
+
+    private CompletableFuture<Void> release(Bytes32 purpose) {
+        return services.chain().wallet().releaseFees(purpose).whenComplete((done, failure) -> {
             boolean toldBefore = toldOfKeptCoins.getAndSet(failure != null);
             if (failure != null) {
                 accounted.remove(purpose);
@@ -238,7 +251,7 @@ final class OnChainEffects {
                             failure.getMessage());
                 }
             }
-        });
+        }).toCompletableFuture();
     }
 
     void run(Effect.StoreRevoked store) {

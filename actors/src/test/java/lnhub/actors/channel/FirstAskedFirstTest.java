@@ -299,4 +299,19 @@ class FirstAskedFirstTest {
         assertThat(asked).containsExactly(EXPIRED);
         assertThat(released).containsExactly(DUE);
     }
+
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 1"})
+    void whatTheWalletCouldNotTakeBackIsGivenAgainUnlessItIsWantedAgain(boolean wantedAgain, int times) {
+        effects.run(new Effect.ReleaseCoins(DUE));
+        effects.giveBackAgain();
+        if (wantedAgain) {
+            ask(DUE);
+        }
+        answers.getFirst().completeExceptionally(new IllegalStateException("the database is away"));
+        effects.giveBackAgain();
+        answers.getLast().complete(null);
+        effects.giveBackAgain();
+        assertThat(released).hasSize(times);
+    }
 }

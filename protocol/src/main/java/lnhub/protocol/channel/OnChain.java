@@ -253,11 +253,22 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             case Command.BlocksUndone undone -> enforcement.undone(undone.fromHeight());
             case Command.RevokedHtlcsFound found -> enforcement.found(found);
             case Command.CoinsReserved reserved -> enforcement.reserved(reserved);
+            case Command.CaughtUp all when facts.spend().isPresent() && !lost -> releaseAgain(enforcement, context);
             case Command.ClaimRefused refused -> enforcement.refused(refused.txid());
             case Command.Hasten haste when facts.spend().isEmpty() -> hasten(link.hastened(haste), context);
             case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused);
             default -> ignore(command, link);
         };
+    }
+
+    /** Who recorded a spend may have died before the wallet heard that nothing needs coins for it any more. */
+    private Decision releaseAgain(Enforcement enforcement, Context context) {
+        enforcement.releaseUnheard(AnchorPlan.anchors(this, context.signer()));
+        if (spend().orElseThrow() instanceof FundingSpend.Ours) {
+            enforcement.releaseUnheard(facts.taken().keySet().stream().filter(output -> !OfferedOutcomes.isBuried(
+                    facts.taken().get(output), context.policy().buriedDepth(), context.blockHeight())).toList());
+        }
+        return enforcement.decision();
     }
 
     /** A mutual close may keep our commitment out of the mempool, and ends the channel as well. */
