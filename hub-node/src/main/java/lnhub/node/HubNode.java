@@ -129,7 +129,6 @@ public final class HubNode implements RunningNode {
         NodeSeed seed = folder.seed(random);
         nodeId = seed.nodeKey().publicKey();
         Networks network = Networks.of(config.network());
-
         Config journal = ClusterTransport.akka(config.cluster()).withFallback(journal(config, raw)).resolve();
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
         DatabaseEpoch.refuseEmpty(folder.path(), tables, config.journal().olderDatabase());
