@@ -253,7 +253,6 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             case Command.BlocksUndone undone -> enforcement.undone(undone.fromHeight());
             case Command.RevokedHtlcsFound found -> enforcement.found(found);
             case Command.CoinsReserved reserved -> enforcement.reserved(reserved);
-            case Command.CaughtUp all when facts.spend().isPresent() && !lost -> releaseAgain(enforcement, context);
             case Command.ClaimRefused refused -> enforcement.refused(refused.txid());
             case Command.Hasten haste when facts.spend().isEmpty() -> hasten(link.hastened(haste), context);
             case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused);
@@ -262,7 +261,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     }
 
     /** Who recorded a spend may have died before the wallet heard that nothing needs coins for it any more. */
-    private Decision releaseAgain(Enforcement enforcement, Context context) {
+    Decision releaseAgain(Link link, Context context) {
+        if (facts.spend().isEmpty() || lost) {
+            return Decision.none(link);
+        }
+        Enforcement enforcement = new Enforcement(this, new DecisionDraft(link), context);
         enforcement.releaseUnheard(AnchorPlan.anchors(this, context.signer()));
         if (spend().orElseThrow() instanceof FundingSpend.Ours) {
             enforcement.releaseUnheard(facts.taken().keySet().stream().filter(output -> !OfferedOutcomes.isBuried(
