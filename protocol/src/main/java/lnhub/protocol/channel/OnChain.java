@@ -11,6 +11,7 @@ import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelMessage;
@@ -268,10 +269,16 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         Enforcement enforcement = new Enforcement(this, new DecisionDraft(link), context);
         enforcement.releaseUnheard(AnchorPlan.anchors(this, context.signer()));
         if (spend().orElseThrow() instanceof FundingSpend.Ours) {
-            enforcement.releaseUnheard(facts.taken().keySet().stream().filter(output -> !OfferedOutcomes.isBuried(
-                    facts.taken().get(output), context.policy().buriedDepth(), context.blockHeight())).toList());
+            // Also what is buried: a wallet that was away as long counts its idle blocks anew.
+            enforcement.releaseUnheard(facts.taken().keySet().stream().filter(this::mayHaveCoins).toList());
         }
         return enforcement.decision();
+    }
+
+    /** They are kept for a claim's first output. Of what the peer has taken our claim is not known any more. */
+    private boolean mayHaveCoins(OutPoint taken) {
+        return claims.stream().filter(own -> own.spends(taken))
+                .allMatch(own -> !own.coins().isEmpty() && own.outputs().getFirst().equals(taken));
     }
 
     /** A mutual close may keep our commitment out of the mempool, and ends the channel as well. */
