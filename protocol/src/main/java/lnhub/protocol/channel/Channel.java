@@ -61,6 +61,8 @@ public final class Channel {
         return switch (state) {
             case Unfunded unfunded -> unfunded.refuse(link, violation.getMessage());
             case Closed closed -> Decision.none(link);
+            // Without its link it would take itself for restarted, and its funding for perhaps published.
+            case AwaitingSignature unsigned when link.isUp() -> unsigned.abandon(link, violation.getMessage());
             // It only waits for the chain. The connection is the other channels' too.
             case Closing agreed when !violation.failsChannel() ->
                     Decision.of(link, warning(agreed, violation.getMessage()));
