@@ -45,9 +45,6 @@ import lnhub.protocol.units.ChannelRef;
  * nothing more to anybody, stops, and is recovered from the journal.
  */
 public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Event.Recorded, ChannelState> {
-    /** Rounds of the commitment dance between two snapshots; older journal rows go with the snapshot before. */
-    private static final int EVENTS_PER_SNAPSHOT = 100;
-
     private final ChannelRef ref;
     private final ChannelServices services;
     private final ActorContext<ChannelCommand> context;
@@ -66,6 +63,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     /** Nor until it has shown that it is still there. */
     private final Unheard unheard;
     private final OpeningDeadline opening;
+    private final ReplayWeight weight = new ReplayWeight();
 
     public static String persistenceId(ChannelRef ref) {
         return PersistenceId.of(Entities.CHANNEL.name(), ref.toHex()).id();
@@ -113,12 +111,17 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     @Override
     public EventHandler<ChannelState, Event.Recorded> eventHandler() {
-        return ChannelState::apply;
+        return weight::apply;
+    }
+
+    @Override
+    public boolean shouldSnapshot(ChannelState state, Event.Recorded record, long number) {
+        return weight.takeIfDue();
     }
 
     @Override
     public RetentionCriteria retentionCriteria() {
-        return RetentionCriteria.snapshotEvery(EVENTS_PER_SNAPSHOT, 1).withDeleteEventsOnSnapshot();
+        return ReplayWeight.RETENTION;
     }
 
     @Override

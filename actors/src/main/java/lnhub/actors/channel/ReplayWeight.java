@@ -1,0 +1,49 @@
+package lnhub.actors.channel;
+
+import akka.persistence.typed.javadsl.RetentionCriteria;
+import java.util.List;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.commitment.Update;
+
+/** The onions and failures behind a channel's snapshot: whoever reads the channel holds them all at once. */
+final class ReplayWeight {
+    /** Records between two snapshots at most; older journal rows go with the snapshot before. */
+    static final RetentionCriteria RETENTION = RetentionCriteria.snapshotEvery(100, 1).withDeleteEventsOnSnapshot();
+    /** About what the largest snapshot takes. */
+    private static final long MOST_BYTES = 4 << 20;
+
+    private long bytes;
+
+    ChannelState apply(ChannelState state, Event.Recorded record) {
+        for (Event event : record.events()) {
+            bytes += switch (event) {
+                case Event.CommitmentSent sent -> of(sent.updates());
+                case Event.CommitmentReceived received -> of(received.updates());
+                case Event.SettlementRecorded recorded -> of(recorded.settlement());
+                default -> 0;
+            };
+        }
+        return state.apply(record);
+    }
+
+    /** Whether a snapshot is due. The count then begins anew. */
+    boolean takeIfDue() {
+        boolean due = bytes > MOST_BYTES;
+        bytes = due ? 0 : bytes;
+        return due;
+    }
+
+    private static long of(List<Update> updates) {
+        return updates.stream().mapToLong(update -> switch (update) {
+            case Update.Add add -> add.onion().length();
+            case Update.Remove remove -> of(remove.settlement());
+            case Update.Fee fee -> 0;
+        }).sum();
+    }
+
+    private static long of(Settlement settlement) {
+        return settlement instanceof Settlement.Failed failed ? failed.reason().length() : 0;
+    }
+}
