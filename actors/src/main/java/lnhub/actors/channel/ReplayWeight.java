@@ -6,8 +6,9 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.crypto.Signature;
 
-/** The onions and failures behind a channel's snapshot: whoever reads the channel holds them all at once. */
+/** Onions, failures, signatures and claims behind a channel's snapshot: whoever reads it holds them all at once. */
 final class ReplayWeight {
     /** Records between two snapshots at most; older journal rows go with the snapshot before. */
     static final RetentionCriteria RETENTION = RetentionCriteria.snapshotEvery(100, 1).withDeleteEventsOnSnapshot();
@@ -20,7 +21,9 @@ final class ReplayWeight {
         for (Event event : record.events()) {
             bytes += switch (event) {
                 case Event.CommitmentSent sent -> of(sent.updates());
-                case Event.CommitmentReceived received -> of(received.updates());
+                case Event.CommitmentReceived received ->
+                    of(received.updates()) + (long) Signature.SIZE * received.htlcSignatures().size();
+                case Event.ClaimPublished published -> published.claim().transaction().length();
                 case Event.SettlementRecorded recorded -> of(recorded.settlement());
                 default -> 0;
             };

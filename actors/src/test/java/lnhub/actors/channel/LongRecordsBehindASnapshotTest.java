@@ -12,6 +12,7 @@ import com.typesafe.config.Config;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +64,25 @@ class LongRecordsBehindASnapshotTest extends ChannelEntityFixture {
         for (int round = 0; round < ROUNDS; round++) {
             journal(addedAndFailed(round));
         }
+        assertLittleIsLeft();
+    }
+
+    /** Each commitment has a signature for every HTLC that stays. The HTLCs themselves are left out here. */
+    @Test
+    void signaturesCountToo() {
+        journal(TestStates.normalEvents(1));
+        for (int round = 0; round < 3; round++) {
+            journal(addedAndFailed(round));
+        }
+        Signature any = Signature.wrap(new byte[64]);
+        List<Signature> ofHtlcs = List.copyOf(Collections.nCopies(2 * SLOTS, any));
+        for (int commitment = 0; commitment < 70; commitment++) {
+            journal(List.of(new Event.CommitmentReceived(List.of(), any, ofHtlcs, 0)));
+        }
+        assertLittleIsLeft();
+    }
+
+    private void assertLittleIsLeft() {
         ActorRef<ChannelCommand> channel = spawned(REF);
         // It stands for whatever is recorded.
         channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(view.height())));
