@@ -134,8 +134,9 @@ final class UnilateralClose {
      * the blocks have been searched: a funding output that the peer has spent looks like one that never was.
      */
     static Decision withdrawn(Live state, Link link, Context context, String reason) {
-        // One that is being closed hears its peer before that.
-        boolean unsearched = link.chainHeight().isEmpty() ? !(state instanceof AwaitingReady && link.isUp())
+        // One that is being closed hears its peer before that. A signature shows that it has not restarted.
+        boolean ofBatch = !reason.equals(Closed.GIVEN_UP) && link.acks().assurance() == Assurance.SIGNATURE;
+        boolean unsearched = link.chainHeight().isEmpty() ? !ofBatch && !(state instanceof AwaitingReady && link.isUp())
                 : reason.equals(Closed.GIVEN_UP) && !link.knowsAllBlocks(context.blockHeight(), context);
         if (unsearched || !state.funded().awaitsPublication() || state.isLost()
                 || state instanceof OnChain onChain && onChain.spend().isPresent()) {
