@@ -56,7 +56,7 @@ public interface PluginApi {
         /** @param reason as the next node would have encrypted it */
         void fail(Place place, Bytes reason);
 
-        /** It decides no more: all that waits for it goes on. What waits for one that is only cut off waits a while. */
+        /** It decides no more: what waits goes on, unless a program is required. For one that is cut off it waits. */
         void leave();
     }
 }

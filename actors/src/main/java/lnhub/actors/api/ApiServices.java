@@ -102,9 +102,10 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
      * @param lately whether anybody does or did a moment ago, and may have HTLCs that wait for it
      * @param heard what peers say to them
      * @param say to a peer, over whichever process it is connected to; never blocks
+     * @param required whether nothing is forwarded without their decision
      */
     public record Plugins(Source<HeldForward> held, BooleanSupplier decided, BooleanSupplier lately,
-            Source<PeerMessage> heard, Consumer<PeerMessage> say) {
+            Source<PeerMessage> heard, Consumer<PeerMessage> say, boolean required) {
     }
 
     /**

@@ -270,8 +270,10 @@ final class ForwardDecider implements Decider {
     public void leave() {
         Map<Place, Question> waited = stop();
         left.run();
-        waited.forEach((place, question) ->
-                tell(question.channel(), new Command.ResumeHeld(place.htlcId(), 0)));
+        if (!services.news().plugins().required()) {
+            waited.forEach((place, question) ->
+                    tell(question.channel(), new Command.ResumeHeld(place.htlcId(), 0)));
+        }
     }
 
     @Override

@@ -347,7 +347,7 @@ public final class NodeActors {
                         shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), portrait),
                 new NodePayments(payments, secrets, settings.clock()),
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
-                ledger, experience, feeds.forApi(), seal, keptBackup,
+                ledger, experience, feeds.forApi(settings.interceptorRequired()), seal, keptBackup,
                 hash -> Secp256k1.sign(hash, seed.nodeKey()), stop));
     }
 

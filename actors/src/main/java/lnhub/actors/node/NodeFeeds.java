@@ -86,11 +86,11 @@ public record NodeFeeds(Feed<Tip> blocks, Feed<PeerPresence> peers, Feed<Channel
         }
     }
 
-    public ApiServices.News forApi() {
+    public ApiServices.News forApi(boolean programRequired) {
         return new ApiServices.News(blocks, peers, channels, invoices.map(listed -> NodeInvoices.asRecorded(
                 new LedgerList.Listed<>(listed.view(), listed.number(), listed.settled()))),
                 payments.map(NodePayments::payment), htlcs, transactions,
                 new ApiServices.Plugins(held, held::isWanted,
-                        () -> held.wasWantedWithin(HoldingRelay.BACK_WITHIN), heard, said::tell));
+                        () -> held.wasWantedWithin(HoldingRelay.BACK_WITHIN), heard, said::tell, programRequired));
     }
 }
