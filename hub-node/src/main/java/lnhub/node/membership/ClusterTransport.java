@@ -26,6 +26,8 @@ public final class ClusterTransport {
               }
             }
             """);
+    private static final Config SHUT = ConfigFactory.parseMap(Map.of("akka.remote.artery.transport", "tls-tcp",
+            "akka.remote.artery.ssl.ssl-engine-provider", ShutPort.class.getName()));
 
     private ClusterTransport() {
     }
@@ -41,6 +43,9 @@ public final class ClusterTransport {
                 "akka.remote.artery.canonical.port", reached.getPort(),
                 "akka.remote.artery.bind.hostname", listen.map(it -> it.getAddress().getHostAddress()).orElse(""),
                 "akka.remote.artery.bind.port", listen.map(it -> String.valueOf(it.getPort())).orElse("")));
+        if (!cluster.enabled()) {
+            return SHUT.withFallback(address);
+        }
         return cluster.tls().map(ClusterTransport::mutual).orElse(ConfigFactory.empty()).withFallback(address);
     }
 

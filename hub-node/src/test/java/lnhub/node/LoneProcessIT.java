@@ -1,0 +1,42 @@
+package lnhub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.ActorSystem;
+import akka.actor.CoordinatedShutdown;
+import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Without a cluster and without plaintext-here, a program of this machine gets nowhere without a macaroon. */
+@Tag("proof")
+@Timeout(300)
+class LoneProcessIT {
+    @Test
+    void letsNobodySpeakToItsWallet(@TempDir Path folder) throws Exception {
+        ActorSystem stranger = ActorSystem.create("stranger", ConfigFactory.parseString("""
+                akka.loglevel = ERROR
+                akka.actor.provider = cluster
+                akka.cluster.jmx.enabled = off
+                akka.coordinated-shutdown.exit-jvm = off
+                akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+                """).withFallback(ConfigFactory.load()));
+        try (TestNetwork network = new TestNetwork(folder)) {
+            HubNode hub = network.start(network.configure("hub", "rpc.plaintext-here = false"));
+            // The name follows from the node's public key, and every user sees which ports are open.
+            String wallet = hub.assembly().system().address() + "/system/wallet-asker";
+
+            boolean reached = Await.get(stranger.actorSelection(wallet).resolveOne(Duration.ofSeconds(15))
+                    .handle((actor, failure) -> actor != null).toCompletableFuture());
+
+            assertThat(reached).as("a stranger is answered by %s", wallet).isFalse();
+        } finally {
+            Await.get(CoordinatedShutdown.get(stranger).runAll(CoordinatedShutdown.unknownReason())
+                    .toCompletableFuture());
+        }
+    }
+}
