@@ -65,7 +65,13 @@ final class NodeWallet {
             int slots) {
         long weight = mainnet && config.feeReservePerChannelSat() > 0 ? channels.promisedWeight() : 0;
         return Math.max(config.feeReserveSat(channels.withAnchors()),
-                weight == 0 ? 0 : (weight + ClaimWeight.ofSlots(slots)) * feeratePerKw / 1000);
+                weight == 0 ? 0 : (weight + ClaimWeight.ofSlots(mostSlots(channels, slots))) * feeratePerKw / 1000);
+    }
+
+    /** A channel keeps those that it was opened with: by an earlier setting, or as an acceptor has chosen. */
+    private static int mostSlots(NodeChannels channels, int usual) {
+        return channels.all().stream().filter(channel -> channel.params().format().hasAnchors())
+                .mapToInt(channel -> channel.params().local().maxAcceptedHtlcs()).reduce(usual, Math::max);
     }
 
     private Wallet open(Runnable takenOver) throws Exception {
