@@ -157,7 +157,7 @@ public final class HubNode implements RunningNode {
                 acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT, random)
                         .yielding(membership::mayBeReplaced)), epoch::isLost, this::blind, membership::mayBeReplaced);
         keepReserve(config.chain(), network.isMainnet(), settings.channels().maxAcceptedHtlcs());
-        JournalTrial pool = new JournalTrial(system);
+        JournalTrial pool = own(new JournalTrial(system));
         leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool, epoch);
         membership.join(system);
         listen(config, seed, tables);

@@ -43,13 +43,20 @@ class JournalWithoutConnectionsIT {
                     Connection connection = postgres.getPostgresDatabase().getConnection();
                     Statement statement = connection.createStatement()) {
                 boolean early = Await.holds("both to be up", MOVES_WITHIN, () -> up(client) == 2);
+                long lagMs = lagMs(client);
                 statement.execute("CREATE ROLE late SUPERUSER");
                 assertThat(early).as("whether a process without a journal is to have channels").isFalse();
+                assertThat(lagMs).as("the journal's lag in cluster status").isGreaterThan(MOVES_WITHIN.toMillis() / 2);
                 Await.until("both processes to have settled", () -> LocalCluster.isSettled(client, 2));
             } finally {
                 Await.get(two.stop());
             }
         }
+    }
+
+    private static long lagMs(NodeClient client) {
+        return client.hub().members(MembersRequest.getDefaultInstance()).getMembersList().stream()
+                .mapToLong(member -> member.getLoad().getJournalLagMs()).max().orElseThrow();
     }
 
     private static long up(NodeClient client) {

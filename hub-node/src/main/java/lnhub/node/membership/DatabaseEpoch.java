@@ -282,7 +282,7 @@ public final class DatabaseEpoch implements AutoCloseable {
             if (Epoch.wasAccepted(last.seen().epoch(), next.get().epoch())) {
                 timer.shutdown();
                 older.accept("another process was told to go on with an older database: which of its channels are lost "
-                        + "is read at the start");
+                        + "is read at the start: start it again");
                 return;
             }
             last = new Noted(next.get(), last.adopted(), ++advances < LASTING, last.made());

@@ -95,7 +95,8 @@ class OnceTrustedCopyTest {
             DatabaseEpoch.open(node, tables, word, why -> { }).close();
             running.advance();
         }
-        assertThat(told).singleElement().asString().contains("was told to go on with an older database");
+        assertThat(told).singleElement().asString().contains("was told to go on with an older database")
+                .endsWith("start it again");
         run(other, copy, OlderDatabase.REFUSE, 0);
         run(copy, copy, OlderDatabase.REFUSE, 0);
     }
