@@ -7,9 +7,11 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -18,10 +20,13 @@ import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import lnhub.ops.access.DataFiles;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.units.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node's data folder, held by one process at a time, with the seed in it. The seed is the node: its mnemonic is kept
@@ -29,6 +34,8 @@ import lnhub.protocol.units.Bytes;
  * stand below: no coin is older, so the chain need not be read from before it.
  */
 final class DataFolder implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
+    private static final String JOURNAL = "hub.mv.db";
     private static final String SEED = "seed.txt";
     private static final String ID = "process-id";
     private static final String LOCK = "lock";
@@ -59,7 +66,36 @@ final class DataFolder implements AutoCloseable {
             channel.close();
             throw new IOException("the data folder " + path + " is in use by another process");
         }
-        return new DataFolder(path, channel, lock);
+        DataFolder folder = new DataFolder(path, channel, lock);
+        if (folder.shut(SEED)) {
+            LOG.warn("until now {} was open to every user who reaches that folder: it has all keys of this node",
+                    path.resolve(SEED));
+        }
+        folder.shut(LOCK); // who reads it can hold it against the next start
+        return folder;
+    }
+
+    /** Once the embedded database has made its file, which has the preimages of invoices. */
+    void shutJournal() {
+        shut(JOURNAL);
+    }
+
+    /** To other users; the group and the folder are the operator's, for his tools. @return whether it was open */
+    private boolean shut(String name) {
+        Path file = path.resolve(name);
+        try {
+            Set<PosixFilePermission> allowed = Files.getPosixFilePermissions(file);
+            boolean open = allowed.removeAll(Set.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE));
+            if (open) {
+                Files.setPosixFilePermissions(file, allowed);
+            }
+            return open;
+        } catch (NoSuchFileException nothingToRead) {
+            return false;
+        } catch (IOException failed) {
+            LOG.warn("see to it that no other user can read {}: {}", file, failed.toString());
+            return false;
+        }
     }
 
     Path path() {
@@ -94,7 +130,7 @@ final class DataFolder implements AutoCloseable {
         if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
             return read(file);
         }
-        if (!Files.notExists(path.resolve("hub.mv.db"))) {
+        if (!Files.notExists(path.resolve(JOURNAL))) {
             throw new IOException(file
                     + " is missing, but the folder has a journal: restore the mnemonic of that node");
         }

@@ -131,9 +131,9 @@ public final class HubNode implements RunningNode {
         Networks network = Networks.of(config.network());
         Config journal = ClusterTransport.akka(config.cluster()).withFallback(journal(config, raw)).resolve();
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
+        folder.shutJournal();
         DatabaseEpoch.refuseEmpty(folder.path(), tables, config.journal().olderDatabase());
         prepareTables(tables, network);
-        own(Compaction.start(tables));
         DataFolder.ProcessId process = folder.newProcess();
         Membership membership = membership(config, process, journal);
         DatabaseEpoch epoch = own(DatabaseEpoch.open(folder.path(), tables, config.journal().olderDatabase(),
@@ -258,6 +258,7 @@ public final class HubNode implements RunningNode {
     private void prepareTables(HikariDataSource tables, Networks network) throws SQLException {
         Identity.claim(tables, nodeId, network.chainHash());
         Durability.warnings(tables).forEach(LOG::warn);
+        own(Compaction.start(tables));
     }
 
     private <T extends AutoCloseable> T own(T resource) {
