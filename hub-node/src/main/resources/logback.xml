@@ -17,5 +17,7 @@
   <logger name="akka.remote.artery.compress" level="ERROR"/>
   <!-- It warns for each of thousands of channels that end at once, and tells of their end all the same. -->
   <logger name="akka.remote.artery.FlushBeforeDeathWatchNotification" level="ERROR"/>
+  <!-- It warns of each stranger's connection to the cluster's port that is ended. -->
+  <logger name="akka.stream.impl.io.TLSActor" level="ERROR"/>
   <logger name="lnhub" level="${hub.log.level:-WARN}"/>
 </configuration>

@@ -13,6 +13,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -144,7 +145,7 @@ public final class HubNode implements RunningNode {
         Chain chain = own(new BitcoindChain(network.chainConfig(config.chain()), feeRates::keep));
         ChainView view = view(chain, feeRates, config.chain().longestOutage());
 
-        system = actorSystem(journal, process, epoch, config.network());
+        system = actorSystem(journal, process, epoch, config, seed);
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
                 tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
         own(this::stopActors);
@@ -173,11 +174,13 @@ public final class HubNode implements RunningNode {
     }
 
     /** Named after the node, since Akka joins only namesakes: another node may have a dead process's address now. */
-    private ActorSystem actorSystem(Config journal, DataFolder.ProcessId process, DatabaseEpoch epoch, String network) {
-        String name = "hub-" + network + "-" + nodeId.toHex().substring(0, NAME_DIGITS);
+    private ActorSystem actorSystem(Config journal, DataFolder.ProcessId process, DatabaseEpoch epoch, NodeConfig node,
+            NodeSeed seed) throws GeneralSecurityException, IOException {
+        String name = "hub-" + node.network() + "-" + nodeId.toHex().substring(0, NAME_DIGITS);
         Config config = journal.withValue(Survivors.PROCESS_ID, ConfigValueFactory.fromAnyRef(process.id()));
         return ActorSystem.create(name, ActorSystemSetup.create(BootstrapSetup.create(config),
-                AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest(process.id())));
+                AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest(process.id()),
+                ClusterTransport.tls(node.cluster(), seed::secret)));
     }
 
     /** Only from other processes channels will move here. Who is the first has them all now, and no time to lose. */

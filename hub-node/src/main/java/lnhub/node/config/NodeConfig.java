@@ -238,19 +238,18 @@ public record NodeConfig(
             throw journal.wrong("kind", "postgres when hub.cluster.enabled is true: only one process can use h2");
         }
         Optional<ClusterTls> tls = ClusterTls.read(cluster.section("tls"));
-        boolean open = enabled && tls.isEmpty();
-        InetSocketAddress address = member(cluster, open);
+        boolean bySeed = enabled && tls.isEmpty();
+        InetSocketAddress address = member(cluster, bySeed);
         if (address.getAddress().isAnyLocalAddress()) {
             throw cluster.wrong("host", "an address that the other processes can connect to");
         }
         Settings listen = cluster.section("listen");
         return new Members(enabled, address, listen.text("host").isEmpty() ? Optional.empty()
-                : Optional.of(member(listen, open)), tls);
+                : Optional.of(member(listen, bySeed)), tls);
     }
 
-    /** @param open whether it lets in everybody who can connect */
-    private static InetSocketAddress member(Settings section, boolean open) {
-        return open ? loopback(section, "without hub.cluster.tls whoever reaches it can take the node's money")
+    private static InetSocketAddress member(Settings section, boolean bySeed) {
+        return bySeed ? loopback(section, "other machines need hub.cluster.tls, whose keys can be changed")
                 : address(section);
     }
 

@@ -1,33 +1,34 @@
 package lnhub.node.membership;
 
+import akka.actor.ActorSystem;
+import akka.actor.setup.Setup;
+import akka.remote.artery.tcp.SSLEngineProvider;
+import akka.remote.artery.tcp.SSLEngineProviderSetup;
+import akka.remote.artery.tcp.ssl.RotatingKeysSSLEngineProvider;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.GeneralSecurityException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import lnhub.node.config.ClusterTls;
 import lnhub.node.config.NodeConfig;
+import lnhub.protocol.units.Bytes32;
 
 /** What Akka is told about where this process listens for the node's others, and how they prove that they are. */
 public final class ClusterTransport {
     /** Both ends show a certificate. The provider knows one version of TLS, and needs its suites by name. */
     private static final Config MUTUAL_TLS = ConfigFactory.parseString("""
-            akka.remote.artery {
-              transport = tls-tcp
-              ssl {
-                ssl-engine-provider = akka.remote.artery.tcp.ssl.RotatingKeysSSLEngineProvider
-                rotating-keys-engine {
-                  protocol = TLSv1.3
-                  enabled-algorithms = [TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384, TLS_CHACHA20_POLY1305_SHA256]
-                  random-number-generator = ""
-                  ssl-context-cache-ttl = 5 minutes
-                }
-              }
+            akka.remote.artery.ssl.rotating-keys-engine {
+              protocol = TLSv1.3
+              enabled-algorithms = [TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384, TLS_CHACHA20_POLY1305_SHA256]
+              random-number-generator = ""
+              ssl-context-cache-ttl = 5 minutes
             }
             """);
-    private static final Config SHUT = ConfigFactory.parseMap(Map.of("akka.remote.artery.transport", "tls-tcp",
-            "akka.remote.artery.ssl.ssl-engine-provider", ShutPort.class.getName()));
 
     private ClusterTransport() {
     }
@@ -39,14 +40,30 @@ public final class ClusterTransport {
                 : new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         Optional<InetSocketAddress> listen = cluster.listen().filter(elsewhere -> cluster.enabled());
         Config address = ConfigFactory.parseMap(Map.of(
+                "akka.remote.artery.transport", "tls-tcp",
                 "akka.remote.artery.canonical.hostname", reached.getAddress().getHostAddress(),
                 "akka.remote.artery.canonical.port", reached.getPort(),
                 "akka.remote.artery.bind.hostname", listen.map(it -> it.getAddress().getHostAddress()).orElse(""),
                 "akka.remote.artery.bind.port", listen.map(it -> String.valueOf(it.getPort())).orElse("")));
-        if (!cluster.enabled()) {
-            return SHUT.withFallback(address);
-        }
         return cluster.tls().map(ClusterTransport::mutual).orElse(ConfigFactory.empty()).withFallback(address);
+    }
+
+    /**
+     * Who is let in; it goes with the settings above. A secret in those could get into a log.
+     *
+     * @param secrets one for each purpose, the same in all processes of the node
+     */
+    public static Setup tls(NodeConfig.Members cluster, Function<String, Bytes32> secrets)
+            throws GeneralSecurityException, IOException {
+        if (cluster.enabled() && cluster.tls().isPresent()) {
+            return bounded(RotatingKeysSSLEngineProvider::new);
+        }
+        SSLEngineProvider own = cluster.enabled() ? new SeedTls(secrets.apply("cluster tls")) : new ShutPort();
+        return bounded(_ -> own);
+    }
+
+    private static Setup bounded(Function<ActorSystem, SSLEngineProvider> tls) {
+        return SSLEngineProviderSetup.create(system -> new ClusterHandshakes(tls.apply(system), system));
     }
 
     private static Config mutual(ClusterTls files) {

@@ -1,6 +1,5 @@
 package lnhub.node.membership;
 
-import akka.actor.ActorSystem;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.KeyManager;
@@ -11,11 +10,10 @@ import javax.net.ssl.TrustManager;
 import scala.Option;
 
 /** TLS that has no key and trusts nobody, so that no handshake succeeds: for the port of a process that is alone. */
-public final class ShutPort implements SSLEngineProvider {
+final class ShutPort implements SSLEngineProvider {
     private final SSLContext context;
 
-    /** As Akka calls it. */
-    public ShutPort(ActorSystem system) throws GeneralSecurityException {
+    ShutPort() throws GeneralSecurityException {
         context = SSLContext.getInstance("TLSv1.3");
         context.init(new KeyManager[0], new TrustManager[0], null);
     }

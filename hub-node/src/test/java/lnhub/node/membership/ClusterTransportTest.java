@@ -4,18 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.ActorSystem;
 import akka.actor.Address;
+import akka.actor.BootstrapSetup;
 import akka.actor.CoordinatedShutdown;
+import akka.actor.setup.ActorSystemSetup;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.pki.pem.DERPrivateKeyLoader;
 import akka.pki.pem.PEMDecoder;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -24,9 +30,11 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 import javax.net.ssl.KeyManager;
@@ -34,13 +42,13 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509KeyManager;
 import lnhub.node.Await;
 import lnhub.node.config.ClusterTls;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.config.TestAuthority;
+import lnhub.protocol.crypto.Hashes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -52,6 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class ClusterTransportTest {
     private static final String NODE = "hub";
+    private static final String HANDSHAKE = "akka.remote.artery.advanced.handshake-timeout = ";
     private static final long LIMIT_SECONDS = 60;
     private static final int SOCKET_MS = 30_000;
     private static final int QUIET_MS = 2_000;
@@ -85,11 +94,15 @@ class ClusterTransportTest {
         }
     }
 
-    /** One that nobody lets in ends by itself. */
-    private ActorSystem process(Optional<ClusterTls> tls) {
+    private ActorSystem process(Optional<ClusterTls> tls) throws Exception {
+        return process(tls, NODE, "");
+    }
+
+    /** One that nobody lets in ends by itself. @param above settings that overrule all others */
+    private ActorSystem process(Optional<ClusterTls> tls, String seed, String above) throws Exception {
         NodeConfig.Members members = new NodeConfig.Members(true,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), tls);
-        ActorSystem system = ActorSystem.create("hub", ClusterTransport.akka(members)
+        Config config = ConfigFactory.parseString(above).withFallback(ClusterTransport.akka(members))
                 .withFallback(ConfigFactory.parseString("""
                         akka.loglevel = ERROR
                         akka.actor { provider = cluster, allow-java-serialization = off }
@@ -99,18 +112,20 @@ class ClusterTransportTest {
                           retry-unsuccessful-join-after = 500 ms
                           shutdown-after-unsuccessful-join-seed-nodes = 10 s
                         }
-                        """)).withFallback(ConfigFactory.load()));
+                        """)).withFallback(ConfigFactory.load());
+        ActorSystem system = ActorSystem.create("hub", ActorSystemSetup.create(BootstrapSetup.create(config),
+                ClusterTransport.tls(members, _ -> Hashes.sha256(seed.getBytes(StandardCharsets.UTF_8)))));
         systems.add(system);
         return system;
     }
 
-    private ActorSystem founder() {
+    private ActorSystem founder() throws Exception {
         ActorSystem founder = process(Optional.of(one));
         Cluster.get(founder).join(address(founder));
         return founder;
     }
 
-    private ActorSystem joining(ActorSystem founder, Optional<ClusterTls> tls) {
+    private ActorSystem joining(ActorSystem founder, Optional<ClusterTls> tls) throws Exception {
         ActorSystem system = process(tls);
         Cluster.get(system).joinSeedNodes(List.of(address(founder)));
         return system;
@@ -154,14 +169,55 @@ class ClusterTransportTest {
         assertThat(isHungUpOn(founder, Optional.of(two), QUIET_MS)).isFalse();
     }
 
-    /** Each such connection has 90 KB of buffers on the heap, and there may be any number. */
     @Test
-    @Tag("found")
-    void whoNeverBeginsTheHandshakeIsHungUpOn() throws Exception {
-        try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), address(founder()).getPort().orElseThrow())) {
-            silent.setSoTimeout(SOCKET_MS);
-            assertThat(silent.getInputStream().read()).isNegative();
+    void withoutCertificatesOnlyWhoHasTheSeedIsAnswered() throws Exception {
+        ActorSystem founder = process(Optional.empty());
+
+        assertThat(Await.get(isAnswered(process(Optional.empty()), founder, SOCKET_MS))).isTrue();
+        for (var stranger : List.of(isAnswered(process(Optional.empty(), "another seed", ""), founder, QUIET_MS),
+                isAnswered(process(Optional.empty(), NODE, "akka.remote.artery.transport = tcp"), founder, QUIET_MS))) {
+            assertThat(Await.get(stranger)).isFalse();
         }
+        assertThat(isHungUpOn(founder, Optional.empty(), SOCKET_MS)).isTrue();
+        assertThat(isHungUpOn(founder, Optional.of(one), SOCKET_MS)).isTrue();
+    }
+
+    private static CompletableFuture<Boolean> isAnswered(ActorSystem asking, ActorSystem asked, int limitMs) {
+        return asking.actorSelection(address(asked) + "/user").resolveOne(Duration.ofMillis(limitMs))
+                .handle((actor, _) -> actor != null).toCompletableFuture();
+    }
+
+    @Test
+    void whoNeverBeginsTheHandshakeIsHungUpOn() throws Exception {
+        try (Socket silent = silentAt(process(Optional.of(one), NODE, HANDSHAKE + "1 s"))) {
+            assertThat(isHungUpOn(silent, SOCKET_MS)).isTrue();
+        }
+    }
+
+    /** Each has 90 KB of buffers on the heap. */
+    @Test
+    void theOldestSilentConnectionGivesWayButNoneOfTheNode() throws Exception {
+        ActorSystem founder = process(Optional.of(one), NODE, HANDSHAKE + "1 hour");
+        List<Socket> silent = new ArrayList<>();
+        try (SSLSocket ours = connect(founder, Optional.of(two)); Socket oldest = silentAt(founder)) {
+            ours.startHandshake();
+            assertThat(Await.get(isAnswered(process(Optional.of(two)), founder, SOCKET_MS))).isTrue();
+            while (silent.size() < ClusterHandshakes.MOST) {
+                silent.add(silentAt(founder));
+            }
+
+            assertThat(isHungUpOn(oldest, SOCKET_MS)).isTrue();
+            assertThat(Await.get(isAnswered(process(Optional.of(two)), founder, SOCKET_MS))).isTrue();
+            assertThat(isHungUpOn(ours, QUIET_MS)).isFalse();
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
+    }
+
+    private static Socket silentAt(ActorSystem system) throws IOException {
+        return new Socket(InetAddress.getLoopbackAddress(), address(system).getPort().orElseThrow());
     }
 
     /** Akka's listening side says nothing before it is spoken to. */
@@ -170,6 +226,14 @@ class ClusterTransportTest {
             socket.setSoTimeout(SOCKET_MS);
             socket.startHandshake();
             assertThat(socket.getSession().getProtocol()).isEqualTo("TLSv1.3");
+            return isHungUpOn(socket, limitMs);
+        } catch (SSLException | SocketException refused) {
+            return true;
+        }
+    }
+
+    private static boolean isHungUpOn(Socket socket, int limitMs) throws IOException {
+        try {
             socket.setSoTimeout(limitMs);
             return socket.getInputStream().read() < 0;
         } catch (SocketTimeoutException quiet) {
@@ -179,12 +243,8 @@ class ClusterTransportTest {
         }
     }
 
+    /** Trusts whomever it meets: only that one can refuse. */
     private static SSLSocket connect(ActorSystem system, Optional<ClusterTls> shown) throws Exception {
-        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-        trusted.load(null, null);
-        trusted.setCertificateEntry("authority", certificate(one.authority()));
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
         KeyStore own = KeyStore.getInstance(KeyStore.getDefaultType());
         own.load(null, null);
         if (shown.isPresent()) {
@@ -197,7 +257,7 @@ class ClusterTransportTest {
         // A certificate is shown even when the other side asks for one of an authority that has not signed it.
         X509KeyManager manager = (X509KeyManager) keys.getKeyManagers()[0];
         context.init(new KeyManager[] {shown.isPresent() ? new ShowsAnyway(manager) : manager},
-                trust.getTrustManagers(), null);
+                InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket();
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(),
                 address(system).getPort().orElseThrow()), SOCKET_MS);

@@ -1,0 +1,93 @@
+package lnhub.node.membership;
+
+import akka.actor.ActorCell;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystem;
+import akka.actor.Cancellable;
+import akka.actor.PoisonPill;
+import akka.remote.artery.tcp.SSLEngineProvider;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.SequencedMap;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import scala.Option;
+
+/**
+ * Bounds the connections to the cluster's port whose other end has not proved who it is, in number and in time: Akka
+ * would keep all of them for ever, with 90 KB of buffers each. The oldest gives way, so that none can hold a place.
+ */
+final class ClusterHandshakes implements SSLEngineProvider {
+
+    /** Another process needs two. */
+    static final int MOST = 256;
+
+    private final SSLEngineProvider tls;
+    private final ActorSystem system;
+    private final Duration within;
+    private final SequencedMap<Handshake, Cancellable> begun = new LinkedHashMap<>();
+
+    /** @param connection ends the connection when it stops */
+    private record Handshake(SSLEngine engine, ActorRef connection) {
+
+        /** An engine shows a session only once its handshake is complete. */
+        boolean isProved() {
+            try {
+                return engine.getSession().getPeerCertificates().length > 0;
+            } catch (SSLPeerUnverifiedException notYet) {
+                return false;
+            }
+        }
+    }
+
+    ClusterHandshakes(SSLEngineProvider tls, ActorSystem system) {
+        this.tls = tls;
+        this.system = system;
+        this.within = system.settings().config().getDuration("akka.remote.artery.advanced.handshake-timeout");
+    }
+
+    @Override
+    public synchronized SSLEngine createServerSSLEngine(String host, int port) {
+        Handshake handshake = new Handshake(tls.createServerSSLEngine(host, port), actorBeingMade());
+        begun.put(handshake, system.scheduler().scheduleOnce(within, () -> judge(handshake), system.dispatcher()));
+        if (begun.size() > MOST) {
+            judge(begun.firstEntry().getKey());
+        }
+        return handshake.engine();
+    }
+
+    /**
+     * Akka has no public way to end a connection to its port. It asks for the engine in the constructor of the
+     * connection's actor, which it keeps here meanwhile; ClusterTransportTest fails if a version does otherwise.
+     */
+    private static ActorRef actorBeingMade() {
+        return ActorCell.contextStack().get().find(Objects::nonNull).get().self();
+    }
+
+    private synchronized void judge(Handshake handshake) {
+        Cancellable limit = begun.remove(handshake);
+        if (limit != null) {
+            limit.cancel();
+            if (!handshake.isProved()) {
+                handshake.connection().tell(PoisonPill.getInstance(), ActorRef.noSender());
+            }
+        }
+    }
+
+    @Override
+    public SSLEngine createClientSSLEngine(String host, int port) {
+        return tls.createClientSSLEngine(host, port);
+    }
+
+    @Override
+    public Option<Throwable> verifyClientSession(String host, SSLSession session) {
+        return tls.verifyClientSession(host, session);
+    }
+
+    @Override
+    public Option<Throwable> verifyServerSession(String host, SSLSession session) {
+        return tls.verifyServerSession(host, session);
+    }
+}
