@@ -261,12 +261,16 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         };
     }
 
-    /** Who recorded a spend may have died before the wallet heard that nothing needs coins for it any more. */
+    /** Who recorded a spend, or its undoing, may have died before the wallet heard which coins that frees. */
     Decision releaseAgain(Link link, Context context) {
-        if (facts.spend().isEmpty() || lost) {
+        if (isWithoutCommitments()) {
             return Decision.none(link);
         }
         Enforcement enforcement = new Enforcement(this, new DecisionDraft(link), context);
+        enforcement.releaseUnheard(DroppedClaims.firstOutputs(this, link, context));
+        if (facts.spend().isEmpty()) {
+            return enforcement.decision();
+        }
         enforcement.releaseUnheard(AnchorPlan.anchors(this, context.signer()));
         if (spend().orElseThrow() instanceof FundingSpend.Ours) {
             // Also what is buried: a wallet that was away as long counts its idle blocks anew.

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A record drops a claim that has coins, and its process dies before the wallet hears of that. */
-@Tag("found")
 class ReleaseNotRepeatedTest {
     private static final int EXPIRY = TestNode.HEIGHT + 30;
 
@@ -39,6 +38,33 @@ class ReleaseNotRepeatedTest {
         node.mineUntil(node.hub.height + 1);
         OnChain mined = HubWithOneWallet.state(pair);
         isRepeated(mined, new Command.BlocksUndone(mined.facts().spend().orElseThrow().height()));
+    }
+
+    /** A release would take back the request of a claim that goes on under the same name. */
+    @Test
+    void afterThePeerTookPartOfABatchUnlessTheRestWantsThem() {
+        HubWithOneWallet other = new HubWithOneWallet();
+        Pair two = other.open(5_000_000);
+        two.pay(two.alice, 1, 100_000_000L, EXPIRY);
+        two.pay(two.alice, 2, 100_000_000L, EXPIRY);
+        two.exchange();
+        other.earn(1, 3_000_000);
+        other.blocksAsk(12_000);
+        other.comesBackToSilentPeers(EXPIRY - 7, () -> { });
+        other.mineUntil(other.hub.height + 1);
+        PublishedClaim batch = HubWithOneWallet.state(two).claims().stream()
+                .filter(claim -> claim.outputs().size() == 2).findFirst().orElseThrow();
+        ChannelState left = two.bob.state().apply(new Event.OutputTaken(batch.outputs().getLast(),
+                new ChainFacts.Taken(Bytes32.ZEROES, ++other.hub.height, Bytes32.ZEROES, false, Optional.empty())));
+        Effect release = new Effect.ReleaseCoins(ClaimBatch.purpose(batch.outputs().getFirst()));
+        Command takeOver = new Command.CaughtUp(other.hub.height);
+
+        assertThat(Channel.decide(left, takeOver, Link.DOWN, other.hub.context(two.bob.ref)).effects()
+                .contains(release)).as("released though they are wanted").isFalse();
+        other.blocksAsk(1_000_000);
+        other.hub.mempoolMinimum = 1_000_000;
+        assertThat(Channel.decide(left, takeOver, Link.DOWN, other.hub.context(two.bob.ref)).effects()
+                .contains(release)).as("released where the rest is not worth its fee").isTrue();
     }
 
     private void isRepeated(OnChain before, Command last) {
