@@ -22,6 +22,8 @@ final class Opening {
     /** One satoshi per virtual byte, as lnd has it. */
     private static final int LEAST_FEERATE_PER_KW = 250;
     private static final int ANNOUNCE_CHANNEL = 1;
+    /** The wait for a funding is counted from the last block known: those that are missing would shorten it. */
+    private static final int MOST_MISSING_BLOCKS = 144;
 
     private Opening() {
     }
@@ -103,6 +105,9 @@ final class Opening {
     static void check(OpenChannel m, Command.PeerFeatures features, Context context) {
         ChannelPolicy policy = context.policy();
         Violation.check(m.chainHash().equals(context.chainHash()), "unknown chain " + m.chainHash());
+        // A stranger is not told that nobody watches the chain here.
+        Violation.check(context.heightForDeadlines() - context.blockHeight() <= MOST_MISSING_BLOCKS,
+                "no channel is accepted at the moment, try again later");
         Violation.check(m.fundingSat() >= policy.minFundingSat() && m.fundingSat() <= policy.maxFundingSat(),
                 "funding_satoshis " + Long.toUnsignedString(m.fundingSat()) + " is not between "
                         + policy.minFundingSat() + " and " + policy.maxFundingSat());

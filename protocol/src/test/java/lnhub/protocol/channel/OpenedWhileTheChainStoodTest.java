@@ -3,11 +3,9 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.protocol.transactions.CommitmentFormat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bob's bitcoind has had no block for sixteen days when Alice opens a channel and pushes half of it. */
-@Tag("found")
 class OpenedWhileTheChainStoodTest {
     private static final int MISSED = 2_304;
 
@@ -30,5 +28,14 @@ class OpenedWhileTheChainStoodTest {
         }
         bob.tell(new Command.NewBlock(++bob.node.height));
         assertThat(bob.state()).isNotInstanceOf(Closed.class);
+    }
+
+    @Test
+    void aShortSilenceRefusesNobody() {
+        Pair pair = new Pair();
+        pair.bob.node.silentBlocks = 12;
+        pair.negotiate(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT / 2 * 1000, message -> message);
+        pair.exchange();
+        assertThat(pair.alice.last(Effect.FundChannel.class)).isPresent();
     }
 }
