@@ -72,6 +72,9 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     private record Looked(boolean withdrawn, ChannelCommand.Snapshot last, Throwable failure) implements Message {
     }
 
+    private record Checked(Part part, ChannelCommand.Snapshot channel, Throwable failure) implements Message {
+    }
+
     /** FUNDING: the wallet makes the transaction. PUBLISHING: the last channel has it. */
     private enum Phase { NEGOTIATING, FUNDING, AGREEING, PUBLISHING, FAILED }
 
@@ -79,6 +82,8 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
         private final OpenChannel request;
         private Optional<Outcome.FundingWanted> wanted = Optional.empty();
         private boolean agreed;
+        /** It may have recorded a funding that it cannot publish, and would wait for that for ever. */
+        private boolean pending;
         /** Nothing has begun, or it has come to nothing by itself. */
         private boolean idle = true;
 
@@ -165,10 +170,12 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
             case GivenUp gone when phase == Phase.PUBLISHING ->
                     tell(parts.getLast(), new Command.GiveUpOpening(Errand.GIVEN_UP));
             case GivenUp failed -> { }
+            case Look look when phase == Phase.FAILED -> checkWithdrawals();
+            case Checked checked -> checked(checked);
             case Look look -> look();
             case Looked looked -> looked(looked);
         }
-        boolean over = phase == Phase.FAILED && !making
+        boolean over = phase == Phase.FAILED && !making && parts.stream().noneMatch(part -> part.pending)
                 && parts.stream().allMatch(part -> part.idle || part.wanted.isPresent());
         return over || answer.isDone() && phase != Phase.FAILED ? Behaviors.stopped() : this;
     }
@@ -244,6 +251,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
         phase = Phase.AGREEING;
         timers.startSingleTimer(phase, new TooLate(phase), AGREED_WITHIN);
         for (int i = 0; i < parts.size() - 1; i++) {
+            parts.get(i).pending = true;
             tell(parts.get(i), new Command.FundingPrepared(Bytes.EMPTY, funded.made.channels().get(i)));
         }
         publishWhenAgreed();
@@ -268,22 +276,41 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
         phase = Phase.FAILED;
         why = reason;
         timers.startSingleTimer(phase, new TooLate(phase), ENDED_WITHIN);
-        parts.stream().filter(part -> part.wanted.isPresent()).forEach(part ->
-                tell(part, new Command.FundingWithdrawn("a channel that the same transaction was to pay for: "
-                        + reason)));
+        parts.stream().filter(part -> part.wanted.isPresent()).forEach(this::withdraw);
         made.ifPresent(funding::release);
         answer.completeExceptionally(Refusals.precondition("no channel is opened: " + reason));
+        timers.startTimerWithFixedDelay(new Look(), new Look(), Duration.ZERO, LOOK_EVERY);
+    }
+
+    private void withdraw(Part part) {
+        tell(part, new Command.FundingWithdrawn("a channel that the same transaction was to pay for: " + why));
+    }
+
+    /** One may be lost, and a channel that has just moved ignores it until it has searched the blocks. */
+    private void checkWithdrawals() {
+        parts.stream().filter(part -> part.pending).forEach(part ->
+                getContext().pipeToSelf(query(part), (channel, failure) -> new Checked(part, channel, failure)));
+    }
+
+    private void checked(Checked checked) {
+        if (checked.failure != null || checked.channel.state() instanceof Live) {
+            withdraw(checked.part);
+        } else {
+            checked.part.pending = false;
+        }
+    }
+
+    private CompletionStage<ChannelCommand.Snapshot> query(Part part) {
+        return AskPattern.ask(services.channels().entities().apply(part.wanted.orElseThrow().ref()),
+                ChannelCommand.Query::new, LOOK_EVERY, getContext().getSystem().scheduler());
     }
 
     // --- afterwards ---
 
     private void look() {
         if (phase == Phase.PUBLISHING) {
-            CompletionStage<ChannelCommand.Snapshot> state = AskPattern.ask(
-                    services.channels().entities().apply(parts.getLast().wanted.orElseThrow().ref()),
-                    ChannelCommand.Query::new, LOOK_EVERY, getContext().getSystem().scheduler());
             boolean before = withdrawn;
-            getContext().pipeToSelf(state, (last, failure) -> new Looked(before, last, failure));
+            getContext().pipeToSelf(query(parts.getLast()), (last, failure) -> new Looked(before, last, failure));
         }
     }
 

@@ -48,7 +48,7 @@ class BatchOpeningTest {
     private TestHub hub;
     private TestProbe<Command> first;
     private TestProbe<Command> last;
-    /** What the last channel says of itself. */
+    /** What a channel says of itself. Until the batch fails only the last is asked. */
     private volatile ChannelState lastState = ChannelState.NEW;
     private CompletableFuture<List<OutPoint>> answer;
 
@@ -192,6 +192,18 @@ class BatchOpeningTest {
         outcomes.getFirst().tell(new Outcome.Refused("the peer disconnected"));
         last.expectMessageClass(Command.FundingWithdrawn.class);
         first.expectMessageClass(Command.FundingWithdrawn.class);
+        assertNoneIsOpened("the peer disconnected");
+    }
+
+    /** The message was lost between two processes, or came while the channel searched the blocks after a move. */
+    @Test
+    void aChannelThatIsStillPendingIsToldAgain() {
+        List<ActorRef<Outcome>> outcomes = begin();
+        beginWithFirst(outcomes);
+        lastState = TestStates.awaitingReady(1);
+        outcomes.getLast().tell(new Outcome.Refused("the peer disconnected"));
+        Command lost = first.expectMessageClass(Command.FundingWithdrawn.class);
+        first.expectMessage(lost);
         assertNoneIsOpened("the peer disconnected");
     }
 
