@@ -97,7 +97,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.incarnation = services.node().localEntities().nextIncarnation();
         this.signer = services.identity().signers().apply(ref);
         this.peer = new PeerLink(ref, context.getSelf(), services.settings().clock());
-        this.unheard = new Unheard(ref, context, services.settings().clock(), backlog::first);
+        this.unheard = new Unheard(ref, context, services.settings().steady(), backlog::first);
         this.attempts = new EndedAttempts(services.settings().clock());
         this.opening = new OpeningDeadline(timers, services.settings().openWithin());
         this.effects = new ChannelEffects(ref, services, entities, context, timers, peer);

@@ -35,9 +35,9 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
     Context context(ChannelRef ref, Signer signer, int followedSince, Optional<Bytes> walletScript) {
         ChainView view = chain.view();
         return new Context(identity.nodeId(), view.height(), view.heightForDeadlines(), followedSince,
-                settings.clock().millis(), view.feeratePerKw(), view, identity.chainHash(), settings.policy(), signer,
-                identity.nodeKey(), node.relay().from(ref), walletScript, node.channels().policy(ref).cltvExpiryDelta(),
-                node.localEntities().htlcs().roomOf(ref));
+                settings.clock().millis(), settings.steady().millis(), view.feeratePerKw(), view, identity.chainHash(),
+                settings.policy(), signer, identity.nodeKey(), node.relay().from(ref), walletScript,
+                node.channels().policy(ref).cltvExpiryDelta(), node.localEntities().htlcs().roomOf(ref));
     }
 
     /** Who we are to the peer. */
@@ -50,10 +50,11 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
      *
      * @param tick how often debts are repeated
      * @param signDelay how long updates gather for each HTLC that must be signed again
+     * @param steady a clock that nobody sets, and that tells no date
      * @param openWithin how long a peer may take to agree to a channel that we fund
      */
     public record Settings(ChannelPolicy policy, Duration tick, Duration signDelay, InstantSource clock,
-            Duration openWithin) {
+            InstantSource steady, Duration openWithin) {
     }
 
     /**

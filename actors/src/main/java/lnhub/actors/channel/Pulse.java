@@ -42,10 +42,11 @@ final class Pulse {
     /** It has looked. Only then it becomes slower: what has just happened may go on. */
     void looked(boolean idle) {
         if (idle && !slow) {
-            every(tick.multipliedBy(SLOWER));
             slow = true;
             sleeps.accept(true);
         }
+        // Anew: this look may have waited for a write, and the peer has until the next to answer what was sent then.
+        every(slow ? tick.multipliedBy(SLOWER) : tick);
     }
 
     /** Something has happened. @param idle asked only when it matters */

@@ -40,7 +40,10 @@ final class Unheard {
     /** The same of the one before, with which the channel goes on if an early one comes to nothing. */
     private Optional<String> textBefore = Optional.empty();
 
-    /** @param hear has the channel deal with these next */
+    /**
+     * @param clock the steady one, by which the channel tells the age of an error
+     * @param hear has the channel deal with these next
+     */
     Unheard(ChannelRef ref, ActorContext<ChannelCommand> context, InstantSource clock,
             Consumer<List<ChannelCommand>> hear) {
         this.ref = ref;

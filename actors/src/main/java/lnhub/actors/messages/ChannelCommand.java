@@ -105,12 +105,13 @@ public sealed interface ChannelCommand {
     record Vanish() implements ChannelCommand {
     }
 
-    /** What it is about, where another channel says it again and again, and each time may cost a write. */
+    /** What it is about, where it is said again and again, and each time may cost a write or count as time gone by. */
     static Optional<?> repeated(ChannelCommand message) {
         return switch (message) {
             case Tell(Command.OfferHtlc asked) when asked.offer().origin() instanceof Origin.Forwarded from ->
                     Optional.of(from);
             case Tell(Command.Settle outcome) -> Optional.of(outcome);
+            case Tick tick -> Optional.of(tick);
             default -> Optional.empty();
         };
     }

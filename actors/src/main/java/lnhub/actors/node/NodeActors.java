@@ -11,6 +11,7 @@ import akka.cluster.sharding.typed.javadsl.Entity;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -275,7 +276,7 @@ public final class NodeActors {
         return new ChannelServices(
                 new ChannelServices.Identity(nodeId, settings.chainHash(), new OnionKey(seed.nodeKey()), this::signer),
                 new ChannelServices.Settings(settings.channels(), settings.tick(), settings.signDelay(),
-                        settings.clock(), OPEN_WITHIN),
+                        settings.clock(), () -> Instant.EPOCH.plusNanos(System.nanoTime()), OPEN_WITHIN),
                 new ChannelServices.ChainAccess(outside.view(), chainWatcher(),
                         new Publisher(outside.chain(), outside.wallet()), outside.wallet()),
                 new ChannelServices.Surroundings(new HoldingRelay(new NotingRelay(new HubRelay(directory,

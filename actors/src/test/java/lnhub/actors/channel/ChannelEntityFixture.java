@@ -83,6 +83,8 @@ abstract class ChannelEntityFixture {
     Publisher publisher = new Publisher(null, null);
     /** How much later it is for the channel. */
     volatile Duration later = Duration.ZERO;
+    /** By how much the wall clock is wrong. */
+    volatile Duration ahead = Duration.ZERO;
     /** Run in the channel's thread whenever it asks for the time. */
     volatile Runnable readingTheClock = () -> { };
     /** Run when an incarnation begins, before it reads the journal. */
@@ -211,7 +213,7 @@ abstract class ChannelEntityFixture {
 
     private Instant now() {
         readingTheClock.run();
-        return Instant.now().plus(later);
+        return Instant.now().plus(later).plus(ahead);
     }
 
     private ChannelServices services() {
@@ -236,7 +238,7 @@ abstract class ChannelEntityFixture {
                 new ChannelServices.Identity(SEED.nodeKey().publicKey(), TestStates.bytes32(8), onionKey,
                         this::signer),
                 new ChannelServices.Settings(ChannelPolicy.DEFAULT, Duration.ofMillis(100), Duration.ZERO,
-                        this::now, OPEN_WITHIN),
+                        this::now, () -> Instant.EPOCH.plusNanos(System.nanoTime()).plus(later), OPEN_WITHIN),
                 new ChannelServices.ChainAccess(view, chain.ref(), publisher, new FakeWallet()),
                 new ChannelServices.Surroundings(relay, nobody, directory, localEntities,
                         gossip.ref(), forward -> { }),

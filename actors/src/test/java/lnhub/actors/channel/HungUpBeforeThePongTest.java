@@ -182,6 +182,18 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
         assertThat(afterItHasHungUp()).isInstanceOf(OnChain.class);
     }
 
+    @Test
+    void aClockThatJumpsDoesNotEndTheDay() {
+        channel.tell(CAUGHT_UP);
+        channel.tell(ERROR);
+        assertThat(afterItHasHungUp()).isInstanceOf(Normal.class);
+        ahead = Duration.ofHours(25);
+        channel.tell(ERROR);
+        assertThat(afterALook()).isInstanceOf(Normal.class);
+        later = Duration.ofMinutes(2);
+        assertThat(afterALook()).isInstanceOf(Normal.class);
+    }
+
     /** Else a day of passing trouble would vouch for any error. */
     @Test
     void anErrorInOtherWordsHasADayOfItsOwn() {
@@ -217,6 +229,10 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
     }
 
     private ChannelState afterALook() {
+        // An earlier look that still waits would stand for this one.
+        TestProbe<ChannelCommand.Snapshot> asked = kit.createTestProbe();
+        channel.tell(new ChannelCommand.Query(asked.ref()));
+        asked.receiveMessage(SOON);
         channel.tell(new ChannelCommand.Tick());
         return afterItHasHungUp();
     }

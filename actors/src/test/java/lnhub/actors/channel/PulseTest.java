@@ -1,5 +1,7 @@
 package lnhub.actors.channel;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -45,6 +47,28 @@ class PulseTest {
     private void awaitTick(Duration after) {
         time.timePasses(after);
         looks.expectMessageClass(ChannelCommand.Tick.class);
+    }
+
+    /** Two looks are a silence of the peer's, after which it is offered twice the closing fee. */
+    @Test
+    void onlyOneLookWaitsForAWrite() {
+        assertThat(ChannelCommand.repeated(new ChannelCommand.Tick())).isPresent()
+                .isEqualTo(ChannelCommand.repeated(new ChannelCommand.Tick()));
+    }
+
+    @Test
+    void aLateLookIsFollowedByAWholePause() {
+        ActorRef<ChannelCommand> channel = channel();
+        channel.tell(new ChannelCommand.Next());
+        looks.expectMessageClass(ChannelCommand.Next.class);
+        time.timePasses(TICK.minusSeconds(1));
+        channel.tell(new ChannelCommand.Tick());
+        looks.expectMessageClass(ChannelCommand.Tick.class);
+
+        time.timePasses(TICK.minusSeconds(1));
+        channel.tell(new ChannelCommand.Next());
+        looks.expectMessageClass(ChannelCommand.Next.class);
+        awaitTick(Duration.ofSeconds(1));
     }
 
     @Test

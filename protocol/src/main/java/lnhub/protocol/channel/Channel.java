@@ -56,7 +56,7 @@ public final class Channel {
     private static Decision answer(ChannelState state, Command command, Link before, Context context,
             Violation violation) {
         Link heard = isReestablish(command) && !before.isUp() ? before.contradicted() : before;
-        Link link = isRepeated(command) ? heard.refusing(violation.getMessage(), context.nowMs()) : heard;
+        Link link = isRepeated(command) ? heard.refusing(violation.getMessage(), context.steadyMs()) : heard;
         boolean forEver = isRepeated(command) && isRefusedForEver(link);
         return switch (state) {
             case Unfunded unfunded -> unfunded.refuse(link, violation.getMessage());

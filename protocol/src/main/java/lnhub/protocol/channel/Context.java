@@ -20,21 +20,22 @@ import lnhub.protocol.units.ChannelRef;
  * @param followedSince the height from which on blocks were told one by one as they came; after an outage or a start
  *     they come all at once, and say nothing of how long anything has waited in a mempool
  * @param nowMs wall clock, milliseconds since the epoch. No deadline of an HTLC is judged by it
+ * @param steadyMs of a clock that nobody sets; only differences within one process mean anything
  * @param feeratePerKw what a commitment should pay at the moment, by our estimate
  * @param walletScript where claims pay, and what coins of the wallet do not pay in fees; empty until it was asked for
  * @param cltvExpiryDelta by so many blocks HTLCs upstream outlive those that this channel carries on, at least
  */
 public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince,
-        long nowMs, int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy, Signer signer,
-        NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta, HtlcRoom room) {
+        long nowMs, long steadyMs, int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy,
+        Signer signer, NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta, HtlcRoom room) {
     public static final int USUAL_CLTV_EXPIRY_DELTA = 80;
 
     /** For a node that forwards nothing, or by the usual terms. */
     public Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince, long nowMs,
             int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy, Signer signer,
             NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript) {
-        this(nodeId, blockHeight, heightForDeadlines, followedSince, nowMs, feeratePerKw, feerates, chainHash, policy,
-                signer, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA, HtlcRoom.AMPLE);
+        this(nodeId, blockHeight, heightForDeadlines, followedSince, nowMs, nowMs, feeratePerKw, feerates, chainHash,
+                policy, signer, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA, HtlcRoom.AMPLE);
     }
 
     /** In satoshi per 1,000 weight units. */

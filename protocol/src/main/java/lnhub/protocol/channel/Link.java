@@ -150,13 +150,13 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     }
 
     /** @param reason why updates of the peer's are refused */
-    Link refusing(String reason, long nowMs) {
-        return with(patience.refusing(reason, nowMs));
+    Link refusing(String reason, long steadyMs) {
+        return with(patience.refusing(reason, steadyMs));
     }
 
     /** After an error of the peer's. */
-    Link toldOf(String error, long nowMs) {
-        return refusing(Reestablish.oldNumbers(this).orElse(Patience.PEERS_ERROR + error), nowMs);
+    Link toldOf(String error, long steadyMs) {
+        return refusing(Reestablish.oldNumbers(this).orElse(Patience.PEERS_ERROR + error), steadyMs);
     }
 
     /** The peer's channel_reestablish does not fit: it may hold HTLCs of which we know nothing. */

@@ -17,7 +17,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
 
     /**
      * @param times in a row for this reason
-     * @param sinceMs when it was the first time
+     * @param sinceMs when it was the first time, by {@link Context#steadyMs}: a clock that jumps must publish nothing
      * @param recent whether no connection has begun since then
      */
     public record Refusal(String reason, int times, long sinceMs, boolean recent) {
@@ -69,15 +69,15 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
         }
     }
 
-    Patience refusing(String reason, long nowMs) {
+    Patience refusing(String reason, long steadyMs) {
         Refusal next = refusal.filter(last -> last.reason.equals(reason))
                 .map(last -> new Refusal(reason, last.times + 1, last.sinceMs, last.recent))
-                .orElse(new Refusal(reason, 1, nowMs, true));
+                .orElse(new Refusal(reason, 1, steadyMs, true));
         return new Patience(Optional.of(next), answer, lowerFee);
     }
 
-    boolean hasLastedADay(long nowMs) {
-        return refusal.filter(last -> nowMs - last.sinceMs >= DAY_MS).isPresent();
+    boolean hasLastedADay(long steadyMs) {
+        return refusal.filter(last -> steadyMs - last.sinceMs >= DAY_MS).isPresent();
     }
 
     Patience overANewConnection() {

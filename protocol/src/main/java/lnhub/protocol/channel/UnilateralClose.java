@@ -59,7 +59,7 @@ final class UnilateralClose {
         }
         boolean open = state instanceof AwaitingReady || state instanceof Normal || state instanceof NegotiatingClose;
         String reason = Patience.PEERS_ERROR + text;
-        Link refusing = link.toldOf(text, context.nowMs());
+        Link refusing = link.toldOf(text, context.steadyMs());
         if (open && TemporaryErrors.contain(text, link)) {
             return peerInTrouble(state, refusing, text);
         }
@@ -91,7 +91,7 @@ final class UnilateralClose {
         // Also where the funding does not seem deep: this bitcoind may lack blocks without knowing it.
         boolean mayBeRevoked = state.maySignLater() && !refusing.acks().vouchForPeersWord();
         return (mayBeRevoked || TemporaryErrors.tellOfSpend(text, state, refusing))
-                && !refusing.patience().hasLastedADay(context.nowMs());
+                && !refusing.patience().hasLastedADay(context.steadyMs());
     }
 
     /**
