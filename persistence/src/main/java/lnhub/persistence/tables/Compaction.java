@@ -17,39 +17,45 @@ public final class Compaction implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
 
     private final DataSource database;
+    private final Dialect dialect;
     private boolean failing;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("compaction").daemon().factory());
 
-    private Compaction(DataSource database) {
+    private Compaction(DataSource database, Dialect dialect) {
         this.database = database;
+        this.dialect = dialect;
     }
 
     public static Compaction start(DataSource database) throws SQLException {
-        Compaction compaction = new Compaction(database);
         try (Connection connection = database.getConnection()) {
-            long pauseMs = Dialect.of(connection).compactionPause().toMillis();
+            Compaction compaction = new Compaction(database, Dialect.of(connection));
+            long pauseMs = compaction.dialect.compactionPause().toMillis();
             compaction.thread.scheduleWithFixedDelay(compaction::step, pauseMs, pauseMs, TimeUnit.MILLISECONDS);
+            return compaction;
         }
-        return compaction;
     }
 
     private void step() {
         try (Connection connection = database.getConnection()) {
-            Dialect.of(connection).compact(connection);
+            dialect.compact(connection);
             failing = false;
         } catch (SQLException | RuntimeException | Error failed) {
             // Whatever it was, another version of H2 too: a task that lets an exception out never runs again.
-            if (!failing) {
+            if (!failing && !thread.isShutdown()) {
                 LOG.warn("the database was not compacted, and grows until it is", failed);
             }
             failing = true;
         }
     }
 
-    /** Waits for the step under way: the database may be closed next. */
+    /** Waits for a step in the embedded file, which may be closed next. A vacuum ends with its connection. */
     @Override
     public void close() {
-        thread.close();
+        if (dialect == Dialect.POSTGRESQL) {
+            thread.shutdown();
+        } else {
+            thread.close();
+        }
     }
 }

@@ -159,6 +159,8 @@ public enum Dialect {
         /** The server looks by itself once a minute: the table then stays as large as what is written in that time. */
         @Override
         void compact(Connection connection) throws SQLException {
+            // One that is given up begins anew, with a table that has grown meanwhile. The pool sets this back.
+            connection.setNetworkTimeout(Runnable::run, (int) Duration.ofMinutes(10).toMillis());
             try (Statement statement = connection.createStatement()) {
                 statement.execute("VACUUM (SKIP_LOCKED, TRUNCATE FALSE) event_journal");
             }

@@ -94,6 +94,24 @@ class CompactionTest {
         }
     }
 
+    /** One that is given up ends in the server, and the next begins anew: a large table would only grow. */
+    @Test
+    void aVacuumMayTakeLongerThanOtherAnswers() throws SQLException {
+        try (HikariDataSource database = TestDatabase.fresh(Dialect.POSTGRESQL, folder).dataSource();
+                Connection connection = database.getConnection(); Statement statement = connection.createStatement()) {
+            Schema.migrate(database);
+            statement.execute("INSERT INTO event_journal (persistence_id, sequence_number, writer, event_ser_id, "
+                    + "event_ser_manifest, event_payload) SELECT 'channel' || n, 1, '', 1, '', "
+                    + "decode(repeat('00', 1000), 'hex') FROM generate_series(1, 70) n");
+            statement.execute("SET vacuum_cost_delay = 10; SET vacuum_cost_limit = 1");
+            connection.setNetworkTimeout(Runnable::run, 20);
+
+            Dialect.POSTGRESQL.compact(connection);
+
+            assertThat(connection.isClosed()).isFalse();
+        }
+    }
+
     /** The server's own pass comes once a minute, and a test is over by then. */
     @Test
     void theJournalsTableInPostgresqlUsesItsRoomAgain() throws SQLException {
