@@ -11,7 +11,7 @@ import lnhub.actors.PeerMessage;
 
 /** What peers say to one program, no faster than it reads: strangers may say at once what would end its stream. */
 final class HeardMessages {
-    /** Twice what all strangers may say in a while. */
+    /** Twice what all strangers may say in a while. For all streams together too: they share the latest messages. */
     private static final int MAX_BYTES = 8 << 20;
     private static final int AT_ONCE_BYTES = 1 << 16;
     private static final int LEAST_BYTES = 256;
@@ -36,6 +36,8 @@ final class HeardMessages {
 
     private synchronized boolean keeps(PeerMessage message) {
         if (unsentBytes > MAX_BYTES) {
+            // A call that nobody reads stays open behind its error. The count stays, so that no more are kept.
+            unsent.clear();
             return false;
         }
         unsentBytes += bytes(message);
