@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.graph.Direction;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that has just started knows no channels, and anybody can have kept what their ends said in two weeks. */
@@ -12,7 +11,6 @@ class ReplayedUpdatesTest extends GossipFixture {
     private static final long DAY = 86_400;
 
     @Test
-    @Tag("found")
     void whoReplaysOldUpdatesDoesNotUseUpTheBudgetOfTheirSigner() {
         TestNode us = node(US);
         RawPeer stranger = peer(us, C);

@@ -195,7 +195,7 @@ public final class NetworkView {
         if (!AddressDescriptors.areComplete(m.addresses())) {
             return new Rejected("node_announcement of " + m.nodeId() + ": an address is cut off", false);
         }
-        UpdateBudget budget = budget(node.get().announced().map(Node.Announced::budget), nowSeconds);
+        UpdateBudget budget = budgets(nowSeconds).of(node.get(), m);
         if (budget.isEmpty() && !m.nodeId().equals(rules.nodeId())) {
             return new Ignored(IgnoreReason.RATE_LIMITED);
         }
@@ -251,7 +251,7 @@ public final class NetworkView {
         if (useless.isPresent()) {
             return new Ignored(useless.get());
         }
-        UpdateBudget budget = budget(channel.direction(direction).map(Direction::budget), nowSeconds);
+        UpdateBudget budget = budgets(nowSeconds).of(channel, m);
         if (budget.isEmpty() && !channel.nodeId(direction).equals(rules.nodeId())) {
             return new Ignored(IgnoreReason.RATE_LIMITED);
         }
@@ -374,9 +374,8 @@ public final class NetworkView {
                 || extra.length() > GossipRules.MAX_FIELD_BYTES;
     }
 
-    UpdateBudget budget(Optional<UpdateBudget> known, long nowSeconds) {
-        return known.map(budget -> budget.refilled(rules.updateBurst(), rules.updateRefillSeconds(), nowSeconds))
-                .orElseGet(() -> UpdateBudget.full(rules.updateBurst(), nowSeconds));
+    Budgets budgets(long nowSeconds) {
+        return new Budgets(rules, nowSeconds);
     }
 
     /** Our own messages are not limited, so they may find the bucket empty. */

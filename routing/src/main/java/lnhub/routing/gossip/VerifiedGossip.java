@@ -11,7 +11,6 @@ import lnhub.protocol.wire.NodeAnnouncement;
 import lnhub.routing.gossip.Outcome.Accepted;
 import lnhub.routing.gossip.Outcome.Ignored;
 import lnhub.routing.graph.Channel;
-import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Node;
 
 /**
@@ -52,8 +51,8 @@ public final class VerifiedGossip {
             Optional<Channel> channel = next.graph().channel(id)
                     .filter(kept -> NetworkView.useless(kept, update, nowSeconds).isEmpty());
             if (channel.isPresent()) {
-                Accepted accepted = next.updated(channel.get(), update, next.budget(
-                        channel.get().direction(Direction.of(update)).map(Direction::budget), nowSeconds));
+                Accepted accepted = next.updated(channel.get(), update,
+                        next.budgets(nowSeconds).of(channel.get(), update));
                 next = accepted.view();
                 relay.addAll(accepted.relay());
             }
@@ -76,6 +75,6 @@ public final class VerifiedGossip {
         if (!NetworkView.isNews(node.get(), m, nowSeconds)) {
             return new Ignored(IgnoreReason.NOT_NEWER);
         }
-        return view.announced(m, view.budget(node.get().announced().map(Node.Announced::budget), nowSeconds));
+        return view.announced(m, view.budgets(nowSeconds).of(node.get(), m));
     }
 }

@@ -175,6 +175,18 @@ class NetworkViewTest {
     }
 
     @Test
+    void whatIsDatedAheadOrBeforeTwoWeeksEarnsNoTokens() {
+        for (long first : List.of(NOW, NOW - 2 * GossipRules.STALE_SECONDS)) {
+            NetworkView view = known();
+            for (int i = 0; i < 3; i++) {
+                view = accepted(view.receive(A.announcesItself(first + 600 * i, ""), NOW)).view();
+            }
+            assertThat(view.receive(A.announcesItself(first + 1_800, ""), NOW))
+                    .isEqualTo(ignored(IgnoreReason.RATE_LIMITED));
+        }
+    }
+
+    @Test
     void nodesAreKnownByTheirChannelsOnly() {
         NodeAnnouncement self = A.announcesItself(NOW, "017f00000126fc");
         assertThat(EMPTY.receive(self, NOW)).isEqualTo(ignored(IgnoreReason.UNKNOWN_NODE));
