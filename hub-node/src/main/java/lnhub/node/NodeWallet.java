@@ -68,7 +68,10 @@ final class NodeWallet {
                 weight == 0 ? 0 : (weight + ClaimWeight.ofSlots(mostSlots(channels, slots))) * feeratePerKw / 1000);
     }
 
-    /** A channel keeps those that it was opened with: by an earlier setting, or as an acceptor has chosen. */
+    /**
+     * A channel keeps those that it was opened with: by an earlier setting, or as an acceptor has chosen. Only an open
+     * one's can still be filled: what a closing one has in them is part of its {@link ClaimWeight}.
+     */
     private static int mostSlots(NodeChannels channels, int usual) {
         return channels.all().stream().filter(channel -> channel.params().format().hasAnchors())
                 .mapToInt(channel -> channel.params().local().maxAcceptedHtlcs()).reduce(usual, Math::max);
