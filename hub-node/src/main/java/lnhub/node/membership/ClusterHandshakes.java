@@ -55,7 +55,7 @@ final class ClusterHandshakes implements SSLEngineProvider {
         if (begun.size() > MOST) {
             judge(begun.firstEntry().getKey());
         }
-        return handshake.engine();
+        return new ShortRecords(handshake.engine());
     }
 
     /**
@@ -78,7 +78,7 @@ final class ClusterHandshakes implements SSLEngineProvider {
 
     @Override
     public SSLEngine createClientSSLEngine(String host, int port) {
-        return tls.createClientSSLEngine(host, port);
+        return new ShortRecords(tls.createClientSSLEngine(host, port));
     }
 
     @Override

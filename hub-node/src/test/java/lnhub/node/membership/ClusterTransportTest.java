@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,6 +192,17 @@ class ClusterTransportTest {
     void whoNeverBeginsTheHandshakeIsHungUpOn() throws Exception {
         try (Socket silent = silentAt(process(Optional.of(one), NODE, HANDSHAKE + "1 s"))) {
             assertThat(isHungUpOn(silent, SOCKET_MS)).isTrue();
+        }
+    }
+
+    /** The JDK waits for the rest of it, for which Akka has no room: that took a thread for ever, of two. */
+    @Test
+    void whoSendsARecordLongerThanTlsAllowsIsHungUpOn() throws Exception {
+        byte[] header = {22, 3, 3, 0x75, 0x30}; // a handshake record of 30,000 bytes
+        try (Socket stranger = silentAt(process(Optional.empty()))) {
+            stranger.getOutputStream().write(ByteBuffer.allocate(20_000).put(header).array());
+
+            assertThat(isHungUpOn(stranger, SOCKET_MS)).isTrue();
         }
     }
 
