@@ -225,12 +225,22 @@ public final class Survivors extends DowningProvider {
             long at = System.nanoTime();
             now.stream().filter(member -> !lost.contains(member)).forEach(member -> losses.merge(member, List.of(at),
                     (before, more) -> Stream.concat(before.stream(), more.stream())
-                            .filter(when -> at - when < LATELY.toNanos()).toList()));
+                            .filter(when -> at - when < 2 * LATELY.toNanos()).toList()));
         }
 
+        /** Who has lost most members lately is likely the sick one: it gives them as long again to say so. */
         private boolean isSick(Address member) {
+            if (timesLost(member, LATELY) < SICK) {
+                return false;
+            }
+            Set<Address> members = members();
+            long missed = members.stream().filter(other -> timesLost(other, LATELY) > 0).count();
+            return 2 * missed <= members.size() || timesLost(member, LATELY.multipliedBy(2)) >= 2 * SICK;
+        }
+
+        private long timesLost(Address member, Duration within) {
             return losses.getOrDefault(member, List.of()).stream()
-                    .filter(when -> System.nanoTime() - when < LATELY.toNanos()).count() >= SICK;
+                    .filter(when -> System.nanoTime() - when < within.toNanos()).count();
         }
 
         /** Those who join are no company: they wait for this one's word, and are started again as long as it lives. */
