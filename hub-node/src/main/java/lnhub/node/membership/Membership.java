@@ -124,9 +124,9 @@ public final class Membership implements AutoCloseable {
 
     private List<Row> begin(String ownAddress) throws SQLException {
         address = ownAddress;
-        awaitSilent();
+        Duration dead = awaitSilent();
         begun = true;
-        List<Row> others = processes.start(id, past, ownAddress, DEAD).stream().filter(row -> !row.id().equals(id))
+        List<Row> others = processes.start(id, past, ownAddress, dead).stream().filter(row -> !row.id().equals(id))
                 .toList();
         listedNanos = System.nanoTime();
         timer.scheduleWithFixedDelay(this::beat, HEARTBEAT.toMillis(), HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS);
@@ -134,11 +134,11 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Those whom this start would strike off may have been kept from the database until now, as it was itself. */
-    private void awaitSilent() throws SQLException {
+    private Duration awaitSilent() throws SQLException {
         Predicate<Row> inDoubt = row -> !row.id().equals(past) && (address.isEmpty() || row.address().isEmpty())
                 && row.silent().compareTo(DEAD) >= 0;
         // After a long outage their pools try only every five seconds.
-        processes.awaitHeartbeats(DEAD, () -> processes.all().stream().anyMatch(inDoubt));
+        return processes.awaitHeartbeats(DEAD, () -> processes.all().stream().anyMatch(inDoubt));
     }
 
     private static void refuse(Stream<Row> others, String why) {

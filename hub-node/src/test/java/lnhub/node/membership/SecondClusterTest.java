@@ -165,6 +165,32 @@ class SecondClusterTest {
         assertThat(processes.all()).extracting(Processes.Row::id).containsExactly("running", "starting");
     }
 
+    /** The member was heard of at its look; then it has waited for its turn, behind a commit that hung. */
+    @Test
+    void whoIsToBeAloneStrikesNobodyOffThatItHasNotWaitedFor() throws Exception {
+        member(processes, "running", running);
+        newcomer = new Membership(new Processes(before("inTurn", tables, () -> {
+            silenceAll(tables);
+            return null;
+        })), "starting", "", () -> { });
+        assertThatThrownBy(newcomer::alone).hasMessageContaining("another process runs this node");
+        assertThat(processes.heard("running", Processes.Stage.MEMBER)).as("the member goes on").isTrue();
+    }
+
+    @Test
+    void aNewerBuildStrikesNobodyOffThatItHasNotWaitedFor() throws Exception {
+        member(processes, "running", running);
+        execute(tables, "DELETE FROM hub_schema WHERE version = " + Schema.VERSION);
+        DataSource stalling = before("transaction", before("areAllSilent", tables, looks::incrementAndGet), () -> {
+            if (looks.get() > 0) {
+                silenceAll(tables);
+            }
+            return null;
+        });
+        assertThatThrownBy(() -> Schema.migrate(stalling)).hasMessageContaining("an older build runs this node");
+        assertThat(processes.heard("running", Processes.Stage.MEMBER)).as("the member goes on").isTrue();
+    }
+
     /** Only a newcomer can go on in place of a last member that has lost its way to the database. */
     @Test
     void whoHasRefusedACopyAndLacksTheDatabaseKeepsNoSuccessorOut() throws Exception {

@@ -24,6 +24,8 @@ public final class Processes {
     private static final Duration HEARD_LATELY = DEAD.dividedBy(2);
     /** Two heartbeats; nobody who is frozen is given up sooner. */
     private static final Duration FROZEN = Duration.ofSeconds(4);
+    /** Nobody falls silent for so long during one start. */
+    private static final Duration NEVER = Duration.ofDays(3650);
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);
 
     /** Not yet, or already a member of the node's cluster; a deaf one has not heard of the chain for long. */
@@ -81,8 +83,8 @@ public final class Processes {
     }
 
     /** While all are silent, and for {@link #DEAD} at most: the database may have been away until now. */
-    void awaitSilent() throws SQLException {
-        awaitHeartbeats(DEAD, this::areAllSilent);
+    Duration awaitSilent() throws SQLException {
+        return awaitHeartbeats(DEAD, this::areAllSilent);
     }
 
     /** Whether somebody is silent who may be alive. */
@@ -93,9 +95,14 @@ public final class Processes {
     /**
      * Silence says something only while a heartbeat would get through, and without its synchronous standby a database
      * still answers. So the time is counted in looks, each after a commit of our own; the last look comes after it.
+     *
+     * @return after what silence to strike off: nobody unless the doubt has remained, for the database may stall next
      */
-    public void awaitHeartbeats(Duration patience, Doubt doubt) throws SQLException {
-        for (long left = patience.dividedBy(ASK_AGAIN); doubt.remains() && left > 0; left--) {
+    public Duration awaitHeartbeats(Duration patience, Doubt doubt) throws SQLException {
+        for (long left = patience.dividedBy(ASK_AGAIN); doubt.remains(); left--) {
+            if (left == 0) {
+                return DEAD;
+            }
             commitNothing();
             try {
                 Thread.sleep(ASK_AGAIN);
@@ -104,6 +111,7 @@ public final class Processes {
                 throw new SQLException("stopped while waiting for the other processes", stopped);
             }
         }
+        return NEVER;
     }
 
     /** By a row that nobody sees, and that no frozen process can have locked. */
@@ -129,9 +137,9 @@ public final class Processes {
      *
      * @throws IllegalStateException when one runs
      */
-    static void requireNone(Connection connection) throws SQLException {
+    static void requireNone(Connection connection, Duration silent) throws SQLException {
         Dialect.of(connection).takeTurn(connection, START_LOCK);
-        strikeOff(connection, "", DEAD, "");
+        strikeOff(connection, "", silent, "");
         if (!Sql.query(connection, "SELECT 1 FROM hub_process", row -> true).isEmpty()) {
             throw new IllegalStateException("an older build runs this node, or did within the last " + DEAD.toSeconds()
                     + " s, and could not go on with this one's tables: stop all its processes, then start this one");

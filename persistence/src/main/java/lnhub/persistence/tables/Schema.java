@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 
@@ -50,11 +51,9 @@ public final class Schema {
         if (current >= version) {
             return;
         }
-        if (concernsProcesses(current, version)) {
-            new Processes(dataSource).awaitSilent();
-        }
+        Duration dead = concernsProcesses(current, version) ? new Processes(dataSource).awaitSilent() : Processes.DEAD;
         Sql.transaction(dataSource, connection -> Dialect.of(connection).changeTables(connection, same -> {
-            migrate(same, version);
+            migrate(same, version, dead);
             return null;
         }));
     }
@@ -76,10 +75,10 @@ public final class Schema {
         return current(connection);
     }
 
-    private static void migrate(Connection connection, int version) throws SQLException {
+    private static void migrate(Connection connection, int version, Duration dead) throws SQLException {
         int current = takeTurn(connection);
         if (concernsProcesses(current, version)) {
-            Processes.requireNone(connection);
+            Processes.requireNone(connection, dead);
             // No heartbeat does it now, and a table cannot be changed under a frozen one's transaction.
             Dialect.of(connection).endHalfSent(connection);
         }
