@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.ActorSystem;
 import akka.actor.CoordinatedShutdown;
 import com.typesafe.config.ConfigFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import lnhub.node.command.Hub;
+import lnhub.node.sandbox.processes.HubProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Without a cluster and without plaintext-here, a program of this machine gets nowhere without a macaroon. */
@@ -37,6 +43,22 @@ class LoneProcessIT {
         } finally {
             Await.get(CoordinatedShutdown.get(stranger).runAll(CoordinatedShutdown.unknownReason())
                     .toCompletableFuture());
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void loadsItsCurveFromWhereNobodyElseCanWrite(@TempDir Path folder) throws Exception {
+        try (TestNetwork network = new TestNetwork(folder);
+                HubProcess hub = HubProcess.start(Hub.class, network.configure("hub", ""), network.folder("hub"),
+                        NodeProcess.SMALL)) {
+            hub.await();
+
+            String mapped = Files.readAllLines(Path.of("/proc/" + hub.pid() + "/maps")).stream()
+                    .filter(line -> line.endsWith("libsecp256k1-jni.so")).findFirst().orElseThrow();
+
+            assertThat(Files.getPosixFilePermissions(Path.of(mapped.substring(mapped.indexOf('/'))).getParent()))
+                    .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         }
     }
 }

@@ -20,7 +20,11 @@ public final class Hub {
     }
 
     public static void main(String[] arguments) {
-        CommandLine hub = arguments.length > 0 && arguments[0].equals("start") ? HubCommand.toStart(HubNode::start)
+        boolean start = arguments.length > 0 && arguments[0].equals("start");
+        if (start) {
+            NativeLibrary.unpackPrivately();
+        }
+        CommandLine hub = start ? HubCommand.toStart(HubNode::start)
                 : HubCommand.commandLine(HubNode::start, Hub::privateChain, Hub::bitcoind);
         System.exit(hub.execute(arguments));
     }
