@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.SequencedMap;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import scala.Option;
 
@@ -30,16 +29,7 @@ final class ClusterHandshakes implements SSLEngineProvider {
     private final SequencedMap<Handshake, Cancellable> begun = new LinkedHashMap<>();
 
     /** @param connection ends the connection when it stops */
-    private record Handshake(SSLEngine engine, ActorRef connection) {
-
-        /** An engine shows a session only once its handshake is complete. */
-        boolean isProved() {
-            try {
-                return engine.getSession().getPeerCertificates().length > 0;
-            } catch (SSLPeerUnverifiedException notYet) {
-                return false;
-            }
-        }
+    private record Handshake(GuardedEngine engine, ActorRef connection) {
     }
 
     ClusterHandshakes(SSLEngineProvider tls, ActorSystem system) {
@@ -50,12 +40,13 @@ final class ClusterHandshakes implements SSLEngineProvider {
 
     @Override
     public synchronized SSLEngine createServerSSLEngine(String host, int port) {
-        Handshake handshake = new Handshake(tls.createServerSSLEngine(host, port), actorBeingMade());
+        Handshake handshake = new Handshake(new GuardedEngine(tls.createServerSSLEngine(host, port),
+                session -> verifyServerSession(host, session)), actorBeingMade());
         begun.put(handshake, system.scheduler().scheduleOnce(within, () -> judge(handshake), system.dispatcher()));
         if (begun.size() > MOST) {
             judge(begun.firstEntry().getKey());
         }
-        return new ShortRecords(handshake.engine());
+        return handshake.engine();
     }
 
     /**
@@ -70,7 +61,7 @@ final class ClusterHandshakes implements SSLEngineProvider {
         Cancellable limit = begun.remove(handshake);
         if (limit != null) {
             limit.cancel();
-            if (!handshake.isProved()) {
+            if (!handshake.engine().isVerified()) {
                 handshake.connection().tell(PoisonPill.getInstance(), ActorRef.noSender());
             }
         }
@@ -78,7 +69,7 @@ final class ClusterHandshakes implements SSLEngineProvider {
 
     @Override
     public SSLEngine createClientSSLEngine(String host, int port) {
-        return new ShortRecords(tls.createClientSSLEngine(host, port));
+        return new GuardedEngine(tls.createClientSSLEngine(host, port), session -> verifyClientSession(host, session));
     }
 
     @Override

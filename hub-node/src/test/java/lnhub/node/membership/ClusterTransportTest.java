@@ -41,6 +41,7 @@ import java.util.stream.StreamSupport;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -211,14 +212,19 @@ class ClusterTransportTest {
     void theOldestSilentConnectionGivesWayButNoneOfTheNode() throws Exception {
         ActorSystem founder = process(Optional.of(one), NODE, HANDSHAKE + "1 hour");
         List<Socket> silent = new ArrayList<>();
-        try (SSLSocket ours = connect(founder, Optional.of(two)); Socket oldest = silentAt(founder)) {
-            ours.startHandshake();
+        try (SSLSocket ours = connect(founder, Optional.of(two)); Socket oldest = silentAt(founder);
+                Socket copier = silentAt(founder)) {
+            ours.getOutputStream().write("AKKA".getBytes(StandardCharsets.US_ASCII));
+            // The port shows its certificate to whoever says hello.
+            HalfHandshake.upToTheSignature(showing(Optional.of(new ClusterTls(one.certificate(), otherAuthority.key(),
+                    one.authority()))).createSSLEngine(), copier);
             assertThat(Await.get(isAnswered(process(Optional.of(two)), founder, SOCKET_MS))).isTrue();
             while (silent.size() < ClusterHandshakes.MOST) {
                 silent.add(silentAt(founder));
             }
 
             assertThat(isHungUpOn(oldest, SOCKET_MS)).isTrue();
+            assertThat(isHungUpOn(copier, SOCKET_MS)).isTrue();
             assertThat(Await.get(isAnswered(process(Optional.of(two)), founder, SOCKET_MS))).isTrue();
             assertThat(isHungUpOn(ours, QUIET_MS)).isFalse();
         } finally {
@@ -256,7 +262,7 @@ class ClusterTransportTest {
     }
 
     /** Trusts whomever it meets: only that one can refuse. */
-    private static SSLSocket connect(ActorSystem system, Optional<ClusterTls> shown) throws Exception {
+    private static SSLContext showing(Optional<ClusterTls> shown) throws Exception {
         KeyStore own = KeyStore.getInstance(KeyStore.getDefaultType());
         own.load(null, null);
         if (shown.isPresent()) {
@@ -270,7 +276,11 @@ class ClusterTransportTest {
         X509KeyManager manager = (X509KeyManager) keys.getKeyManagers()[0];
         context.init(new KeyManager[] {shown.isPresent() ? new ShowsAnyway(manager) : manager},
                 InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
-        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket();
+        return context;
+    }
+
+    private static SSLSocket connect(ActorSystem system, Optional<ClusterTls> shown) throws Exception {
+        SSLSocket socket = (SSLSocket) showing(shown).getSocketFactory().createSocket();
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(),
                 address(system).getPort().orElseThrow()), SOCKET_MS);
         return socket;
@@ -291,6 +301,11 @@ class ClusterTransportTest {
 
         @Override
         public String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
+            return "own";
+        }
+
+        @Override
+        public String chooseEngineClientAlias(String[] types, Principal[] issuers, SSLEngine engine) {
             return "own";
         }
 

@@ -1,29 +1,45 @@
 package lnhub.node.membership;
 
 import java.nio.ByteBuffer;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
+import scala.Option;
 
-/**
- * Ends a connection whose record does not fit into Akka's buffer. The JDK waits for records of twice the length that
- * TLS allows, and Akka would offer it the same full buffer for ever, on one of the few threads of all cluster traffic.
- */
-final class ShortRecords extends SSLEngine {
+/** An engine that makes up for two things which Akka leaves out when it reads; all else is passed on. */
+final class GuardedEngine extends SSLEngine {
     private final SSLEngine engine;
+    private final Function<SSLSession, Option<Throwable>> objection;
+    private volatile boolean verified;
 
-    ShortRecords(SSLEngine engine) {
+    GuardedEngine(SSLEngine engine, Function<SSLSession, Option<Throwable>> objection) {
         super(engine.getPeerHost(), engine.getPeerPort());
         this.engine = engine;
+        this.objection = objection;
+    }
+
+    /** Whether a process of this node has spoken, as each does at once. A certificate alone anybody can show. */
+    boolean isVerified() {
+        return verified;
     }
 
     @Override
     public SSLEngineResult unwrap(ByteBuffer from, ByteBuffer[] to, int offset, int length) throws SSLException {
         SSLEngineResult result = engine.unwrap(from, to, offset, length);
         if (result.getStatus() == SSLEngineResult.Status.BUFFER_UNDERFLOW && from.remaining() == from.capacity()) {
+            // The JDK waits for twice what TLS allows, and Akka would offer it the same full buffer for ever.
             // No SSLException: while it handles one, Akka asks an open engine again, until the stack overflows.
             throw new IllegalStateException("a record is longer than TLS allows");
+        }
+        if (!verified && result.bytesProduced() > 0) {
+            // Akka asks for the name only when its session ticket is sent, and hands on what it has read until then.
+            Option<Throwable> refusal = objection.apply(engine.getSession());
+            if (refusal.isDefined()) {
+                throw new IllegalStateException("the other end is not of this node", refusal.get());
+            }
+            verified = true;
         }
         return result;
     }
