@@ -135,10 +135,14 @@ public final class Membership implements AutoCloseable {
 
     /** Those whom this start would strike off may have been kept from the database until now, as it was itself. */
     private Duration awaitSilent() throws SQLException {
-        Predicate<Row> inDoubt = row -> !row.id().equals(past) && (address.isEmpty() || row.address().isEmpty())
-                && row.silent().compareTo(DEAD) >= 0;
+        Predicate<Row> inTheWay = row -> !row.id().equals(past) && (address.isEmpty() || row.address().isEmpty());
         // After a long outage their pools try only every five seconds.
-        return processes.awaitHeartbeats(DEAD, () -> processes.all().stream().anyMatch(inDoubt));
+        return processes.awaitHeartbeats(DEAD, () -> {
+            List<Duration> silences = processes.all().stream().filter(inTheWay).map(Row::silent).sorted().toList();
+            // Beside one that is heard of this start is refused: the wait for another must not count against that one.
+            return !silences.isEmpty() && silences.getLast().compareTo(DEAD) >= 0
+                    && silences.getFirst().compareTo(Processes.HEARD_LATELY) >= 0;
+        });
     }
 
     private static void refuse(Stream<Row> others, String why) {

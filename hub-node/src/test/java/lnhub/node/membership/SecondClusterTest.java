@@ -177,6 +177,22 @@ class SecondClusterTest {
         assertThat(processes.heard("running", Processes.Stage.MEMBER)).as("the member goes on").isTrue();
     }
 
+    /** The row of a start that was killed stays for as long as the cluster runs. */
+    @Test
+    void theWaitForAKilledStartDoesNotCountAgainstAMember() throws Exception {
+        processes.start("killed", "", "akka://hub@10.0.0.9:25520", Processes.DEAD);
+        silenceAll(tables);
+        member(processes, "running", running);
+        DataSource beating = before("awaitHeartbeats", tables,
+                () -> processes.heard("running", Processes.Stage.MEMBER));
+        newcomer = new Membership(new Processes(before("inTurn", beating, () -> {
+            silenceAll(tables);
+            return null;
+        })), "starting", "", () -> { });
+        assertThatThrownBy(newcomer::alone).hasMessageContaining("another process runs this node");
+        assertThat(processes.heard("running", Processes.Stage.MEMBER)).as("the member goes on").isTrue();
+    }
+
     @Test
     void aNewerBuildStrikesNobodyOffThatItHasNotWaitedFor() throws Exception {
         member(processes, "running", running);

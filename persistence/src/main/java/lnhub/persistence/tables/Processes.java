@@ -21,7 +21,7 @@ public final class Processes {
     /** Five heartbeats were missed: it has died, or the database was away. */
     public static final Duration DEAD = Duration.ofSeconds(10);
     /** Far enough from {@link #DEAD} that one who is not waited for is not struck off a moment later. */
-    private static final Duration HEARD_LATELY = DEAD.dividedBy(2);
+    public static final Duration HEARD_LATELY = DEAD.dividedBy(2);
     /** Two heartbeats; nobody who is frozen is given up sooner. */
     private static final Duration FROZEN = Duration.ofSeconds(4);
     /** Nobody falls silent for so long during one start. */
