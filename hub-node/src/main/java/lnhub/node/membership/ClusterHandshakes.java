@@ -30,6 +30,12 @@ final class ClusterHandshakes implements SSLEngineProvider {
 
     /** @param connection ends the connection when it stops */
     private record Handshake(GuardedEngine engine, ActorRef connection) {
+
+        void endUnlessVerified() {
+            if (!engine.isVerified()) {
+                connection.tell(PoisonPill.getInstance(), ActorRef.noSender());
+            }
+        }
     }
 
     ClusterHandshakes(SSLEngineProvider tls, ActorSystem system) {
@@ -61,15 +67,17 @@ final class ClusterHandshakes implements SSLEngineProvider {
         Cancellable limit = begun.remove(handshake);
         if (limit != null) {
             limit.cancel();
-            if (!handshake.engine().isVerified()) {
-                handshake.connection().tell(PoisonPill.getInstance(), ActorRef.noSender());
-            }
+            handshake.endUnlessVerified();
         }
     }
 
+    /** Who waits for the answer to his hello sends nothing, so TCP never tells him that the other machine has died. */
     @Override
     public SSLEngine createClientSSLEngine(String host, int port) {
-        return new GuardedEngine(tls.createClientSSLEngine(host, port), session -> verifyClientSession(host, session));
+        Handshake handshake = new Handshake(new GuardedEngine(tls.createClientSSLEngine(host, port),
+                session -> verifyClientSession(host, session)), actorBeingMade());
+        system.scheduler().scheduleOnce(within, handshake::endUnlessVerified, system.dispatcher());
+        return handshake.engine();
     }
 
     @Override

@@ -20,7 +20,7 @@ final class GuardedEngine extends SSLEngine {
         this.objection = objection;
     }
 
-    /** Whether a process of this node has spoken, as each does at once. A certificate alone anybody can show. */
+    /** Whether data have passed, as they do at once between processes. A certificate alone anybody can show. */
     boolean isVerified() {
         return verified;
     }
@@ -33,20 +33,26 @@ final class GuardedEngine extends SSLEngine {
             // No SSLException: while it handles one, Akka asks an open engine again, until the stack overflows.
             throw new IllegalStateException("a record is longer than TLS allows");
         }
-        if (!verified && result.bytesProduced() > 0) {
-            // Akka asks for the name only when its session ticket is sent, and hands on what it has read until then.
+        verifyBefore(result.bytesProduced());
+        return result;
+    }
+
+    @Override
+    public SSLEngineResult wrap(ByteBuffer[] from, int offset, int length, ByteBuffer to) throws SSLException {
+        SSLEngineResult result = engine.wrap(from, offset, length, to);
+        verifyBefore(result.bytesConsumed());
+        return result;
+    }
+
+    /** Akka asks for the name only when its session ticket is sent, and hands on what it has read until then. */
+    private void verifyBefore(int plainBytes) {
+        if (!verified && plainBytes > 0) {
             Option<Throwable> refusal = objection.apply(engine.getSession());
             if (refusal.isDefined()) {
                 throw new IllegalStateException("the other end is not of this node", refusal.get());
             }
             verified = true;
         }
-        return result;
-    }
-
-    @Override
-    public SSLEngineResult wrap(ByteBuffer[] from, int offset, int length, ByteBuffer to) throws SSLException {
-        return engine.wrap(from, offset, length, to);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -193,6 +194,24 @@ class ClusterTransportTest {
     void whoNeverBeginsTheHandshakeIsHungUpOn() throws Exception {
         try (Socket silent = silentAt(process(Optional.of(one), NODE, HANDSHAKE + "1 s"))) {
             assertThat(isHungUpOn(silent, SOCKET_MS)).isTrue();
+        }
+    }
+
+    /** A newcomer's machine has taken the hello and died. All answers to its successors would wait behind that. */
+    @Test
+    void whoIsDialledAndNeverAnswersTheHelloIsHungUpOn() throws Exception {
+        ActorSystem member = process(Optional.empty(), NODE, HANDSHAKE + "8 s");
+        try (ServerSocket dead = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            dead.setSoTimeout(SOCKET_MS);
+            String reachedThere = "akka.remote.artery { bind.port = 0, canonical.port = " + dead.getLocalPort() + " }";
+            isAnswered(process(Optional.empty(), NODE, reachedThere), member, SOCKET_MS);
+            try (Socket dialled = dead.accept()) {
+                dialled.setSoTimeout(SOCKET_MS);
+                InputStream hello = dialled.getInputStream();
+                hello.skipNBytes(ByteBuffer.wrap(hello.readNBytes(5)).getShort(3));
+
+                assertThat(isHungUpOn(dialled, SOCKET_MS)).isTrue();
+            }
         }
     }
 
