@@ -249,13 +249,13 @@ final class UnilateralClose {
     }
 
     static Optional<String> overdue(Funded funded, Link link, Context context, int height) {
-        ChannelPolicy policy = context.policy();
         for (Htlc.Offered htlc : funded.commitments().offered().htlcs()) {
-            if (isExpired(htlc.cltvExpiry(), link, context, height)) {
+            // What is paid lacks only a revocation, which Eclair may never repeat: a close would bring nothing back.
+            if (!Commitments.isPaid(htlc) && isExpired(htlc.cltvExpiry(), link, context, height)) {
                 return Optional.of("HTLC " + htlc.id() + " that we offered has expired at " + htlc.cltvExpiry());
             }
         }
-        return claimable(funded, link, expiry -> height >= expiry - policy.fulfillSafetyBlocks());
+        return claimable(funded, link, expiry -> height >= expiry - context.policy().fulfillSafetyBlocks());
     }
 
     /**

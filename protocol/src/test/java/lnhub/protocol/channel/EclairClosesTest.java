@@ -40,6 +40,38 @@ class EclairClosesTest {
         assertThat(pair.outcomes.get(1L).isFulfilled()).isTrue();
     }
 
+    /** The peer may be away for a day, or fees above the operator's limit: nothing hangs on that HTLC any more. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFulfilledHtlcThatLacksOnlyThatRevocationHasNoDeadline(boolean hubIsFunder) {
+        End hub = hubIsFunder ? pair.alice : pair.bob;
+        losesTheLastRevocation(hub, pair.peerOf(hub));
+        hub.crash();
+        pair.disconnect();
+        assertThat(((Live) hub.state()).funded().maySignClose()).isTrue();
+        hub.node.height = (int) hub.commitments().offered().get(0).orElseThrow().cltvExpiry() + 20;
+        hub.tell(new Command.NewBlock(hub.node.height));
+        assertThat(hub.journal.has(Event.ForceCloseStarted.class)).as("closed by force").isFalse();
+    }
+
+    /** We die with the last revocation on its way, and the phone that has been paid goes to sleep. */
+    @Test
+    void norHasItADeadlineInAChannelThatStaysOpen() {
+        End hub = pair.alice;
+        pair.hold = true;
+        pair.pay(hub, 1, AMOUNT_MSAT);
+        pair.exchange();
+        pair.hold = false;
+        while (hub.commitments().hasHtlcs()) {
+            assertThat(pair.step()).isTrue();
+        }
+        hub.crash();
+        pair.disconnect();
+        hub.node.height = (int) hub.commitments().offered().get(0).orElseThrow().cltvExpiry() + 20;
+        hub.tell(new Command.NewBlock(hub.node.height));
+        assertThat(hub.journal.has(Event.ForceCloseStarted.class)).as("closed by force").isFalse();
+    }
+
     /** With the commitment that it has not revoked, while we tell upstream that the HTLC has failed. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

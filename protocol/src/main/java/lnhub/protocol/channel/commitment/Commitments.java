@@ -179,8 +179,12 @@ public record Commitments(ChannelParams params, Local local, Remote remote, long
      * commitments without it. One that it has failed is not: until it has revoked the one before, it may take it there.
      */
     public boolean hasHtlcs() {
-        return !received.isEmpty() || offered.htlcs().stream().anyMatch(htlc -> View.LOCAL.carries(htlc)
-                || View.REMOTE_SIGNED.carries(htlc) || !View.REMOTE_SIGNED.hasPaid(htlc));
+        return !received.isEmpty() || !offered.htlcs().stream().allMatch(Commitments::isPaid);
+    }
+
+    /** Fulfilled, and in neither side's current commitment: it has no deadline (BOLT 2, "cltv_expiry_delta"). */
+    public static boolean isPaid(Htlc.Offered htlc) {
+        return !View.LOCAL.carries(htlc) && !View.REMOTE_SIGNED.carries(htlc) && View.REMOTE_SIGNED.hasPaid(htlc);
     }
 
     /** No HTLC and no fee update anywhere, and nobody owes a revocation (BOLT 2, "Closing Initiation"). */
