@@ -35,14 +35,15 @@ final class EarlyNodes {
 
     /** Only what is signed is kept, or anybody could crowd out the node's own word. */
     static Outcome judge(NodeAnnouncement m, NetworkView view) {
-        // One that only lnd finds valid is judged again, and then ignored, when its node is known.
+        // One that only lnd finds valid is no fault of who passes it on.
         return Secp256k1.verify(GossipSigning.signedHash(m), m.signature().withLowS(), m.nodeId())
                 ? new Outcome.Accepted(view, List.of())
                 : new Outcome.Rejected("node_announcement of " + m.nodeId() + ": invalid signature", true);
     }
 
     void hold(GossipPeer peer, NodeAnnouncement m) {
-        if (isWanted(m)) {
+        // Anybody can make the twin with a high s, which the rules ignore: it must not take the true one's place.
+        if (isWanted(m) && m.signature().equals(m.signature().withLowS())) {
             held.put(m.nodeId(), new GossipInbox.Received(peer.name(), m));
         }
     }

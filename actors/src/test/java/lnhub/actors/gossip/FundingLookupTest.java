@@ -2,10 +2,12 @@ package lnhub.actors.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.NodeAnnouncement;
@@ -35,6 +37,35 @@ class FundingLookupTest extends GossipFixture {
         tellsOfAb(honest);
         honest.settled();
         assertKnown(node, ID);
+    }
+
+    /** To make the twin of a signature, with n - s in place of s, needs no key. */
+    @Test
+    void aTwinWithAHighSignatureDoesNotCrowdOutANodeWhoseChannelWaits() {
+        TestNode node = node(US);
+        RawPeer forger = peer(node, C);
+        RawPeer honest = peer(node, A);
+        honest.settled();
+        CompletableFuture<Void> gate = new CompletableFuture<>();
+        chain.slow = Optional.of(gate);
+        NodeAnnouncement m = B.announcesItself(NOW);
+        tellsOfAb(forger);
+        forger.sends(new NodeAnnouncement(twin(m.signature()), m.features(), m.timestamp(), m.nodeId(), m.rgbColor(),
+                m.alias(), m.addresses(), m.extra()));
+        forger.settled();
+        tellsOfAb(honest);
+        honest.sends(m);
+        honest.settled();
+        gate.complete(null);
+        flushed(honest);
+        assertKnown(node, ID);
+        assertThat(node.graph().node(B.id()).orElseThrow().announcement()).contains(m);
+    }
+
+    private static Signature twin(Signature low) {
+        BigInteger order = new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);
+        BigInteger high = order.subtract(new BigInteger(low.toHex().substring(64), 16));
+        return Signature.fromHex(low.toHex().substring(0, 64) + high.toString(16));
     }
 
     @Test
