@@ -79,6 +79,22 @@
         <excluded>benchmark</excluded>
       </properties>
     </profile>
+    <profile>
+      <!-- For .ci/run, which tests a copy of what is built: the compiler would take every file for a new one. -->
+      <id>built</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration><skip>true</skip><skipMain>true</skipMain></configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <configuration><skip>true</skip></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
   <dependencyManagement>
