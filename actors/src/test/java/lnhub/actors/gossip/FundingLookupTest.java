@@ -62,6 +62,27 @@ class FundingLookupTest extends GossipFixture {
         assertThat(node.graph().node(B.id()).orElseThrow().announcement()).contains(m);
     }
 
+    /** The node's clock was once a year ahead, and a stranger has kept what it signed then. */
+    @Test
+    void aReplayFromTheFutureDoesNotCrowdOutANodeWhoseChannelWaits() {
+        TestNode node = node(US);
+        RawPeer stranger = peer(node, C);
+        RawPeer honest = peer(node, A);
+        honest.settled();
+        CompletableFuture<Void> gate = new CompletableFuture<>();
+        chain.slow = Optional.of(gate);
+        tellsOfAb(stranger);
+        stranger.sends(B.announcesItself(NOW + 365 * 86_400));
+        stranger.settled();
+        tellsOfAb(honest);
+        honest.sends(B.announcesItself(NOW));
+        honest.settled();
+        gate.complete(null);
+        flushed(honest);
+        assertKnown(node, ID);
+        assertThat(node.graph().node(B.id()).orElseThrow().announcement()).contains(B.announcesItself(NOW));
+    }
+
     private static Signature twin(Signature low) {
         BigInteger order = new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);
         BigInteger high = order.subtract(new BigInteger(low.toHex().substring(64), 16));

@@ -186,7 +186,8 @@ public final class NetworkView {
         }
         Optional<Node> node = graph.node(m.nodeId());
         if (node.isEmpty()) {
-            return new Ignored(IgnoreReason.UNKNOWN_NODE);
+            // Only the latest waits: anybody could replay what a wrong clock has dated, and crowd out the true one.
+            return new Ignored(isFuture(m.timestamp(), nowSeconds).orElse(IgnoreReason.UNKNOWN_NODE));
         }
         Optional<IgnoreReason> useless = useless(node.get(), m, nowSeconds);
         if (useless.isPresent()) {
