@@ -22,11 +22,16 @@ final class OwnNode {
     /** All to each would be gigabytes when a process of a large node dies, and a thousand peers connect anew. */
     static final int INTRODUCED = 100;
     private static final int LOOKED_AT = 1_000;
+    /** Others forget a node with its last channel, sooner than we do, and their filters let no old word through. */
+    private static final long RENEWED_SECONDS = 86_400;
+    /** An hour, counted: lnd would keep what a clock dates that is ahead for a moment, and take no other until then. */
+    private static final int LOOKS_AT_OLD = 120;
 
     private final GossipServices services;
     private final Partners partners;
     private long lastTimestamp;
     private boolean isUnderWay;
+    private int foundOld;
 
     OwnNode(GossipServices services) {
         this.services = services;
@@ -55,13 +60,18 @@ final class OwnNode {
     /**
      * A newer one, if the one in the graph says anything else: that of a former life, or of a member of this node
      * that was configured differently. Not while the last one is on its way into the graph: others count how often a
-     * node speaks. Also if a clock that was ahead has given it a time at which others do not take it.
+     * node speaks. Also if it is old, or a clock that was ahead has given it a time at which others do not take it.
      */
     Optional<NodeAnnouncement> renewed(Graph graph) {
         return graph.node(services.nodeId()).flatMap(Node::announcement)
-                .filter(known -> !isUnderWay
-                        && (!saysTheSame(known) || GossipRules.isFuture(known.timestamp(), services.nowSeconds())))
+                .filter(known -> !isUnderWay && (!saysTheSame(known) || isOutOfDate(known)))
                 .map(this::afterHearing);
+    }
+
+    private boolean isOutOfDate(NodeAnnouncement known) {
+        long now = services.nowSeconds();
+        foundOld = now - known.timestamp() >= RENEWED_SECONDS ? foundOld + 1 : 0;
+        return GossipRules.isFuture(known.timestamp(), now) || foundOld >= LOOKS_AT_OLD;
     }
 
     /** One was given to the rules, or has passed them. */

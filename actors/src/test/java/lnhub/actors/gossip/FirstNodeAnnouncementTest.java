@@ -48,6 +48,45 @@ class FirstNodeAnnouncementTest extends GossipFixture {
         assertThat(announcedAt(us)).contains(NOW);
     }
 
+    /** lnd takes a node's word of any time to come, and no other until then. */
+    @Test
+    void aClockThatIsAheadForAMinuteDoesNotDateIt() {
+        TestNode us = node(US);
+        us.has(ID, A, true, true, Party.POLICY, Optional.empty());
+        us.announces(ID, A);
+        eventually(() -> assertThat(announcedAt(us)).isPresent());
+
+        clock.advance(Duration.ofDays(60));
+        passes(TestNode.LIMITS.syncTimeout());
+        flushed(peer(us, B));
+
+        assertThat(announcedAt(us)).contains(NOW);
+    }
+
+    /** Its only peer was away for two weeks: the others have pruned the channel, and the node with it. */
+    @Test
+    void aNetworkThatHasForgottenTheNodeHearsOfItAgain() {
+        TestNode us = node(US);
+        us.has(ID, A, true, true, Party.POLICY, Optional.empty());
+        us.announces(ID, A);
+        eventually(() -> assertThat(announcedAt(us)).isPresent());
+        us.has(ID, A, true, false, Party.POLICY, Optional.empty());
+        clock.advance(Duration.ofDays(15));
+        RawPeer bob = peer(us, B);
+        flushed(bob); // what he hears now is of a node without channels
+
+        ShortChannelId second = ShortChannelId.of(TestChain.HEIGHT - 10, 1, 0);
+        us.has(second, B, true, true, Party.POLICY, Optional.of(bob.connection()));
+        us.announces(second, B);
+        bob.settled();
+        clock.advance(Duration.ofDays(1));
+        for (int halfMinute = 0; halfMinute < 120; halfMinute++) {
+            us.gossip.tell(new GossipInternal.Tick());
+        }
+
+        assertThat(flushed(bob)).hasAtLeastOneElementOfType(NodeAnnouncement.class);
+    }
+
     private static Optional<Long> announcedAt(TestNode node) {
         return node.graph().node(US.id()).flatMap(Node::announcement).map(NodeAnnouncement::timestamp);
     }
