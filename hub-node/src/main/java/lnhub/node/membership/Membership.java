@@ -3,6 +3,7 @@ package lnhub.node.membership;
 import akka.actor.ActorSystem;
 import akka.actor.Address;
 import akka.actor.AddressFromURIString;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
@@ -67,7 +68,7 @@ public final class Membership implements AutoCloseable {
     private volatile boolean away;
     private volatile long listedNanos = System.nanoTime();
     private boolean broken;
-    private Optional<ActorSystem> joined = Optional.empty();
+    private volatile Optional<ActorSystem> joined = Optional.empty();
     private Map<String, Integer> silent = Map.of();
     /** While this one joins: at how many looks a heartbeat of another was its last. */
     private final Map<Map.Entry<String, Instant>, Integer> looks = new HashMap<>();
@@ -200,6 +201,10 @@ public final class Membership implements AutoCloseable {
 
     /** @return false when others go on without this process: it ends for that reason then, as at a heartbeat */
     public boolean isListed() throws SQLException {
+        // Its row outlasts the hand-over of the wallet, which does not wait for an opening that is slow.
+        if (joined.flatMap(system -> CoordinatedShutdown.get(system).getShutdownReason()).isPresent()) {
+            throw new SQLException("this process is ending");
+        }
         boolean listed = processes.all().stream().anyMatch(row -> row.id().equals(id));
         if (!listed) {
             notListed();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import akka.actor.ActorSystem;
 import akka.actor.Address;
+import akka.actor.CoordinatedShutdown;
 import akka.cluster.Cluster;
 import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
@@ -27,9 +28,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import lnhub.node.Await;
 import lnhub.node.config.NodeConfig.OlderDatabase;
+import lnhub.node.wallet.DatabaseWalletStore;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
+import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -279,6 +282,23 @@ class SecondClusterTest {
             assertThat(told).as("why the member ends").isEmpty();
             assertThat(refused).isNull();
         }
+    }
+
+    /** It was stopped while it opened the wallet, and bitcoind answers before its row is gone. */
+    @Test
+    void whoHasLeftDoesNotTakeTheWalletFromItsSuccessor() throws Exception {
+        start(tables);
+        CoordinatedShutdown.get(starting).runAll(CoordinatedShutdown.unknownReason()).toCompletableFuture()
+                .get(60, TimeUnit.SECONDS);
+        Bytes content = Bytes.fromHex("01");
+        DatabaseWalletStore successor = wallet(() -> true);
+        successor.take(content, read -> { });
+        catchThrowable(() -> wallet(newcomer::isListed).take(content, read -> { }));
+        assertThat(catchThrowable(() -> successor.write(content))).as("why the successor ends").isNull();
+    }
+
+    private DatabaseWalletStore wallet(DatabaseWalletStore.Place place) {
+        return new DatabaseWalletStore(tables, "bitcoind", folder.resolve("wallet.dat"), place, () -> { });
     }
 
     private DatabaseEpoch epoch(String name, DataSource database, List<String> told) throws Exception {

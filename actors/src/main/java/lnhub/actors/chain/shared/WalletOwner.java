@@ -1,5 +1,6 @@
 package lnhub.actors.chain.shared;
 
+import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -95,6 +96,10 @@ final class WalletOwner extends AbstractBehavior<OwnerMessage> {
     }
 
     private Behavior<OwnerMessage> refused(OwnerMessage.OpenFailed failed) {
+        if (CoordinatedShutdown.get(getContext().getSystem()).getShutdownReason().isPresent()) {
+            // Who stops may not take the wallet. While it is not found, requests wait for the next owner.
+            return this;
+        }
         // The last argument is not printed: it shows the log whether this only follows from a database that is away.
         LOG.error("the wallet cannot be opened, it is tried again in {} ms: {}", pause.toMillis(),
                 reason(failed.why()), new BriefFailure(failed.why()));
