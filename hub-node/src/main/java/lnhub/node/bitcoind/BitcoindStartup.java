@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import lnhub.actors.chain.ChainException;
 import org.slf4j.Logger;
@@ -21,12 +22,18 @@ public final class BitcoindStartup {
 
     private final Duration unreachableAtMost;
     private final Duration pause;
+    private final LongSupplier nanos;
     private String said = "";
 
     /** @param unreachableAtMost how long nobody may answer. @param pause between two questions */
     public BitcoindStartup(Duration unreachableAtMost, Duration pause) {
+        this(unreachableAtMost, pause, System::nanoTime);
+    }
+
+    BitcoindStartup(Duration unreachableAtMost, Duration pause, LongSupplier nanos) {
         this.unreachableAtMost = unreachableAtMost;
         this.pause = pause;
+        this.nanos = nanos;
     }
 
     /** @throws ChainException when the chain cannot be used, or nobody answers for too long */
@@ -41,7 +48,7 @@ public final class BitcoindStartup {
      */
     public <T> T await(Supplier<CompletionStage<T>> question, Supplier<Optional<T>> before)
             throws InterruptedException {
-        long began = System.nanoTime();
+        long began = nanos.getAsLong();
         long unreachableSince = began;
         while (true) {
             try {
@@ -52,7 +59,7 @@ public final class BitcoindStartup {
                 }
                 switch (refused.kind()) {
                     case BUSY -> {
-                        unreachableSince = System.nanoTime();
+                        unreachableSince = nanos.getAsLong();
                         Optional<T> known = unreachableSince - began > unreachableAtMost.toNanos() ? before.get()
                                 : Optional.empty();
                         if (known.isPresent()) {
@@ -62,7 +69,7 @@ public final class BitcoindStartup {
                         }
                     }
                     case UNREACHABLE -> {
-                        if (System.nanoTime() - unreachableSince > unreachableAtMost.toNanos()) {
+                        if (nanos.getAsLong() - unreachableSince > unreachableAtMost.toNanos()) {
                             throw refused;
                         }
                     }

@@ -15,10 +15,13 @@ import lnhub.actors.chain.ChainException.Kind;
 import org.junit.jupiter.api.Test;
 
 class BitcoindStartupTest {
-    private final BitcoindStartup start = new BitcoindStartup(Duration.ofMillis(200), Duration.ofMillis(10));
+    /** Time passes only with questions: a pause of this JVM is no silence of the chain. */
+    private long nanos;
+    private final BitcoindStartup start = new BitcoindStartup(Duration.ofMillis(200), Duration.ZERO, () -> nanos);
     private final Deque<Kind> refusals = new ArrayDeque<>();
 
     private CompletionStage<String> ask() {
+        nanos += Duration.ofMillis(10).toNanos();
         return refusals.isEmpty() ? CompletableFuture.completedFuture("tip")
                 : CompletableFuture.failedFuture(new ChainException(refusals.pop(), "deliberate"));
     }

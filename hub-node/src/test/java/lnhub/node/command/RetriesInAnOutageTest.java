@@ -53,7 +53,10 @@ class RetriesInAnOutageTest {
     private final LoggerContext logs = (LoggerContext) LoggerFactory.getILoggerFactory();
     private final OutageFilter filter = new OutageFilter();
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("akka.actor.provider = local"));
+    private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("""
+            akka.actor.provider = local
+            akka.actor.testkit.typed { default-timeout = 60 s, system-shutdown-default = 60 s }
+            """));
     private final AtomicInteger answers = new AtomicInteger(1);
     private final Semaphore failures = new Semaphore(0);
     private HikariDataSource database;

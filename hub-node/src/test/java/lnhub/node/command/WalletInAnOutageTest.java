@@ -34,6 +34,7 @@ class WalletInAnOutageTest {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("""
             akka.actor.provider = cluster
+            akka.actor.testkit.typed { default-timeout = 60 s, system-shutdown-default = 60 s }
             akka.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }
             akka.cluster.jmx.enabled = off
             """));

@@ -147,7 +147,10 @@ class ClusterTransportTest {
     @Test
     void onlyWhoShowsACertificateOfTheAuthorityWithTheNodesNameIsLetIn() throws Exception {
         ActorSystem founder = founder();
-        ActorSystem second = joining(founder, Optional.of(two));
+        // Only strangers give up: on a busy machine the first handshakes take their time.
+        ActorSystem second = process(Optional.of(two), NODE,
+                "akka.cluster.shutdown-after-unsuccessful-join-seed-nodes = off");
+        Cluster.get(second).joinSeedNodes(List.of(address(founder)));
         Await.until("one cluster of two", () -> members(founder).size() == 2 && members(second).size() == 2);
 
         List<ActorSystem> strangers = List.of(joining(founder, Optional.of(otherAuthority)),

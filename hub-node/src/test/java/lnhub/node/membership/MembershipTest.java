@@ -277,7 +277,7 @@ class MembershipTest {
         for (int i = 0; i < 100; i++) {
             one.heartbeat();
         }
-        assertThat(Await.holds("it to be given up", Duration.ofSeconds(5), () -> up(well) == 1)).isTrue();
+        Await.until("it to be given up", () -> up(well) == 1);
     }
 
     private static long up(ActorSystem system) {

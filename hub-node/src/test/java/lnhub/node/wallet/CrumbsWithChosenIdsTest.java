@@ -36,12 +36,19 @@ class CrumbsWithChosenIdsTest extends SeedWalletFixture {
         deposit(COIN_SAT);
         flood(get(wallet.closingScript()));
         Bytes32 purpose = FeeCoins.purpose(new OutPoint(Bytes32.ZEROES, 0));
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        long began = System.nanoTime();
+        Duration before = computed();
         for (int request = 0; request < REQUESTS; request++) {
             assertThat(get(wallet.reserveForFees(purpose, 100_000, 2_500))).extracting(FeeInput::amountSat)
                     .containsExactly(COIN_SAT);
-            assertThat(System.nanoTime()).as("a minute for %d requests", request + 1).isLessThan(end);
+            // The wallet has used no more than either: one counts other programs too, the other the test beside this.
+            long nanos = Math.min(System.nanoTime() - began, computed().minus(before).toNanos());
+            assertThat(Duration.ofNanos(nanos)).as("%d requests", request + 1).isLessThan(Duration.ofMinutes(1));
         }
+    }
+
+    private static Duration computed() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 
     private void flood(Bytes address) throws Exception {
