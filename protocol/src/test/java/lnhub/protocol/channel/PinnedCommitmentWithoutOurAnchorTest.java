@@ -40,7 +40,10 @@ class PinnedCommitmentWithoutOurAnchorTest {
         ledger.fullBelowPerKw = ESTIMATE_PER_KW * 4 / 5;
         ledger.pin(Set.of(chained.burden(chained.bob, latest, PIN_SAT, 1)));
         chained.alice.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, latest.transaction()));
-        chained.mine(EXPIRY + 2 * FeePolicy.SECURITY_DELAY - ledger.height());
+        chained.mine(EXPIRY - ledger.height());
+        // An HTLC that is paid closes no channel.
+        chained.alice.tell(new Command.ForceClose("the peer is away"));
+        chained.mine(2 * FeePolicy.SECURITY_DELAY);
         assertThat(chained.alice.end.state()).isNotInstanceOf(Normal.class);
         assertThat(chained.book.feesSat(chained.alice.end.node)).as("the hub's fees").isLessThan(WALLET_SAT / 30);
     }
