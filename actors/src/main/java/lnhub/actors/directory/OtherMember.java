@@ -23,6 +23,7 @@ final class OtherMember {
     private long gatheredSequence;
     private long heardNanos;
     private long askedNanos;
+    private long claimWeight;
 
     OtherMember(ActorRef<DirectoryMessage> ref, ActorRef<DirectoryMessage> self, RemoteChannels channels,
             LongSupplier nanoTime) {
@@ -105,7 +106,10 @@ final class OtherMember {
 
     void told(DirectoryMessage.Mark mark) {
         heardNanos = nanoTime.getAsLong();
-        channels.claimWeight(ref, mark.claimWeight());
+        // What was missed may say that channels have left: what those weigh is still promised to them.
+        boolean missed = !complete || mark.sequence() >= next;
+        claimWeight = missed ? Math.max(claimWeight, mark.claimWeight()) : mark.claimWeight();
+        channels.claimWeight(ref, claimWeight);
         if (complete && mark.sequence() >= next) {
             ask();
         }

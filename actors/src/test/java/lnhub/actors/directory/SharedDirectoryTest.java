@@ -272,6 +272,24 @@ class SharedDirectoryTest {
         assertThat(next(DirectoryMessage.Mark.class).claimWeight()).isZero();
     }
 
+    @Test
+    void aChannelKeepsItsWeightWhenTheNewsThatItHasLeftIsLost() {
+        OtherMember host = new OtherMember(other.ref(), other.ref(), channels.remote(), System::nanoTime);
+        host.reachable(true);
+        host.told(new DirectoryMessage.Everything(other.ref(), 4, 0, 1, List.of(hosted(1, 1))));
+        host.told(new DirectoryMessage.Mark(other.ref(), 4, 50_000));
+        DirectoryMessage.Mark withoutIt = new DirectoryMessage.Mark(other.ref(), 5, 0);
+
+        host.told(withoutIt);
+        host.told(withoutIt);
+        host.told(new DirectoryMessage.Everything(other.ref(), 5, 0, 1, List.of()));
+        host.told(withoutIt);
+
+        assertThat(channels.missesOne()).isTrue();
+        assertThat(channels.remote().claimWeight()).isZero();
+        assertThat(channels.promisedWeight()).isEqualTo(50_000);
+    }
+
     // --- sizes ---
 
     private static HostedChannel largest(int n) {
