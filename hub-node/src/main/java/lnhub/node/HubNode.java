@@ -43,6 +43,7 @@ import lnhub.node.bitcoind.BitcoindStartup;
 import lnhub.node.bitcoind.LastFeeRates;
 import lnhub.node.config.Networks;
 import lnhub.node.config.NodeConfig;
+import lnhub.node.membership.ChainLag;
 import lnhub.node.membership.ClusterTransport;
 import lnhub.node.membership.DatabaseEpoch;
 import lnhub.node.membership.Membership;
@@ -82,8 +83,8 @@ public final class HubNode implements RunningNode {
             "the other processes of this node could not reach this one, and go on without it: start it again";
     private static final String NO_DATABASE = "it does not reach the database, and cannot stay one of this node's "
             + "processes without it: start it again once the database answers on this machine";
-    private static final String DEAF = "its bitcoind has been silent for ten minutes, or forbids claims, unlike that "
-            + "of another process: the others take its channels; start it again once its bitcoind answers";
+    private static final String DEAF = "its bitcoind has been silent or behind for ten minutes, or forbids claims, "
+            + "unlike that of another process: the others take its channels; start it again once its bitcoind is well";
     private static final String NO_POOL = "one of its pools has had no connection for ten minutes: the others take "
             + "its channels; see the database's max_connections, and start it again";
     private static final String REPLACED = "another process runs this node in place of this one: stop that one before "
@@ -97,6 +98,7 @@ public final class HubNode implements RunningNode {
     private ApiServer api;
     private Path dataFolder;
     private ActorSystem system;
+    private ChainLag lag;
     private volatile NodeAssembly assembly;
 
     private HubNode() {
@@ -166,8 +168,10 @@ public final class HubNode implements RunningNode {
     }
 
     /** Without its journal, or its tables, a process protects its channels as little as without the chain. */
-    private void leaveWhenUnfit(Membership membership, Supplier<Duration> chainSilent, JournalTrial pool,
+    private void leaveWhenUnfit(Membership membership, Supplier<Duration> unheard, JournalTrial pool,
             DatabaseEpoch epoch) {
+        lag = ChainLag.start(system, assembly.view()::height);
+        Supplier<Duration> chainSilent = () -> Collections.max(List.of(unheard.get(), lag.lasted()));
         Supplier<Duration> pools = () -> Collections.max(List.of(pool.silent(), epoch.silent()));
         membership.follow(() -> Collections.max(List.of(chainSilent.get(), pools.get())),
                 () -> stop(pools.get().compareTo(chainSilent.get()) > 0 ? NO_POOL : DEAF));
@@ -197,7 +201,7 @@ public final class HubNode implements RunningNode {
             return null;
         });
         ChainTrial trial = new ChainTrial(chain, view);
-        settled.after(SETTLING, () -> trial.isPassed() && pool.isPassed() && !rehearsal.isAlive());
+        settled.after(SETTLING, () -> !lag.isBehind() && trial.isPassed() && pool.isPassed() && !rehearsal.isAlive());
     }
 
     private void keepReserve(NodeConfig.Chain config, boolean mainnet, int slots) {

@@ -70,6 +70,26 @@ class StartedAgainWithAStuckBitcoindIT {
         }
     }
 
+    /** One without peers knows of no block that it lacks. */
+    @Test
+    void whoIsBehindTheOthersStaysOut(@TempDir Path folder, @TempDir Path elsewhere) throws Exception {
+        try (EmbeddedPostgres postgres = DurablePostgres.start(folder.resolve("postgres"));
+                TestNetwork network = new TestNetwork(folder); TestNetwork cutOff = new TestNetwork(elsewhere)) {
+            network.mine(4);
+            cutOff.mine(1);
+            HubNode one = network.start(network.configure("one", settings(postgres)));
+            Path config = cutOff.configure("two", settings(postgres));
+            Files.copy(network.folder("one").resolve("seed.txt"), cutOff.folder("two").resolve("seed.txt"));
+            cutOff.start(config);
+            try (NodeClient client = one.client()) {
+                assertThat(Await.holds("it to settle", MOVES_WITHIN, () -> LocalCluster.isSettled(client, 2)))
+                        .as("whether a process that lacks three blocks gets channels").isFalse();
+                cutOff.mine(3);
+                Await.until("it to settle once it is as high", () -> LocalCluster.isSettled(client, 2));
+            }
+        }
+    }
+
     /** With the same address it is to host the same shards after each start. */
     private static String settings(EmbeddedPostgres postgres) throws IOException {
         return "cluster { enabled = true, port = " + FreePort.find() + " }\n" + DurablePostgres.journal(postgres);
