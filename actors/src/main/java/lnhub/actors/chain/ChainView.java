@@ -91,13 +91,24 @@ public final class ChainView implements Context.Feerates {
 
     /** When the chain last had nothing that we did not know. */
     public Instant heard() {
+        if (heard.isAfter(clock.instant())) {
+            followClockBack();
+        }
         return heard;
+    }
+
+    /** Else no silence would count until the clock is there again, while bitcoind refuses all blocks as too new. */
+    private synchronized void followClockBack() {
+        Instant now = clock.instant();
+        if (heard.isAfter(now)) {
+            heard = now;
+        }
     }
 
     /** When this process last had what it takes to protect channels: every block, and the right to claim. */
     public Instant reliableAt(Chain chain) {
         // Read first: what is forbidden is known before the chain counts as heard.
-        Instant last = heard;
+        Instant last = heard();
         return chain.forbidsClaims() ? Instant.EPOCH : last;
     }
 
@@ -142,7 +153,7 @@ public final class ChainView implements Context.Feerates {
     }
 
     private Duration silent() {
-        return Duration.between(heard, clock.instant());
+        return Duration.between(heard(), clock.instant());
     }
 
     /** What a commitment or a funding transaction should pay, in satoshi per 1000 weight units. */
@@ -190,7 +201,7 @@ public final class ChainView implements Context.Feerates {
     }
 
     /** The chain was asked and has nothing new. While it catches up itself no block counts as one that was followed. */
-    void upToDate(boolean recent) {
+    synchronized void upToDate(boolean recent) {
         unknownSince = Optional.empty();
         if (recent) {
             heard = clock.instant();

@@ -93,6 +93,18 @@ class ChainViewTest {
         assertThat(view.heightForDeadlines()).isEqualTo(HEIGHT);
     }
 
+    /** The bitcoind of that machine refuses every block from then on, and its last one is of the future. */
+    @Test
+    void norDoesItHideOne() {
+        after("PT-24H");
+        view.upToDate(false);
+        assertThat(view.heightForDeadlines()).isEqualTo(HEIGHT);
+        after("PT30M");
+        view.upToDate(false);
+        assertThat(view.heightForDeadlines()).isEqualTo(HEIGHT + 6);
+        assertThat(Duration.between(view.heard(), now)).isEqualTo(Duration.ofMinutes(30));
+    }
+
     @Test
     void feeRatesByTarget() {
         assertThat(view.feerateWithin(1)).isEqualTo(9_000);
