@@ -59,7 +59,9 @@ final class MissedChannels {
     /** @return whether the channel may still wake up; else it is unknown */
     boolean mayCome(PeerCommand.Unrouted unrouted) {
         Bytes32 id = unrouted.message().channelId();
-        Duration wait = mayMoreCome() ? services.awakeWithin() : Duration.between(services.clock().instant(), awakeBy);
+        Duration left = Duration.between(services.clock().instant(), awakeBy);
+        // More than all of it is left by a clock that was set back.
+        Duration wait = mayMoreCome() || left.compareTo(services.awakeWithin()) > 0 ? services.awakeWithin() : left;
         Optional<ChannelMessage> first = firstWord(unrouted.message());
         if (first.isPresent() && !said.containsKey(id) && said.size() < MOST && wait.isPositive()) {
             said.put(id, new LinkedHashMap<>());

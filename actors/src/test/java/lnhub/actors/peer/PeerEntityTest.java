@@ -96,6 +96,16 @@ class PeerEntityTest extends PeerFixture {
         assertThat(((ErrorMessage) send.message()).channelId()).isEqualTo(UNKNOWN);
     }
 
+    @Test
+    void aClockThatIsSetBackDoesNotLengthenThatTime() {
+        connected();
+        connection.expectMessageClass(ConnectionCommand.Attach.class);
+        later = Duration.ofHours(-8);
+        peer.tell(new PeerCommand.Unrouted(connection.ref(), reestablish(UNKNOWN)));
+        ConnectionCommand.Send send = connection.expectMessageClass(ConnectionCommand.Send.class);
+        assertThat(((ErrorMessage) send.message()).channelId()).isEqualTo(UNKNOWN);
+    }
+
     /** Of 10,000 channels the last ones wake up after three quarters of a minute. The peer would close it on chain. */
     @Test
     void aChannelThatWaitsForItsTurnToWakeUpIsNotUnknown() {
