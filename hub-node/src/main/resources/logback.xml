@@ -1,6 +1,7 @@
 <configuration>
   <turboFilter class="lnhub.node.command.OutageFilter"/>
   <turboFilter class="lnhub.node.command.FenceFilter"/>
+  <turboFilter class="lnhub.node.command.AcceptFilter"/>
   <!-- Standard error: what a command answers goes to standard output. -->
   <appender name="stderr" class="lnhub.node.command.ImpatientConsole">
     <target>System.err</target>
