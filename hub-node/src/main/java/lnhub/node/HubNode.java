@@ -221,7 +221,8 @@ public final class HubNode implements RunningNode {
     }
 
     private Membership membership(NodeConfig config, DataFolder.ProcessId process, Config journal) throws Exception {
-        // Who is not heard of there is given up: that must wait for nobody's query.
+        // Who is not heard of there is given up: that must wait for nobody's query. One connection only: while its own
+        // heartbeat hangs, a process that starts cannot look, and take the others' hanging ones for silence.
         Processes processes = new Processes(own(DatabaseStartup.open(journal, 1, DATABASE_WITHIN)));
         Membership membership = own(new Membership(processes, process.id(), process.past(),
                 () -> stop(config.cluster().enabled() ? CUT_OFF : REPLACED)));

@@ -175,7 +175,7 @@ public final class Membership implements AutoCloseable {
             }
             if (System.nanoTime() - began > JOIN_WITHIN.toNanos()) {
                 throw new IllegalStateException("no process of this node took this one into its cluster within "
-                        + JOIN_WITHIN.toSeconds() + " s; asked were " + now);
+                        + JOIN_WITHIN.toSeconds() + " s; asked were " + now + database.adviceOn(now));
             }
             awaitShortly(up);
         }

@@ -83,6 +83,13 @@ final class SameDatabase {
         return others.stream().filter(other -> answers.getOrDefault(other, false)).toList();
     }
 
+    /** For the last line of one that was not let in: to start it again does not help where TLS fails. */
+    String adviceOn(List<Address> others) {
+        return others.stream().anyMatch(answers::containsKey) ? ": start it again"
+                : ", and none has answered: all must reach each other at hub.cluster.host and port, run the same "
+                        + "build, and have hub.cluster.tls alike; see whether their certificates have expired";
+    }
+
     /** Who is dead does not answer, and would take nobody in either. */
     private void ask(Address other) {
         asked.complete(System.nanoTime());

@@ -297,6 +297,16 @@ class SecondClusterTest {
         assertThat(catchThrowable(() -> successor.write(content))).as("why the successor ends").isNull();
     }
 
+    @Test
+    void whomNobodyAnswersIsToldWhereToLook() throws Exception {
+        SameDatabase database = new SameDatabase(starting, "starting", processes.url());
+        List<Address> members = List.of(Cluster.get(running).selfAddress());
+        assertThat(database.adviceOn(members)).contains("hub.cluster.tls", "same build", "expired");
+        answer(processes);
+        Await.until("an answer", () -> !database.sharedWith(members).isEmpty());
+        assertThat(database.adviceOn(members)).isEqualTo(": start it again");
+    }
+
     private DatabaseWalletStore wallet(DatabaseWalletStore.Place place) {
         return new DatabaseWalletStore(tables, "bitcoind", folder.resolve("wallet.dat"), place, () -> { });
     }
