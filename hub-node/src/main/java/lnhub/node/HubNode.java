@@ -151,7 +151,7 @@ public final class HubNode implements RunningNode {
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
                 tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
         own(this::stopActors);
-        system.registerOnTermination(() -> stop(config.cluster().enabled() ? whyLeftOut(membership) : ACTORS_ENDED));
+        whenActorsEnd(() -> stop(config.cluster().enabled() ? whyLeftOut(membership) : ACTORS_ENDED));
         if (config.cluster().enabled()) {
             membership.inCluster(system);
         }
@@ -165,6 +165,15 @@ public final class HubNode implements RunningNode {
         membership.join(system);
         listen(config, seed, tables);
         settle(chain, view, pool, random);
+    }
+
+    /** Not only once they have: with TLS, Akka's own end now and then never comes (its issue 29162). */
+    private void whenActorsEnd(Runnable end) {
+        system.registerOnTermination(end);
+        CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "end", () -> {
+            end.run();
+            return CompletableFuture.completedFuture(Done.getInstance());
+        });
     }
 
     /** Without its journal, or its tables, a process protects its channels as little as without the chain. */

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import lnhub.node.command.Hub;
+import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.processes.HubProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,23 @@ class LoneProcessIT {
 
             assertThat(Files.getPosixFilePermissions(Path.of(mapped.substring(mapped.indexOf('/'))).getParent()))
                     .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
+    }
+
+    /** As when the others have given a member up. */
+    @Test
+    void endsThoughAkkasOwnEndNeverComes(@TempDir Path folder) throws Exception {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        try (TestNetwork network = new TestNetwork(folder)) {
+            HubNode hub = Await.get(HubNode.start(NodeConfig.read(network.configure("hub", ""))));
+            // The last one that was registered runs first, and holds up the others.
+            hub.assembly().system().classicSystem().registerOnTermination((Runnable) released::join);
+
+            CoordinatedShutdown.get(hub.assembly().system()).runAll(CoordinatedShutdown.clusterDowningReason());
+
+            Await.until("the end", Duration.ofSeconds(60), hub.terminated().toCompletableFuture()::isDone);
+        } finally {
+            released.complete(null);
         }
     }
 }
