@@ -167,7 +167,7 @@ public final class HubNode implements RunningNode {
         settle(chain, view, pool, random);
     }
 
-    /** Not only once they have: with TLS, Akka's own end now and then never comes (its issue 29162). */
+    /** Not only once they have: Akka's own end has no limit, and one actor or connection can hold it up. */
     private void whenActorsEnd(Runnable end) {
         system.registerOnTermination(end);
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "end", () -> {

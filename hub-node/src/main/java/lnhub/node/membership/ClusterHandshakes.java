@@ -1,15 +1,22 @@
 package lnhub.node.membership;
 
+import akka.Done;
 import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.Cancellable;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.PoisonPill;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import scala.Option;
@@ -27,6 +34,8 @@ final class ClusterHandshakes implements SSLEngineProvider {
     private final ActorSystem system;
     private final Duration within;
     private final SequencedMap<Handshake, Cancellable> begun = new LinkedHashMap<>();
+    /** One that has ended is held by nobody else. */
+    private final Set<ActorRef> dialled = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     /** @param connection ends the connection when it stops */
     private record Handshake(GuardedEngine engine, ActorRef connection) {
@@ -42,6 +51,20 @@ final class ClusterHandshakes implements SSLEngineProvider {
         this.tls = tls;
         this.system = system;
         this.within = system.settings().config().getDuration("akka.remote.artery.advanced.handshake-timeout");
+        CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "hang up",
+                this::hangUpSoon);
+    }
+
+    /**
+     * At its end Akka waits for the connections that it has dialled. It aborts each one's stream and also completes
+     * it; where that comes first, its TLS ignores it, and Akka waits for as long as the other process lives.
+     */
+    private CompletionStage<Done> hangUpSoon() {
+        Duration flush = system.settings().config().getDuration("akka.remote.artery.advanced.shutdown-flush-timeout");
+        system.scheduler().scheduleWithFixedDelay(flush, flush,
+                () -> dialled.forEach(connection -> connection.tell(PoisonPill.getInstance(), ActorRef.noSender())),
+                system.dispatcher());
+        return CompletableFuture.completedFuture(Done.getInstance());
     }
 
     @Override
@@ -76,6 +99,7 @@ final class ClusterHandshakes implements SSLEngineProvider {
     public SSLEngine createClientSSLEngine(String host, int port) {
         Handshake handshake = new Handshake(new GuardedEngine(tls.createClientSSLEngine(host, port),
                 session -> verifyClientSession(host, session)), actorBeingMade());
+        dialled.add(handshake.connection());
         system.scheduler().scheduleOnce(within, handshake::endUnlessVerified, system.dispatcher());
         return handshake.engine();
     }

@@ -6,7 +6,10 @@ import akka.actor.ActorSystem;
 import akka.actor.Address;
 import akka.actor.BootstrapSetup;
 import akka.actor.CoordinatedShutdown;
+import akka.actor.Identify;
 import akka.actor.setup.ActorSystemSetup;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.pki.pem.DERPrivateKeyLoader;
@@ -85,10 +88,7 @@ class ClusterTransportTest {
         otherAuthority = TestAuthority.create(folder.resolve("strange")).sign("stranger", NODE);
     }
 
-    /**
-     * As a hub stops: with a limit for each phase. The actor system's own end has none, and now and then never comes
-     * while a TLS connection to another member is being opened again (akka issue 29162).
-     */
+    /** As a hub stops: with a limit for each phase. */
     @AfterEach
     void stop() throws Exception {
         for (ActorSystem system : systems) {
@@ -203,18 +203,38 @@ class ClusterTransportTest {
     /** A newcomer's machine has taken the hello and died. All answers to its successors would wait behind that. */
     @Test
     void whoIsDialledAndNeverAnswersTheHelloIsHungUpOn() throws Exception {
-        ActorSystem member = process(Optional.empty(), NODE, HANDSHAKE + "8 s");
+        try (Socket dialled = dialledBy(process(Optional.empty(), NODE, HANDSHAKE + "8 s"))) {
+            assertThat(isHungUpOn(dialled, SOCKET_MS)).isTrue();
+        }
+    }
+
+    /** Akka's end waits for such a connection once in some fifteen times; here an actor holds it up instead. */
+    @Test
+    void whoWasDialledIsHungUpOnThoughAkkasEndDoesNot() throws Exception {
+        ActorSystem member = process(Optional.empty(), NODE, HANDSHAKE + "1 h");
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        try (Socket dialled = dialledBy(member)) {
+            Adapter.spawnAnonymous(member, Behaviors.setup(_ -> released.thenApply(_ -> Behaviors.empty()).join()));
+
+            CoordinatedShutdown.get(member).runAll(CoordinatedShutdown.unknownReason());
+
+            assertThat(isHungUpOn(dialled, SOCKET_MS)).isTrue();
+        } finally {
+            released.complete(null);
+        }
+    }
+
+    /** @return a connection of his, whose hello has been read */
+    private static Socket dialledBy(ActorSystem member) throws Exception {
         try (ServerSocket dead = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             dead.setSoTimeout(SOCKET_MS);
-            String reachedThere = "akka.remote.artery { bind.port = 0, canonical.port = " + dead.getLocalPort() + " }";
-            isAnswered(process(Optional.empty(), NODE, reachedThere), member, SOCKET_MS);
-            try (Socket dialled = dead.accept()) {
-                dialled.setSoTimeout(SOCKET_MS);
-                InputStream hello = dialled.getInputStream();
-                hello.skipNBytes(ByteBuffer.wrap(hello.readNBytes(5)).getShort(3));
-
-                assertThat(isHungUpOn(dialled, SOCKET_MS)).isTrue();
-            }
+            member.actorSelection(new Address("akka", "hub", dead.getInetAddress().getHostAddress(),
+                    dead.getLocalPort()) + "/user").tell(new Identify(1), null);
+            Socket dialled = dead.accept();
+            dialled.setSoTimeout(SOCKET_MS);
+            InputStream hello = dialled.getInputStream();
+            hello.skipNBytes(ByteBuffer.wrap(hello.readNBytes(5)).getShort(3));
+            return dialled;
         }
     }
 
