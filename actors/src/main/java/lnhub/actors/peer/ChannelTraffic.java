@@ -83,6 +83,8 @@ final class ChannelTraffic {
     private boolean stranger = true;
     private long unconsumed;
     private long rounds;
+    /** Answers of the peer's entity that are still to come, to a question that it has answered. */
+    private int repeated;
     /** Of the message that was heard last, a part of one too; and where it ended. */
     private int kilobytes;
     private long heardBytes;
@@ -163,6 +165,19 @@ final class ChannelTraffic {
      */
     boolean mayPassOn() {
         return !isStranger() || own.take() || ofStrangers.take();
+    }
+
+    /**
+     * Whether this answer of the peer's entity is new credit. Over a slow link it was asked many times and answers as
+     * often: with credit for each, strangers would say no less however much waits. A question that was lost costs a
+     * second each time, so peers with a channel are spared this.
+     *
+     * @param asked how often since the credit was used up
+     */
+    boolean isNewAnswer(int asked) {
+        boolean isNew = repeated <= 0 || !isStranger();
+        repeated = (isNew ? asked : repeated) - 1;
+        return isNew;
     }
 
     /**

@@ -216,7 +216,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private void attach(ConnectionCommand.Attach attach) {
-        unanswered = 0;
+        unanswered = traffic.isNewAnswer(introductions) ? 0 : unanswered;
         if (attached) {
             return;
         }
