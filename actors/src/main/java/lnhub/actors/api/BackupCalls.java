@@ -1,5 +1,6 @@
 package lnhub.actors.api;
 
+import akka.actor.typed.RecipientRef;
 import akka.actor.typed.javadsl.AskPattern;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -172,18 +173,32 @@ final class BackupCalls implements ChannelBackupApi {
             lost.forEach(channel -> services.channels().entities().apply(channel.ref())
                     .tell(new ChannelCommand.Tell(channel.restore())));
             // Each answers after it has taken the backup: what was told first is done first.
-            return states(lost).thenApply(after -> {
-                channels.stream().filter(channel -> isLost(before.get(channel.ref()))).forEach(this::recall);
+            return states(lost).thenCompose(after -> {
+                List<CompletableFuture<Void>> recalled = channels.stream()
+                        .filter(channel -> isLost(before.get(channel.ref()))).map(this::recall).toList();
                 feed.changed();
-                return (int) after.values().stream().filter(Live.class::isInstance).count();
+                requireHeard(after.values().stream().noneMatch(BackupCalls::isForgotten));
+                return all(recalled).thenApply(done ->
+                        (int) after.values().stream().filter(Live.class::isInstance).count());
             });
         });
     }
 
     /** The peers know us, and may never dial: where they are is told again with each restoration. */
-    private void recall(SavedChannel channel) {
-        services.channels().peers().apply(channel.params().remoteNodeId())
-                .tell(new PeerCommand.Recall(channel.addresses()));
+    private CompletableFuture<Void> recall(SavedChannel channel) {
+        RecipientRef<PeerCommand> peer = services.channels().peers().apply(channel.params().remoteNodeId());
+        peer.tell(new PeerCommand.Recall(channel.addresses()));
+        CompletionStage<PeerCommand.Located> known = AskPattern.ask(peer, PeerCommand.Locate::new, ANSWER_WITHIN,
+                services.system().scheduler());
+        return known.thenAccept(now -> requireHeard(channel.addresses().isEmpty() || !now.addresses().isEmpty()))
+                .toCompletableFuture();
+    }
+
+    /** A shard that moves drops what waits for it, and only the operator can say it again. */
+    private static void requireHeard(boolean heard) {
+        if (!heard) {
+            throw Refusals.unavailable("a part of the backup was lost inside this node: ask again, which does no harm");
+        }
     }
 
     private static boolean isForgotten(ChannelState state) {

@@ -63,6 +63,11 @@ class BackupCallsTest {
                 .tell(new ChannelCommand.Snapshot(state, false));
     }
 
+    private static void recall(TestHub hub) {
+        assertThat(hub.peer.expectMessageClass(PeerCommand.Recall.class).addresses()).containsExactly(ADDRESS);
+        hub.peer.expectMessageClass(PeerCommand.Locate.class).replyTo().tell(new PeerCommand.Located(List.of(ADDRESS)));
+    }
+
     @Test
     void channelsWithMoneyInThemAreSaved() throws Exception {
         try (TestHub hub = start(1)) {
@@ -186,11 +191,12 @@ class BackupCallsTest {
                     new Event.Restored(told.params(), told.place(), told.openedAtHeight()));
             assertThat(restored).isInstanceOf(DataLost.class);
             answer(lost, restored);
+            recall(lost);
             assertThat(TestHub.get(first)).isEqualTo(1);
-            assertThat(lost.peer.expectMessageClass(PeerCommand.Recall.class).addresses()).containsExactly(ADDRESS);
 
             CompletionStage<Integer> again = api.restore(backup);
             answer(lost, restored);
+            recall(lost);
             assertThat(TestHub.get(again)).isZero();
             CompletionStage<Integer> inUse = api.restore(backup);
             answer(lost, TestStates.normal(1));
@@ -209,6 +215,7 @@ class BackupCallsTest {
             answer(hub, abandoned);
             var told = (Command.Restore) hub.channel.expectMessageClass(ChannelCommand.Tell.class).command();
             answer(hub, abandoned.apply(new Event.Restored(told.params(), told.place(), told.openedAtHeight())));
+            recall(hub);
             assertThat(TestHub.get(restored)).isEqualTo(1);
         }
     }
@@ -223,6 +230,32 @@ class BackupCallsTest {
             hub.show(2, TestStates.awaitingReady(2));
             assertThat(updates.next(Backups.class).all().channels()).hasSize(2);
             following.cancel();
+        }
+    }
+
+    /** Nobody would say it again, and a peer that gossip does not know would never be asked to close. */
+    @Test
+    void aRestorationWhoseAddressesWereLostIsNotDone() throws Exception {
+        assertNotDone(Optional.empty(), ChannelState.NEW.apply(
+                new Event.Restored(TestStates.params(1), Optional.of(TestStates.id(1)), 400)));
+    }
+
+    @Test
+    void aRestorationThatNeverReachedItsChannelIsNotDone() throws Exception {
+        assertNotDone(Optional.of(TestConnection.of(TestStates.PEER, ADDRESS.port(), false, 0)), ChannelState.NEW);
+    }
+
+    /** Whatever they were told, this is what the entities of the peer and of the channel know afterwards. */
+    private void assertNotDone(Optional<TestConnection> peer, ChannelState channel) throws Exception {
+        try (TestHub hub = start(1); TestHub lost = start("lost")) {
+            List<Bytes> backup = List.of(TestHub.get(hub.api.channelBackups().backups()).all().bytes());
+            lost.know(TestStates.PEER, peer);
+            CompletionStage<Integer> restored = lost.api.channelBackups().restore(backup);
+            answer(lost, ChannelState.NEW);
+            lost.channel.expectMessageClass(ChannelCommand.Tell.class);
+            answer(lost, channel);
+
+            assertRefused(restored, Code.UNAVAILABLE, "ask again");
         }
     }
 

@@ -229,8 +229,8 @@ final class TestHub implements AutoCloseable {
         peers.put(nodeId, kit.spawn(Behaviors.receiveMessage(message -> {
             if (message instanceof PeerCommand.Locate locate) {
                 locate.replyTo().tell(new PeerCommand.Located(status.address().stream().toList()));
-            } else {
-                ((PeerCommand.Query) message).replyTo().tell(status);
+            } else if (message instanceof PeerCommand.Query query) {
+                query.replyTo().tell(status);
             }
             return Behaviors.same();
         })));
