@@ -190,8 +190,7 @@ final class BackupCalls implements ChannelBackupApi {
         peer.tell(new PeerCommand.Recall(channel.addresses()));
         CompletionStage<PeerCommand.Located> known = AskPattern.ask(peer, PeerCommand.Locate::new, ANSWER_WITHIN,
                 services.system().scheduler());
-        return known.thenAccept(now -> requireHeard(channel.addresses().isEmpty() || !now.addresses().isEmpty()))
-                .toCompletableFuture();
+        return known.thenAccept(now -> requireHeard(now.hasTaken(channel.addresses()))).toCompletableFuture();
     }
 
     /** A shard that moves drops what waits for it, and only the operator can say it again. */

@@ -128,6 +128,12 @@ public sealed interface PeerCommand {
 
     /** @param addresses the one where it was reached last comes first */
     record Located(List<Address> addresses) {
+        public static final int MOST = 8;
+
+        /** As far as there is room. Others prove nothing: gossip, or an older database, may have told them. */
+        public boolean hasTaken(List<Address> recalled) {
+            return addresses.size() >= MOST || addresses.containsAll(recalled);
+        }
     }
 
     /** Where the peer could be reached when a backup was made: news for a node that has lost its data. */

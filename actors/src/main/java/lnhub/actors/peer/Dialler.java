@@ -29,7 +29,7 @@ final class Dialler {
     private static final Duration REST = Duration.ofMinutes(1);
     private static final String TIMER = "reconnect";
     /** Of those that a peer announces, which may belong to anybody. */
-    private static final int MAX_ADDRESSES = 8;
+    private static final int MAX_ADDRESSES = PeerCommand.Located.MOST;
 
     private final PublicKey nodeId;
     private final PeerServices services;
@@ -131,7 +131,7 @@ final class Dialler {
         }
     }
 
-    /** Of a backup. @return what is to be remembered of them: the others are tried as long as this process runs */
+    /** Of a backup. @return what is to be remembered of them: the others are tried until the entity moves or ends */
     List<PeerEvent> recall(List<PeerCommand.Address> addresses, PeerState state) {
         recalled = addresses.stream().limit(MAX_ADDRESSES).toList();
         return state.address().isPresent() ? List.of() : recalled.stream().limit(1)

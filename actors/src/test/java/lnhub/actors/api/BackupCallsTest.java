@@ -240,6 +240,13 @@ class BackupCallsTest {
                 new Event.Restored(TestStates.params(1), Optional.of(TestStates.id(1)), 400)));
     }
 
+    /** Gossip, or an older database, knows a place where the peer is no longer. */
+    @Test
+    void anotherAddressDoesNotShowThatThoseOfTheBackupWereHeard() throws Exception {
+        assertNotDone(Optional.of(TestConnection.of(TestStates.PEER, ADDRESS.port() + 1, false, 0)),
+                ChannelState.NEW.apply(new Event.Restored(TestStates.params(1), Optional.of(TestStates.id(1)), 400)));
+    }
+
     @Test
     void aRestorationThatNeverReachedItsChannelIsNotDone() throws Exception {
         assertNotDone(Optional.of(TestConnection.of(TestStates.PEER, ADDRESS.port(), false, 0)), ChannelState.NEW);
