@@ -12,6 +12,8 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPrivateKey;
 import java.security.interfaces.RSAPublicKey;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -28,6 +30,8 @@ public record ClusterTls(Path certificate, Path key, Path authority) {
     private static final String KEY = "key";
     private static final String AUTHORITY = "authority";
     private static final String SECTION = "hub.cluster.tls.";
+    private static final int LAST_PART = 5;
+    private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
 
     /**
      * @return nothing when none of the three is given
@@ -44,6 +48,21 @@ public record ClusterTls(Path certificate, Path key, Path authority) {
             files.check(tls);
             return files;
         });
+    }
+
+    /** What the operator is to be told of the certificate, as the file is now: it may have been renewed. */
+    public Optional<String> warning(Instant now) {
+        try {
+            X509Certificate own = certificate(certificate);
+            Instant end = own.getNotAfter().toInstant();
+            // Tools renew when a third is left, be it of a day or of a year.
+            Duration notice = Duration.between(own.getNotBefore().toInstant(), end).dividedBy(LAST_PART);
+            return now.isBefore(end.minus(notice)) || now.isBefore(end.minus(LONGEST_NOTICE)) ? Optional.empty()
+                    : Optional.of("renew " + certificate + ": after " + end + " no other process takes a connection");
+        } catch (IOException | GeneralSecurityException unreadable) {
+            return Optional.of("put " + certificate + " back, or connections to other processes will fail: "
+                    + unreadable.getMessage());
+        }
     }
 
     private static Path file(Settings tls, String name) {

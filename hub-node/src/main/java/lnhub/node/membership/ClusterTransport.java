@@ -2,6 +2,7 @@ package lnhub.node.membership;
 
 import akka.actor.ActorSystem;
 import akka.actor.setup.Setup;
+import akka.dispatch.ExecutionContexts;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import akka.remote.artery.tcp.ssl.RotatingKeysSSLEngineProvider;
@@ -11,15 +12,20 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import lnhub.node.config.ClusterTls;
 import lnhub.node.config.NodeConfig;
 import lnhub.protocol.units.Bytes32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What Akka is told about where this process listens for the node's others, and how they prove that they are. */
 public final class ClusterTransport {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterTransport.class);
     /** Both ends show a certificate. The provider knows one version of TLS, and needs its suites by name. */
     private static final Config MUTUAL_TLS = ConfigFactory.parseString("""
             akka.remote.artery.ssl.rotating-keys-engine {
@@ -56,10 +62,21 @@ public final class ClusterTransport {
     public static Setup tls(NodeConfig.Members cluster, Function<String, Bytes32> secrets)
             throws GeneralSecurityException, IOException {
         if (cluster.enabled() && cluster.tls().isPresent()) {
-            return bounded(RotatingKeysSSLEngineProvider::new);
+            return bounded(system -> {
+                warnInTime(cluster.tls().get(), system);
+                return new RotatingKeysSSLEngineProvider(system);
+            });
         }
         SSLEngineProvider own = cluster.enabled() ? new SeedTls(secrets.apply("cluster tls")) : new ShutPort();
         return bounded(_ -> own);
+    }
+
+    /** Connections that stand outlive their certificate: its end would show only when a process has died. */
+    private static void warnInTime(ClusterTls files, ActorSystem system) {
+        system.scheduler().scheduleWithFixedDelay(Duration.ZERO, Duration.ofHours(1),
+                () -> files.warning(Instant.now()).ifPresent(LOG::warn),
+                // Not on a thread of the actors: a disk may hang.
+                ExecutionContexts.fromExecutor(Thread.ofPlatform().name("certificate").daemon()::start));
     }
 
     private static Setup bounded(Function<ActorSystem, SSLEngineProvider> tls) {

@@ -7,6 +7,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import lnhub.node.membership.ClusterTransport;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.BeforeAll;
@@ -113,5 +115,19 @@ class ClusterTlsTest {
                 + "-----END PRIVATE KEY-----\n");
         refused(new ClusterTls(own.certificate(), damaged, own.authority()))
                 .hasMessageContaining("hub.cluster.tls.key must be the RSA key").hasMessageNotContaining("c2VzYW1l");
+    }
+
+    @Test
+    void theEndOfACertificateIsWarnedOfInItsLastFifthButForTwoWeeksAtMost() throws Exception {
+        ClusterTls brief = authority.sign("brief", "hub", "-keyalg", "EC", "-validity", "10");
+        Instant now = Instant.now();
+
+        assertThat(brief.warning(now.plus(Duration.ofDays(7)))).isEmpty();
+        assertThat(brief.warning(now.plus(Duration.ofDays(9)))).get().asString().contains("renew", "brief.crt");
+        // Of keytool's 90 days.
+        assertThat(own.warning(now.plus(Duration.ofDays(75)))).isEmpty();
+        assertThat(own.warning(now.plus(Duration.ofDays(77)))).isPresent();
+        Files.delete(brief.certificate());
+        assertThat(brief.warning(now)).get().asString().contains("brief.crt back");
     }
 }
