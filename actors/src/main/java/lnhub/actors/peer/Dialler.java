@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.crypto.PublicKey;
 
@@ -133,7 +134,8 @@ final class Dialler {
 
     /** Of a backup. @return what is to be remembered of them: the others are tried until the entity moves or ends */
     List<PeerEvent> recall(List<PeerCommand.Address> addresses, PeerState state) {
-        recalled = addresses.stream().limit(MAX_ADDRESSES).toList();
+        // Each channel of each copy tells its own, and the last one may be the oldest.
+        recalled = Stream.concat(addresses.stream(), recalled.stream()).distinct().limit(MAX_ADDRESSES).toList();
         return state.address().isPresent() ? List.of() : recalled.stream().limit(1)
                 .<PeerEvent>map(first -> new PeerEvent.Reached(first.host(), first.port())).toList();
     }

@@ -79,6 +79,18 @@ class PeerDiallingTest extends PeerFixture {
         assertThat(located.receiveMessage(SOON).addresses()).as("after a restart").containsExactly(first);
     }
 
+    /** The operator restores all copies that he has. The peer had moved between two of them. */
+    @Test
+    void anOlderBackupTakesNoAddressAway() {
+        var before = new PeerCommand.Address("127.0.0.1", 9001);
+        var now = new PeerCommand.Address("127.0.0.1", 9002);
+        peer.tell(new PeerCommand.Recall(List.of(before, now)));
+        peer.tell(new PeerCommand.Recall(List.of(before)));
+        TestProbe<PeerCommand.Located> located = kit.createTestProbe();
+        peer.tell(new PeerCommand.Locate(located.ref()));
+        assertThat(located.receiveMessage(SOON).addresses()).containsExactly(before, now);
+    }
+
     /** It costs a stranger nothing to come with a new key each time. */
     @Test
     void whoHasLeftAndHasNoChannelIsKeptInMemoryNoLonger() {
