@@ -268,7 +268,8 @@ public final class Membership implements AutoCloseable {
         }
         Row first = rows.stream().filter(row -> row.id().equals(id) || row.silent().compareTo(DEAD) < 0)
                 .findFirst().orElseThrow(() -> new IllegalStateException("this process is not in the database"));
-        return first.id().equals(id) ? List.of(self) : List.of(parse(first.address()));
+        // One that still starts is not joined: who let it in may have died, and restarts would pass that cluster on.
+        return first.id().equals(id) ? List.of(self) : List.of();
     }
 
     private int lookAt(Row row) {

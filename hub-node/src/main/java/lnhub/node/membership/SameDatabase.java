@@ -85,6 +85,9 @@ final class SameDatabase {
 
     /** For the last line of one that was not let in: to start it again does not help where TLS fails. */
     String adviceOn(List<Address> others) {
+        if (others.isEmpty()) {
+            return ", since one that started earlier is no member yet: look at that one's log";
+        }
         return others.stream().anyMatch(answers::containsKey) ? ": start it again"
                 : ", and none has answered: all must reach each other at hub.cluster.host and port, run the same "
                         + "build, and have hub.cluster.tls alike; see whether their certificates have expired";

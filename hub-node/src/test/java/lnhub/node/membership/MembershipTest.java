@@ -356,6 +356,24 @@ class MembershipTest {
         assertThat(members(well)).isEqualTo(2);
     }
 
+    /** The last member let it in and died. It will end, and so would each whom it lets in meanwhile. */
+    @Test
+    void whoIsNoMemberYetIsNotJoined() throws Exception {
+        ActorSystem doomed = system();
+        ActorSystem joins = system();
+        process("doomed").inCluster(doomed);
+        // Any cluster will do: Akka lets others in through whoever is in one.
+        Cluster.get(doomed).join(Cluster.get(doomed).selfAddress());
+        Membership fresh = process("fresh");
+        fresh.inCluster(joins);
+        CompletableFuture<Void> joined = CompletableFuture.runAsync(() -> join(fresh, joins),
+                Thread::startVirtualThread);
+        assertThat(Await.holds("it to be let in", Duration.ofSeconds(4), () -> members(doomed) > 1)).isFalse();
+        processes.gone("doomed");
+        joined.get(60, TimeUnit.SECONDS);
+        Await.until("a cluster of its own", () -> members(joins) == 1);
+    }
+
     private boolean isListed(String id) {
         try {
             return processes.all().stream().anyMatch(row -> row.id().equals(id));
