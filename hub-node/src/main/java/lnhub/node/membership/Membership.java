@@ -5,8 +5,6 @@ import akka.actor.Address;
 import akka.actor.AddressFromURIString;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.javadsl.Adapter;
-import akka.cluster.Member;
-import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
@@ -24,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import lnhub.persistence.journal.CountedJournal;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Row;
@@ -47,8 +44,6 @@ public final class Membership implements AutoCloseable {
     /** The same doubt for who has long been asking: a stall, or a clock that is set, makes all seem dead at once. */
     private static final long LOOKS_IN_DOUBT = DOUBT.dividedBy(ASK_AGAIN);
     private static final Duration JOIN_WITHIN = Duration.ofSeconds(60);
-    /** Heartbeats of ours during which another was taken for dead: counted, since the database's clock may jump. */
-    private static final int GIVEN_UP_AFTER = 15;
     /** Without word from the chain for so long a process can protect no channel, nor pay for a claim. */
     private static final Duration DEAF = Duration.ofMinutes(10);
     /** Heartbeats beside one that hears the chain: where all ask the same bitcoind, all hear of it again by then. */
@@ -69,7 +64,7 @@ public final class Membership implements AutoCloseable {
     private volatile long listedNanos = System.nanoTime();
     private boolean broken;
     private volatile Optional<ActorSystem> joined = Optional.empty();
-    private Map<String, Integer> silent = Map.of();
+    private final Absentees absentees;
     /** While this one joins: at how many looks a heartbeat of another was its last. */
     private final Map<Map.Entry<String, Instant>, Integer> looks = new HashMap<>();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
@@ -88,6 +83,7 @@ public final class Membership implements AutoCloseable {
         this.id = id;
         this.past = past;
         this.excluded = excluded;
+        this.absentees = new Absentees(processes);
     }
 
     /** From now on it is heard of in no older database: whoever starts there would take it for the latest. */
@@ -312,7 +308,7 @@ public final class Membership implements AutoCloseable {
             away = false;
             if (joined.isPresent()) {
                 List<Row> rows = processes.all();
-                goOnWithoutSilent(joined.get(), rows);
+                absentees.look(joined.get(), rows);
                 leaveIfOutdone(deaf, rows);
             }
         } catch (SQLException | RuntimeException failed) {
@@ -321,42 +317,8 @@ public final class Membership implements AutoCloseable {
                         + "take this one's place: {}", reason(failed));
             }
             away = true;
-            silent = Map.of();
+            absentees.countAnew();
         }
-    }
-
-    /**
-     * A member that has lost its way to the database, and only that, is there for the others: its channels could not go
-     * on anywhere, not even to be closed in time.
-     */
-    private void goOnWithoutSilent(ActorSystem system, List<Row> rows) throws SQLException {
-        Map<String, Integer> now = new HashMap<>();
-        for (Row row : rows) {
-            if (row.isMember() && row.silent().compareTo(DEAD) >= 0) {
-                now.put(row.id(), silent.getOrDefault(row.id(), 0) + 1);
-                if (now.get(row.id()) == GIVEN_UP_AFTER) {
-                    goOnWithout(system, row, rows.subList(rows.indexOf(row) + 1, rows.size()));
-                    processes.gone(row.id());
-                }
-            }
-        }
-        for (Address member : unlisted(system, rows)) {
-            now.put(member.toString(), silent.getOrDefault(member.toString(), 0) + 1);
-            if (now.get(member.toString()) == GIVEN_UP_AFTER) {
-                LOG.warn("{} was struck off and does not end: the others go on without it", member);
-                akka.cluster.Cluster.get(system).down(member);
-            }
-        }
-        silent = now;
-    }
-
-    /** Without the database such a one does not see that its row is gone. That of a killed start does not count. */
-    private static List<Address> unlisted(ActorSystem system, List<Row> all) {
-        List<Row> rows = all.stream().filter(row -> row.isMember() || row.silent().compareTo(DEAD) < 0).toList();
-        return StreamSupport.stream(akka.cluster.Cluster.get(system).state().getMembers().spliterator(), false)
-                .filter(member -> member.status() == MemberStatus.up()).map(Member::address)
-                .filter(member -> !member.equals(akka.cluster.Cluster.get(system).selfAddress()))
-                .filter(member -> rows.stream().noneMatch(row -> row.address().equals(member.toString()))).toList();
     }
 
     private void leaveIfOutdone(boolean deaf, List<Row> rows) {
@@ -366,14 +328,6 @@ public final class Membership implements AutoCloseable {
         besideHearing = deaf && othersHear ? besideHearing + 1 : 0;
         if (besideHearing == (hasHeard ? LEAVES_AFTER : LEAVES_AFTER_START)) {
             outdone.run();
-        }
-    }
-
-    /** @param later processes, one of which may have its address now */
-    private static void goOnWithout(ActorSystem system, Row silent, List<Row> later) {
-        if (later.stream().noneMatch(row -> row.address().equals(silent.address()))) {
-            LOG.warn("{} does not reach the database: the others go on without it", silent.address());
-            akka.cluster.Cluster.get(system).down(parse(silent.address()));
         }
     }
 
