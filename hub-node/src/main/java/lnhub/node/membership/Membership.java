@@ -83,7 +83,7 @@ public final class Membership implements AutoCloseable {
         this.id = id;
         this.past = past;
         this.excluded = excluded;
-        this.absentees = new Absentees(processes);
+        this.absentees = new Absentees(processes, id);
     }
 
     /** From now on it is heard of in no older database: whoever starts there would take it for the latest. */

@@ -9,14 +9,8 @@ import akka.cluster.MemberStatus;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import com.typesafe.config.ConfigFactory;
-import com.zaxxer.hikari.HikariDataSource;
-import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -26,87 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.StreamSupport;
 import lnhub.node.Await;
-import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
-import lnhub.persistence.tables.Schema;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** Processes that find each other in a database, which is H2 here: all of them are in this JVM. */
-@Timeout(300)
-class MembershipTest {
-    private static final Duration DEAD = Duration.ofSeconds(10);
-
-    @TempDir
-    private Path folder;
-    private HikariDataSource tables;
-    private Processes processes;
-    private final List<ActorSystem> systems = new ArrayList<>();
-    private final BlockingQueue<String> excluded = new LinkedBlockingQueue<>();
-    private final List<Membership> memberships = new ArrayList<>();
-
-    @BeforeEach
-    void open() throws SQLException {
-        tables = JournalConfig.dataSource(JournalConfig.h2(folder).withFallback(ConfigFactory.load()).resolve(), 4);
-        Schema.migrate(tables);
-        processes = new Processes(tables);
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        for (Membership membership : memberships) {
-            membership.close();
-        }
-        for (ActorSystem system : systems) {
-            system.terminate();
-            system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
-        }
-        tables.close();
-    }
-
-    private Membership process(String id) {
-        return process(id, "");
-    }
-
-    private Membership process(String id, String past) {
-        Membership membership = new Membership(processes, id, past, () -> excluded.add(id));
-        memberships.add(membership);
-        return membership;
-    }
-
-    private ActorSystem system() {
-        ActorSystem system = ActorSystem.create("hub", ConfigFactory.parseString("""
-                akka.loglevel = WARNING
-                akka.actor.provider = cluster
-                akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
-                akka.cluster { jmx.enabled = off, seed-node-timeout = 2 s, retry-unsuccessful-join-after = 1 s }
-                akka.actor.allow-java-serialization = off
-                akka.coordinated-shutdown.run-by-actor-system-terminate = off
-                """).withFallback(ConfigFactory.load()));
-        systems.add(system);
-        return system;
-    }
-
-    private void silenceAll() throws SQLException {
-        execute("UPDATE hub_process SET heard_at = heard_at - INTERVAL '60' SECOND");
-    }
-
-    private void execute(String sql) throws SQLException {
-        try (Connection connection = tables.getConnection(); Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
-    private static int members(ActorSystem system) {
-        return Cluster.get(system).state().members().size();
-    }
-
+class MembershipTest extends MembershipFixture {
     @Test
     void aNodeThatIsAloneIsNotStartedTwice() throws Exception {
         process("a").alone();
