@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.ActorSystem;
 import akka.cluster.Cluster;
+import akka.cluster.MemberStatus;
 import java.sql.SQLException;
 import java.util.List;
 import lnhub.node.Await;
@@ -19,11 +20,12 @@ class AbsenteesTest extends MembershipFixture {
     private Membership founder;
 
     @BeforeEach
-    void found() throws SQLException {
+    void found() throws Exception {
         system = system();
         founder = process("founder");
         founder.inCluster(system);
         founder.join(system);
+        Await.until("it knows that it is up", () -> Cluster.get(system).selfMember().status() == MemberStatus.up());
     }
 
     @Test
