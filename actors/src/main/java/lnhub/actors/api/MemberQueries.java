@@ -81,9 +81,9 @@ final class MemberQueries {
         ClusterEvent.CurrentClusterState cluster = Cluster.get(services.system()).state();
         List<Member> members = new ArrayList<>();
         cluster.getMembers().forEach(members::add);
-        Optional<Placement> placement =
-                Settled.in(services.system()).missesOne() ? Optional.empty() : placement(members);
         Set<Address> settled = Settled.in(services.system()).addresses();
+        Optional<Placement> placement =
+                Settled.in(services.system()).missesOne() ? Optional.empty() : placement(members, settled);
         return members.stream().map(member -> {
             Address address = member.address();
             return new NodeMember(hostPort(address), state(member, cluster.getUnreachable(), settled),
@@ -102,10 +102,12 @@ final class MemberQueries {
                 (int) moving, shards.values().stream().mapToInt(Integer::intValue).sum()));
     }
 
-    /** Where each shard belongs, by the processes that mean to stay. */
-    private Optional<Placement> placement(List<Member> members) {
-        List<String> staying = members.stream().filter(member -> member.status() == MemberStatus.up())
-                .map(member -> member.address().toString()).toList();
+    /** Where each shard belongs, by the processes that mean to stay. As in sharding, those that have settled win. */
+    private Optional<Placement> placement(List<Member> members, Set<Address> settled) {
+        List<Address> up = members.stream().filter(member -> member.status() == MemberStatus.up())
+                .map(Member::address).toList();
+        List<Address> able = up.stream().filter(settled::contains).toList();
+        List<String> staying = (able.isEmpty() ? up : able).stream().map(Address::toString).toList();
         return staying.isEmpty() ? Optional.empty() : Optional.of(Placement.of(staying,
                 services.system().settings().config().getInt("akka.cluster.sharding.number-of-shards")));
     }

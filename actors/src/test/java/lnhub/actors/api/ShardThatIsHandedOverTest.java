@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import lnhub.actors.NodeMember;
 import lnhub.actors.cluster.Placement;
+import lnhub.actors.cluster.Settled;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.forward.NodeChannels;
@@ -174,5 +175,15 @@ class ShardThatIsHandedOverTest {
         List<Integer> moving = shown(NodeMember.Hosted::moving);
         assertThat(moving).as("shards shown as moving").isSubsetOf(1);
         assertThat(handedOver || !moving.isEmpty()).as("known while all answer").isTrue();
+    }
+
+    /** One whose bitcoind is behind stays so for hours. It gets no shard, and loses all that it has. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nothingBelongsToAProcessThatDoesNotSettle(boolean hostSettles) {
+        start(Entities.CHANNEL, hostSettles ? oldest : host);
+        Settled.in(hostSettles ? host : oldest).after(Duration.ZERO, () -> true);
+        heard.awaitAssert(SOON, () -> assertThat(Settled.in(oldest).addresses()).hasSize(1));
+        assertThat(shown(NodeMember.Hosted::moving)).containsExactly(hostSettles ? 0 : 1);
     }
 }
