@@ -128,4 +128,19 @@ class OutageFilterTest {
         assertThat(lines.list).as("another outage").hasSize(2);
         assertThat(isTold(new SQLException("duplicate key", "23505"))).isTrue();
     }
+
+    /** Pools keep their connections then. A payment in flight is read, fails to write, and so every two seconds. */
+    @Test
+    void aDatabaseThatOnlyReadsIsOneLine() {
+        for (int attempt = 0; attempt < 40; attempt++) {
+            logs.getLogger("payment").error("failed to persist", new IllegalStateException(
+                    new SQLException("cannot execute INSERT in a read-only transaction", "25006")));
+            logs.getLogger("shard").error("Remember entities store [payment/0] crashed");
+            nanos += OutageFilter.SAME_OUTAGE.toNanos() / 30;
+        }
+        assertThat(lines.list).singleElement().satisfies(line -> {
+            assertThat(line.getFormattedMessage()).endsWith("read-only transaction");
+            assertThat(line.getThrowableProxy()).isNull();
+        });
+    }
 }
