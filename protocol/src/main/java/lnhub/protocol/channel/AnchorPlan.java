@@ -242,7 +242,10 @@ final class AnchorPlan {
                 Math.max(firstPerKw, goingOnPerKw(waiting, deadlines, highest, state, chain, context)));
         long hastePerKw = chain.haste().map(haste -> Math.min(haste.feeratePerKw(), highest)).orElse(0L);
         long wantedPerKw = Math.max(dueNowPerKw, hastePerKw);
-        boolean paysEnough = ownPerKw(waiting.feeSat(), weight) >= wantedPerKw;
+        // A new host counts the waiting anew: only the child tells it that the commitment's own fee was too little.
+        boolean childGoesOn = blocksLeft < FeePolicy.SECURITY_DELAY
+                && waiting.anchor().filter(anchor -> isClimbing(anchor, state, context)).isPresent();
+        boolean paysEnough = !childGoesOn && ownPerKw(waiting.feeSat(), weight) >= wantedPerKw;
         return paysEnough ? Optional.empty() : waiting.anchor().map(anchor -> new ClaimBatch(List.of(anchor),
                 blocksLeft, deadlines, budgetSat, new ClaimRequest.Unconfirmed(weight, waiting.feeSat()),
                 Optional.of(waiting.transaction()),

@@ -45,6 +45,26 @@ class CommitmentThatWaitsTest {
                 .as("what the hub has when the HTLC expires; refused: %s", chained.book.refused()).isNotEmpty();
     }
 
+    /** Its host dies before its bitcoind has passed the child on. The next one has seen no block pass over it. */
+    @Test
+    void theNextHostPublishesTheChildAgain() {
+        SimLedger ledger = new SimLedger(HEIGHT);
+        ChainedPair chained = ChainedPair.open(CommitmentFormat.ANCHORS, ledger, new TestWallet(8, 200_000, true),
+                ChannelPolicy.DEFAULT);
+        chained.payAndPart(1, 4_000_000_000L, EXPIRY);
+        chained.alice.mute = true;
+        chained.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        ledger.fullBelowPerKw = FeePolicy.HIGHEST_PER_KW;
+        chained.mine(EXPIRY - 2 * FeePolicy.PATIENCE - ledger.height());
+        PublishedClaim child = ((OnChain) chained.bob.end.state()).claims().getFirst();
+        assertThat(ledger.waitingSpends(child.outputs())).as("in the mempool of the first host").hasSize(1);
+
+        ledger.crash();
+        chained.bob.startAfterOutage();
+        chained.bob.tell(new Command.PayDebts());
+        assertThat(ledger.waitingSpends(child.outputs())).as("in that of the next").hasSize(1);
+    }
+
     /** bitcoind asks each horizon by itself, and may hold tomorrow for a little dearer than today. */
     @Test
     void anHtlcIsClaimedWhateverEstimatesSayOfTomorrow() {
