@@ -81,6 +81,11 @@ public final class Survivors extends DowningProvider {
         }))));
     }
 
+    /** Of three sides each may be smaller than the rest: with each member fewer one waits two seconds more. */
+    static Duration forLargerSides(int reached, int lost) {
+        return Duration.ofSeconds(Math.max(0, lost - reached - 1));
+    }
+
     private enum Look { NOW }
 
     /** @param lost whom this process does not reach, and the others need not wait for */
@@ -146,15 +151,20 @@ public final class Survivors extends DowningProvider {
             if (!isAlone()) {
                 reachedNanos = System.nanoTime();
             }
-            Duration patience = isNewcomer() ? NEWCOMER : isSmaller(members()) ? SMALLER : STABLE;
             if (lost.isEmpty()) {
                 unansweredSince = OptionalLong.empty();
-            } else if (System.nanoTime() - sinceNanos >= patience.toNanos()) {
+            } else if (System.nanoTime() - sinceNanos >= patience().toNanos()) {
                 decide();
             } else if (!probed && !asked && !wasAway) {
                 probe();
             }
             return this;
+        }
+
+        private Duration patience() {
+            Set<Address> members = members();
+            Duration least = isNewcomer() ? NEWCOMER : isSmaller(members) ? SMALLER : STABLE;
+            return least.plus(forLargerSides(members.size() - lost.size(), lost.size()));
         }
 
         private Behavior<Object> echoed(ActorIdentity echo) {
