@@ -14,9 +14,10 @@ import java.util.regex.Pattern;
  * @param ticks for how many more {@link Command.PayDebts} we say nothing by ourselves: an answer may come, or we leave
  *     the new connection to the other channels
  * @param addresses how many new ones the peer has named in shutdown on this connection
+ * @param early the peer's shutdown on this connection, before anything is negotiated
  */
 public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int refusedAt, int cuts, int ticks,
-        int addresses) {
+        int addresses, EarlyShutdown early) {
     static final ClosingFees NONE = new ClosingFees(-1, -1, 0, 0, 0, 0, 0);
 
     /** One may come right after the proposal: two are a silence. */
@@ -28,6 +29,15 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int re
     private static final int LEAST_MOVE = 20;
     private static final int REMEMBERED_BLOCKS = 6;
     private static final Pattern SATOSHI = Pattern.compile("\\b(\\d{1,15}) ?sat");
+
+    private ClosingFees(long sentSat, long receivedSat, long wantedSat, int refusedAt, int cuts, int ticks,
+            int addresses) {
+        this(sentSat, receivedSat, wantedSat, refusedAt, cuts, ticks, addresses, EarlyShutdown.NONE);
+    }
+
+    ClosingFees with(EarlyShutdown early) {
+        return new ClosingFees(sentSat, receivedSat, wantedSat, refusedAt, cuts, ticks, addresses, early);
+    }
 
     ClosingFees connected() {
         if (sentSat < 0) {

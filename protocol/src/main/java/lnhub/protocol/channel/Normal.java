@@ -73,7 +73,8 @@ public record Normal(Funded funded) implements Live {
             return UnilateralClose.fail(this, link, context, due.get());
         }
         Decision asked = decision.and(Holding.askAgain(this, decision.link(), context));
-        return followFeerate(asked.and(CommitmentDance.waited(this, asked.link(), context)), context);
+        Decision waited = asked.and(CommitmentDance.waited(this, asked.link(), context));
+        return EarlyShutdown.takeAfter(this, followFeerate(waited, context), context);
     }
 
     private boolean isClose(OutPoint output, Bytes transaction, Context context) {
@@ -134,9 +135,12 @@ public record Normal(Funded funded) implements Live {
     private Decision fromPeer(ChannelMessage message, Link link, Context context) {
         return switch (message) {
             case UpdateMessage update -> PeerUpdates.receive(this, link, update, context);
-            case CommitmentSigned signed -> CommitmentDance.commitmentSigned(this, link, signed, context);
+            case CommitmentSigned signed -> EarlyShutdown.takeAfter(this,
+                    CommitmentDance.commitmentSigned(this, link, signed, context), context);
             case RevokeAndAck revoke -> CommitmentDance.revokeAndAck(this, link, revoke, context);
-            case Shutdown shutdown -> ShuttingDown.received(this, link, shutdown, context);
+            case Shutdown shutdown -> EarlyShutdown.received(this, link, shutdown, context);
+            case ClosingSigned first when EarlyShutdown.canBeTaken(link) ->
+                    EarlyShutdown.takeBefore(this, link, new Command.FromPeer(first), context);
             case ClosingSigned early when !funded.params().funder() && ShuttingDown.hasNoHtlcsLeft(funded, link) ->
                     ShuttingDown.start(this, Decision.none(link), context).and(
                             new NegotiatingClose(funded).received(early, link, context));
@@ -148,7 +152,7 @@ public record Normal(Funded funded) implements Live {
 
     @Override
     public Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
-        DecisionDraft draft = new DecisionDraft(link);
+        DecisionDraft draft = new DecisionDraft(EarlyShutdown.expect(funded, link));
         effects.forEach(draft::effect);
         Forwarding.proposeAgain(this, draft, context);
         Forwarding.repeatDebts(this, draft, context);

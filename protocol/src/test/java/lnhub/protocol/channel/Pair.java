@@ -161,6 +161,12 @@ final class Pair {
                 return true;
             }
         }
+        for (End end : List.of(alice, bob)) {
+            if (end.state() instanceof Normal && EarlyShutdown.canBeTaken(end.entity.link)) {
+                end.tell(new Command.PayDebts());
+                return true;
+            }
+        }
         return false;
     }
 

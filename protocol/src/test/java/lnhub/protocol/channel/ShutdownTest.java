@@ -69,6 +69,59 @@ class ShutdownTest {
         Expect.fails(pair.alice, other, "not the upfront_shutdown_script");
     }
 
+    /**
+     * Our shutdown has crossed an HTLC, and we die before reading either. LDK repeats its shutdown first (0.2.9,
+     * channelmanager.rs:11919), and closes alone for a closing_signed while it has HTLCs (channel.rs:10766).
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void ldkRepeatsItsShutdownAheadOfAnHtlcThatHasCrossedOurs(boolean hubIsFunder) {
+        End hub = hubIsFunder ? pair.alice : pair.bob;
+        End ldk = pair.peerOf(hub);
+        pair.pay(ldk, 1, 10_000_000);
+        ldk.sign();
+        hub.tell(new Command.Close());
+        pair.deliver(hub);
+        hub.crash();
+        pair.disconnect();
+        pair.connect();
+        pair.deliver(ldk);
+        pair.deliver(hub);
+
+        hub.receive(shutdown(ldk.node.closeScript(ldk.ref)));
+        assertThat(hub.sent(ClosingSigned.class)).as("while LDK has an HTLC").isEmpty();
+        while (!ldk.wire.isEmpty()) {
+            pair.deliver(ldk);
+        }
+
+        assertThat(hub.sent(Warning.class)).isEmpty();
+        assertThat(((Live) hub.state()).funded().remoteShutdown()).isPresent();
+        pair.exchange();
+        assertThat(pair.outcomes).containsKey(1L);
+        assertThat(hub.state()).isInstanceOf(Closing.class);
+    }
+
+    /** Where no HTLC follows it: a funder goes on at its next look, a fundee with the funder's closing_signed. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAnswerThatWasLostAndIsRepeatedLeadsToTheClose(boolean hubIsFunder) {
+        End hub = hubIsFunder ? pair.alice : pair.bob;
+        End peer = pair.peerOf(hub);
+        hub.tell(new Command.Close());
+        pair.deliver(hub);
+        pair.disconnect();
+        pair.connect();
+        pair.deliver(hub);
+        while (!peer.wire.isEmpty() || !hub.wire.isEmpty()) {
+            pair.deliver(peer.wire.isEmpty() ? hub : peer);
+        }
+        assertThat(hub.state()).isInstanceOf(hubIsFunder ? Normal.class : Closing.class);
+
+        hub.tell(new Command.PayDebts());
+
+        assertThat(hub.sent(ClosingSigned.class)).hasSize(1);
+    }
+
     @Test
     void noShutdownOverUnsignedAdds() {
         pair.pay(pair.bob, 1, 10_000_000);

@@ -1,0 +1,67 @@
+package lnhub.protocol.channel;
+
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.Shutdown;
+import lnhub.protocol.wire.TlvStream;
+
+/**
+ * LDK repeats its answer to our shutdown ahead of the HTLCs that it had signed before, and closes alone for a
+ * closing_signed while it has them. So that answer counts only from the peer's next signature, or the next tick: to
+ * take an HTLC behind a shutdown that is recorded would be to take one beside a close that may be signed.
+ *
+ * @param possible whether the answer may have been lost with an earlier connection
+ * @param script of the answer that waits
+ */
+public record EarlyShutdown(boolean possible, Optional<Bytes> script) {
+    static final EarlyShutdown NONE = new EarlyShutdown(false, Optional.empty());
+
+    /** At the start of a connection. */
+    static Link expect(Funded funded, Link link) {
+        boolean unanswered = funded.localShutdown().isPresent() && funded.remoteShutdown().isEmpty();
+        return unanswered ? new EarlyShutdown(true, Optional.empty()).in(link) : link;
+    }
+
+    static Decision received(Normal state, Link link, Shutdown message, Context context) {
+        if (link.phase() != Link.Phase.RESUMED || !link.closingFees().early().possible()) {
+            return ShuttingDown.received(state, NONE.in(link), message, context);
+        }
+        ShuttingDown.check(message, state.funded().params(), link);
+        return Decision.none(new EarlyShutdown(false, Optional.of(message.scriptPubkey())).in(link));
+    }
+
+    static boolean canBeTaken(Link link) {
+        return link.isUp() && link.closingFees().early().script().isPresent()
+                && link.received().stream().noneMatch(Update.Add.class::isInstance);
+    }
+
+    /** That decision, and then the answer that waits, unless an HTLC still lacks its signature. */
+    static Decision takeAfter(Normal state, Decision first, Context context) {
+        Link link = first.link();
+        if (!canBeTaken(link) || !(after(state, first) instanceof Normal open)) {
+            return first;
+        }
+        Shutdown message = new Shutdown(open.funded().params().channelId(),
+                link.closingFees().early().script().orElseThrow(), TlvStream.EMPTY);
+        return first.and(ShuttingDown.received(open, NONE.in(link), message, context));
+    }
+
+    /** A funder that proposes a fee has no HTLC to repeat. */
+    static Decision takeBefore(Normal state, Link link, Command next, Context context) {
+        Decision taken = takeAfter(state, Decision.none(link), context);
+        return taken.and(after(state, taken).decide(next, taken.link(), context));
+    }
+
+    private static ChannelState after(Normal state, Decision decision) {
+        ChannelState after = state;
+        for (Event event : decision.events()) {
+            after = after.apply(event);
+        }
+        return after;
+    }
+
+    private Link in(Link link) {
+        return link.with(link.closingFees().with(this));
+    }
+}
