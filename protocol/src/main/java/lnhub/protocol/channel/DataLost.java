@@ -32,10 +32,7 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
 
     /** Also in the place of a commitment of ours, which is not published any more once the loss is known. */
     static Decision keepingClose(Live before, Bytes seen, Decision decision, Context context) {
-        ChannelState after = before;
-        for (Event event : decision.events()) {
-            after = after.apply(event);
-        }
+        ChannelState after = decision.appliedTo(before);
         if (after instanceof DataLost lost && lost.close.isEmpty()
                 || after instanceof OnChain ending && ending.lost() && ending.transaction().isEmpty()) {
             if (isHarmless(before, seen, context)) {

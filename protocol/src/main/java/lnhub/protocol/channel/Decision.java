@@ -67,4 +67,13 @@ public sealed interface Decision {
     static Decision recorded(Link link, Event event, Effect... effects) {
         return new Recorded(link, List.of(event), List.of(effects));
     }
+
+    /** The state once its events are recorded. */
+    default ChannelState appliedTo(ChannelState before) {
+        ChannelState after = before;
+        for (Event event : events()) {
+            after = after.apply(event);
+        }
+        return after;
+    }
 }

@@ -39,7 +39,7 @@ public record EarlyShutdown(boolean possible, Optional<Bytes> script) {
     /** That decision, and then the answer that waits, unless an HTLC still lacks its signature. */
     static Decision takeAfter(Normal state, Decision first, Context context) {
         Link link = first.link();
-        if (!canBeTaken(link) || !(after(state, first) instanceof Normal open)) {
+        if (!canBeTaken(link) || !(first.appliedTo(state) instanceof Normal open)) {
             return first;
         }
         Shutdown message = new Shutdown(open.funded().params().channelId(),
@@ -50,15 +50,7 @@ public record EarlyShutdown(boolean possible, Optional<Bytes> script) {
     /** A funder that proposes a fee has no HTLC to repeat. */
     static Decision takeBefore(Normal state, Link link, Command next, Context context) {
         Decision taken = takeAfter(state, Decision.none(link), context);
-        return taken.and(after(state, taken).decide(next, taken.link(), context));
-    }
-
-    private static ChannelState after(Normal state, Decision decision) {
-        ChannelState after = state;
-        for (Event event : decision.events()) {
-            after = after.apply(event);
-        }
-        return after;
+        return taken.and(taken.appliedTo(state).decide(next, taken.link(), context));
     }
 
     private Link in(Link link) {
