@@ -8,19 +8,20 @@ import lnhub.protocol.wire.TlvStream;
 
 /**
  * LDK repeats its answer to our shutdown ahead of the HTLCs that it had signed before, and closes alone for a
- * closing_signed while it has them. So that answer counts only from the peer's next signature, or the next tick: to
+ * closing_signed while it has them. So that answer counts only from the peer's next signature, or the second tick: to
  * take an HTLC behind a shutdown that is recorded would be to take one beside a close that may be signed.
  *
  * @param possible whether the answer may have been lost with an earlier connection
  * @param script of the answer that waits
+ * @param ticked whether a tick has found it waiting
  */
-public record EarlyShutdown(boolean possible, Optional<Bytes> script) {
-    static final EarlyShutdown NONE = new EarlyShutdown(false, Optional.empty());
+public record EarlyShutdown(boolean possible, Optional<Bytes> script, boolean ticked) {
+    static final EarlyShutdown NONE = new EarlyShutdown(false, Optional.empty(), false);
 
     /** At the start of a connection. */
     static Link expect(Funded funded, Link link) {
         boolean unanswered = funded.localShutdown().isPresent() && funded.remoteShutdown().isEmpty();
-        return unanswered ? new EarlyShutdown(true, Optional.empty()).in(link) : link;
+        return unanswered ? new EarlyShutdown(true, Optional.empty(), false).in(link) : link;
     }
 
     static Decision received(Normal state, Link link, Shutdown message, Context context) {
@@ -28,7 +29,7 @@ public record EarlyShutdown(boolean possible, Optional<Bytes> script) {
             return ShuttingDown.received(state, NONE.in(link), message, context);
         }
         ShuttingDown.check(message, state.funded().params(), link);
-        return Decision.none(new EarlyShutdown(false, Optional.of(message.scriptPubkey())).in(link));
+        return Decision.none(new EarlyShutdown(false, Optional.of(message.scriptPubkey()), false).in(link));
     }
 
     static boolean canBeTaken(Link link) {
@@ -45,6 +46,13 @@ public record EarlyShutdown(boolean possible, Optional<Bytes> script) {
         Shutdown message = new Shutdown(open.funded().params().channelId(),
                 link.closingFees().early().script().orElseThrow(), TlvStream.EMPTY);
         return first.and(ShuttingDown.received(open, NONE.in(link), message, context));
+    }
+
+    /** One tick may come right behind the answer, ahead of the HTLCs: two are a silence. */
+    static Decision afterTick(Normal state, Decision tick, Context context) {
+        EarlyShutdown early = tick.link().closingFees().early();
+        return early.script().isEmpty() || early.ticked() ? takeAfter(state, tick, context)
+                : tick.and(Decision.none(new EarlyShutdown(false, early.script(), true).in(tick.link())));
     }
 
     /** A funder that proposes a fee has no HTLC to repeat. */

@@ -74,7 +74,7 @@ public record Normal(Funded funded) implements Live {
         }
         Decision asked = decision.and(Holding.askAgain(this, decision.link(), context));
         Decision waited = asked.and(CommitmentDance.waited(this, asked.link(), context));
-        return EarlyShutdown.takeAfter(this, followFeerate(waited, context), context);
+        return EarlyShutdown.afterTick(this, followFeerate(waited, context), context);
     }
 
     private boolean isClose(OutPoint output, Bytes transaction, Context context) {

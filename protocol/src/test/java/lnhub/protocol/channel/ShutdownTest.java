@@ -89,6 +89,7 @@ class ShutdownTest {
         pair.deliver(hub);
 
         hub.receive(shutdown(ldk.node.closeScript(ldk.ref)));
+        hub.tell(new Command.PayDebts()); // a tick may fall between any two messages
         assertThat(hub.sent(ClosingSigned.class)).as("while LDK has an HTLC").isEmpty();
         while (!ldk.wire.isEmpty()) {
             pair.deliver(ldk);
@@ -101,7 +102,7 @@ class ShutdownTest {
         assertThat(hub.state()).isInstanceOf(Closing.class);
     }
 
-    /** Where no HTLC follows it: a funder goes on at its next look, a fundee with the funder's closing_signed. */
+    /** Where no HTLC follows it: a funder goes on after two looks, a fundee with the funder's closing_signed. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anAnswerThatWasLostAndIsRepeatedLeadsToTheClose(boolean hubIsFunder) {
@@ -117,6 +118,7 @@ class ShutdownTest {
         }
         assertThat(hub.state()).isInstanceOf(hubIsFunder ? Normal.class : Closing.class);
 
+        hub.tell(new Command.PayDebts());
         hub.tell(new Command.PayDebts());
 
         assertThat(hub.sent(ClosingSigned.class)).hasSize(1);
