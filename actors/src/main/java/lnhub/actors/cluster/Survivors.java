@@ -83,7 +83,7 @@ public final class Survivors extends DowningProvider {
 
     /** Of three sides each may be smaller than the rest: with each member fewer one waits two seconds more. */
     static Duration forLargerSides(int reached, int lost) {
-        return Duration.ofSeconds(Math.max(0, lost - reached - 1));
+        return Duration.ofSeconds(Math.max(0, lost - reached) / 2 * 2L);
     }
 
     private enum Look { NOW }

@@ -216,6 +216,7 @@ class WhoEndsTest extends ProcessesFixture {
     void ofSidesThatAreAllSmallerThanTheRestTheLargestAsksFirst() {
         assertThat(Survivors.forLargerSides(1, 4).minus(Survivors.forLargerSides(2, 3))).hasSeconds(2);
         assertThat(Survivors.forLargerSides(1, 6).minus(Survivors.forLargerSides(3, 4))).hasSeconds(4);
+        assertThat(Survivors.forLargerSides(1, 3).minus(Survivors.forLargerSides(2, 2))).hasSeconds(2);
         assertThat(Survivors.forLargerSides(1, 2)).as("one of three").isZero();
     }
 }
