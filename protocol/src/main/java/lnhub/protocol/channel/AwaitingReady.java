@@ -5,6 +5,7 @@ import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelTlvs;
+import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.Shutdown;
 
 /**
@@ -26,7 +27,8 @@ public record AwaitingReady(Funded funded) implements Live {
     @Override
     public Decision decide(Command command, Link link, Context context) {
         Decision decision = Live.super.decide(command, link, context);
-        return command instanceof Command.PayDebts ? decision.and(waited(decision.link(), context)) : decision;
+        return command instanceof Command.PayDebts
+                ? EarlyShutdown.afterTick(this, decision.and(waited(decision.link(), context)), context) : decision;
     }
 
     private Decision waited(Link link, Context context) {
@@ -47,7 +49,9 @@ public record AwaitingReady(Funded funded) implements Live {
 
     @Override
     public Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
-        DecisionDraft draft = new DecisionDraft(link);
+        // To a peer that has our channel_ready the channel may be open, and have HTLCs.
+        DecisionDraft draft = new DecisionDraft(
+                funded.shortChannelId().isPresent() ? EarlyShutdown.expect(funded, link) : link);
         effects.forEach(draft::effect);
         funded.missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
         return ShuttingDown.finish(this, draft, context);
@@ -66,7 +70,9 @@ public record AwaitingReady(Funded funded) implements Live {
             case ChannelReady ready -> received(ready, new DecisionDraft(link), context);
             // Some send their half as soon as the funding is deep, whatever they have said of the channel.
             case AnnouncementSignatures half -> Decision.none(link.keeping(half));
-            case Shutdown shutdown -> ShuttingDown.received(this, link, shutdown, context);
+            case Shutdown shutdown -> EarlyShutdown.received(this, link, shutdown, context);
+            case ClosingSigned first when EarlyShutdown.canBeTaken(link) ->
+                    EarlyShutdown.takeBefore(this, link, new Command.FromPeer(first), context);
             default -> throw Violation.warn("unexpected message of type " + message.type() + " before channel_ready");
         };
     }

@@ -24,7 +24,7 @@ public record EarlyShutdown(boolean possible, Optional<Bytes> script, boolean ti
         return unanswered ? new EarlyShutdown(true, Optional.empty(), false).in(link) : link;
     }
 
-    static Decision received(Normal state, Link link, Shutdown message, Context context) {
+    static Decision received(Live state, Link link, Shutdown message, Context context) {
         if (link.phase() != Link.Phase.RESUMED || !link.closingFees().early().possible()) {
             return ShuttingDown.received(state, NONE.in(link), message, context);
         }
@@ -38,9 +38,10 @@ public record EarlyShutdown(boolean possible, Optional<Bytes> script, boolean ti
     }
 
     /** That decision, and then the answer that waits, unless an HTLC still lacks its signature. */
-    static Decision takeAfter(Normal state, Decision first, Context context) {
+    static Decision takeAfter(Live state, Decision first, Context context) {
         Link link = first.link();
-        if (!canBeTaken(link) || !(first.appliedTo(state) instanceof Normal open)) {
+        if (!canBeTaken(link) || !(first.appliedTo(state) instanceof Live open)
+                || !(open instanceof Normal || open instanceof AwaitingReady)) {
             return first;
         }
         Shutdown message = new Shutdown(open.funded().params().channelId(),
@@ -49,14 +50,14 @@ public record EarlyShutdown(boolean possible, Optional<Bytes> script, boolean ti
     }
 
     /** One tick may come right behind the answer, ahead of the HTLCs: two are a silence. */
-    static Decision afterTick(Normal state, Decision tick, Context context) {
+    static Decision afterTick(Live state, Decision tick, Context context) {
         EarlyShutdown early = tick.link().closingFees().early();
         return early.script().isEmpty() || early.ticked() ? takeAfter(state, tick, context)
                 : tick.and(Decision.none(new EarlyShutdown(false, early.script(), true).in(tick.link())));
     }
 
     /** A funder that proposes a fee has no HTLC to repeat. */
-    static Decision takeBefore(Normal state, Link link, Command next, Context context) {
+    static Decision takeBefore(Live state, Link link, Command next, Context context) {
         Decision taken = takeAfter(state, Decision.none(link), context);
         return taken.and(taken.appliedTo(state).decide(next, taken.link(), context));
     }

@@ -107,6 +107,9 @@ public record NegotiatingClose(Funded funded) implements Live {
                     && !funded.remoteShutdown().orElseThrow().equals(again.scriptPubkey()) ->
                     readdressed(again, link, context);
             case Command.FromPeer message when message.message() instanceof Shutdown -> begin(link, context);
+            // LDK repeats it behind its shutdown, and then a fee rate that it had signed.
+            case Command.FromPeer(ChannelReady ready) when !funded.remoteReady() -> Decision.recorded(link,
+                    new Event.ChannelReadyReceived(ready.secondPerCommitmentPoint(), ChannelTlvs.alias(ready.tlvs())));
             // Sent again after a reconnection where no commitment followed the first; or too late.
             case Command.FromPeer message when message.message() instanceof ChannelReady
                     || message.message() instanceof AnnouncementSignatures -> Decision.none(link);
@@ -360,6 +363,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     public ChannelState applyHere(Event event) {
         return switch (event) {
             case Event.ClosingSignedSent sent -> this;
+            case Event.ChannelReadyReceived ready -> new NegotiatingClose(funded.remoteReady(ready));
             case Event.ShutdownDecided limit -> new NegotiatingClose(funded.shutdownDecided(limit));
             case Event.ShutdownReceived again -> new NegotiatingClose(funded.shutdownReceived(again.script()));
             case Event.ClosingAgreed agreed -> new Closing(funded, agreed.transaction());

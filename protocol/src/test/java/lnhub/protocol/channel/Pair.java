@@ -162,7 +162,8 @@ final class Pair {
             }
         }
         for (End end : List.of(alice, bob)) {
-            if (end.state() instanceof Normal && EarlyShutdown.canBeTaken(end.entity.link)) {
+            if ((end.state() instanceof Normal || end.state() instanceof AwaitingReady)
+                    && EarlyShutdown.canBeTaken(end.entity.link)) {
                 end.tell(new Command.PayDebts());
                 return true;
             }

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.UnaryOperator;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ClosingSigned;
@@ -99,6 +100,64 @@ class ShutdownTest {
         assertThat(((Live) hub.state()).funded().remoteShutdown()).isPresent();
         pair.exchange();
         assertThat(pair.outcomes).containsKey(1L);
+        assertThat(hub.state()).isInstanceOf(Closing.class);
+    }
+
+    /** Its shutdown overtakes a channel_ready that we have lost, too. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void ldkRepeatsItsShutdownAheadOfChannelReadyAndAnHtlc(boolean hubIsFunder) {
+        Pair young = new Pair();
+        End hub = hubIsFunder ? young.alice : young.bob;
+        End ldk = openToThePeerOnly(young, hub);
+        young.pay(ldk, 1, 10_000_000);
+        ldk.sign();
+        hub.tell(new Command.Close());
+        young.deliver(hub);
+
+        closesAfterACrashWithShutdownFirst(young, hub);
+    }
+
+    @Test
+    void ldkRepeatsItsOwnShutdownAheadOfChannelReadyAndAFeeRate() {
+        Pair young = new Pair();
+        End ldk = openToThePeerOnly(young, young.bob);
+        ldk.tell(new Command.ChangeFeerate(2 * ldk.commitments().feeratePerKw()));
+        ldk.sign();
+        ldk.tell(new Command.Close());
+
+        closesAfterACrashWithShutdownFirst(young, young.bob);
+    }
+
+    private static End openToThePeerOnly(Pair young, End hub) {
+        young.announced = false;
+        young.negotiate(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500, UnaryOperator.identity());
+        young.exchange();
+        young.fund();
+        young.exchange();
+        hub.tell(new Command.FundingDeep(young.scid));
+        young.exchange();
+        young.peerOf(hub).tell(new Command.FundingDeep(young.scid));
+        return young.peerOf(hub);
+    }
+
+    private static void closesAfterACrashWithShutdownFirst(Pair young, End hub) {
+        End ldk = young.peerOf(hub);
+        hub.crash();
+        young.disconnect();
+        young.connect();
+        young.deliver(ldk);
+        young.deliver(hub);
+
+        hub.receive(new Shutdown(hub.commitments().params().channelId(), ldk.node.closeScript(ldk.ref),
+                TlvStream.EMPTY));
+        assertThat(hub.sent(ClosingSigned.class)).as("while LDK has an update").isEmpty();
+        while (!ldk.wire.isEmpty()) {
+            young.deliver(ldk);
+        }
+
+        assertThat(hub.sent(Warning.class)).isEmpty();
+        young.exchange();
         assertThat(hub.state()).isInstanceOf(Closing.class);
     }
 
