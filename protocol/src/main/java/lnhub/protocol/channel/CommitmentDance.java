@@ -205,7 +205,8 @@ final class CommitmentDance {
             case DOWN -> Reestablish.wasJustBehind(link);
             case SYNCING -> !commitments.isQuiet() || Channel.isRefusedForEver(link);
             case READY_FIRST, TROUBLED -> true;
-            case RESUMED, UP -> commitments.remote().awaitingRevocation() || onlyFeeLacks;
+            case RESUMED, UP -> commitments.remote().awaitingRevocation() || onlyFeeLacks
+                    || owesShutdown(state.funded());
         };
         if (!waits) {
             return Decision.none(link.phase() == Link.Phase.DOWN ? link : link.awaiting(Optional.empty()));
@@ -226,6 +227,12 @@ final class CommitmentDance {
         }
         return Decision.of(link.awaiting(Optional.of(awaited.longer(context.nowMs()))),
                 new Effect.Disconnect("the peer owes an answer"));
+    }
+
+    /** Eclair and lnd drop ours while the channel is pending; lnd takes no second one over the same connection. */
+    private static boolean owesShutdown(Funded funded) {
+        return funded.localShutdown().isPresent() && funded.remoteShutdown().isEmpty()
+                && funded.commitments().isQuiet();
     }
 
     /**

@@ -85,6 +85,31 @@ class ForgottenShutdownTest {
         }
     }
 
+    /** Eclair and lnd drop a shutdown without a word while the channel is pending, and may stay connected. */
+    @Test
+    void aShutdownThatWasDroppedBeforeTheChannelWasOpenIsSaidAgain() {
+        Pair pair = new Pair();
+        pair.negotiate(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 0, message -> message);
+        pair.exchange();
+        pair.fund();
+        pair.exchange();
+        End hub = pair.alice;
+        hub.tell(new Command.Close());
+        assertThat(End.decode(hub.wire.remove())).isInstanceOf(Shutdown.class);
+        hub.tell(new Command.FundingDeep(pair.scid));
+        pair.bob.tell(new Command.FundingDeep(pair.scid));
+        for (int tick = 0; tick < TICKS && !isAgreed(hub); tick++) {
+            pair.exchange();
+            hub.node.nowMs += TICK_MS;
+            hub.tell(new Command.PayDebts());
+            if (hub.wantsDisconnect) {
+                hub.wantsDisconnect = false;
+                pair.reconnect();
+            }
+        }
+        assertThat(hub.state()).as("after ten minutes").isInstanceOf(Closing.class);
+    }
+
     /** Each new address is a write to the journal; a new connection is one anyway. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
