@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import lnhub.actors.NodeApi.ChannelFee;
 import lnhub.actors.NodeApi.FeeReport;
@@ -20,8 +22,10 @@ import lnhub.actors.forward.NodeChannel;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
+import lnhub.routing.graph.Direction;
 
 /** What we ask for forwarding, and what it has brought. */
 final class PolicyCalls {
@@ -32,6 +36,9 @@ final class PolicyCalls {
     static final int MIN_CLTV_EXPIRY_DELTA = 34;
     private static final int MAX_CLTV_EXPIRY_DELTA = 2_016;
     private static final long MAX_U32 = 0xFFFF_FFFFL;
+    private static final Executor NEXT_LOOK = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
+    /** Three seconds. */
+    private static final int LOOKS = 150;
 
     private final ApiServices services;
 
@@ -63,7 +70,25 @@ final class PolicyCalls {
             }
             services.tables().storePolicies(services.channels().all(), changes);
             return List.copyOf(failures);
-        });
+        }).thenCompose(answer -> shown(channels, changes, LOOKS).thenApply(_ -> answer));
+    }
+
+    /**
+     * Tools read the graph right after the answer: Balance of Satoshis waits two minutes when it finds the old fee. The
+     * policy is in force whatever gossip does, so that is waited for only briefly.
+     */
+    private CompletableFuture<Void> shown(List<NodeChannel> channels, Map<ChannelRef, RelayPolicy> changes, int looks) {
+        List<NodeChannel> behind = channels.stream().dropWhile(channel -> !changes.containsKey(channel.ref())
+                || inGraph(channel).map(RelayPolicy::of).map(changes.get(channel.ref())::equals).orElse(true)).toList();
+        CompletableFuture<Void> now = CompletableFuture.completedFuture(null);
+        return behind.isEmpty() || looks == 0 ? now
+                : now.thenComposeAsync(_ -> shown(behind, changes, looks - 1), NEXT_LOOK);
+    }
+
+    private Optional<ChannelUpdate> inGraph(NodeChannel ours) {
+        return services.network().graph().get().channel(ours.shortChannelId())
+                .flatMap(channel -> channel.direction(channel.nodeId(0).equals(ours.peer()) ? 1 : 0))
+                .map(Direction::update).or(() -> services.network().ownUpdates().apply(ours.shortChannelId()));
     }
 
     /** One that still woke up, here or in another process, would keep what it had, and nobody would hear of it. */

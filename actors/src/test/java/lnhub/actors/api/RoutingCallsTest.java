@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import lnhub.actors.NodeApi.Hop;
 import lnhub.actors.NodeApi.Payment;
 import lnhub.actors.NodeApi.PaymentFailure;
 import lnhub.actors.NodeApi.PaymentStatus;
+import lnhub.actors.NodeApi.PolicyUpdate;
 import lnhub.actors.NodeApi.QueryRoutes;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Route;
@@ -222,5 +224,16 @@ class RoutingCallsTest {
         hub.show(1, TestStates.normal(1), false);
         assertRefused(hub.api.routing().announce(TestStates.funding(1), false, true),
                 Refused.Code.FAILED_PRECONDITION, "not active");
+    }
+
+    /** Tools read the graph right after the answer. Here no gossip ever brings the new fee into it. */
+    @Test
+    void theAnswerToANewPolicyWaitsForTheGraphButNotForEver() throws Exception {
+        long began = System.nanoTime();
+
+        assertThat(TestHub.get(hub.api.updatePolicy(Optional.of(TestStates.funding(1)),
+                new PolicyUpdate(7, 8, DELTA, Optional.empty(), Optional.empty(), Optional.empty())))).isEmpty();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
     }
 }
