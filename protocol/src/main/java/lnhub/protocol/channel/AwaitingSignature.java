@@ -7,6 +7,7 @@ import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.FundingSigned;
 
 /**
@@ -65,12 +66,26 @@ public record AwaitingSignature(Funded funded) implements Live {
                     && !link.knowsAllBlocks(context.blockHeight(), context) -> Decision.none(link);
             case Command.FundingWithdrawn gone when funded.fundingTx().isEmpty() -> abandon(link, gone.reason());
             case Command.PayDebts debts -> findFunding(link);
+            case Command.Connected connected when funded.fundingTx().isEmpty() ->
+                    findFunding(link.connected(Link.Phase.DOWN, connected.features()));
+            case Command.FromPeer first when link.isSilent() -> answerOnce(first, link, context);
             case Command.Connected connected -> findFunding(link);
             case Command.Disconnected disconnected -> findFunding(link);
             case Command.PeerError error -> findFunding(link);
             case Command.ForceClose close -> findFunding(link);
             default -> Live.super.decide(command, link, context);
         };
+    }
+
+    /**
+     * This may wait for the operator, and every two minutes LDK ends a connection over which a channel has not
+     * answered. An error would not do: a peer that forgets the channel for it could not close it if it is funded yet.
+     */
+    private Decision answerOnce(Command.FromPeer first, Link link, Context context) {
+        Decision heard = Live.super.decide(first, link.disconnected(), context);
+        boolean waits = first.message() instanceof ChannelReestablish theirs
+                && theirs.nextCommitmentNumber() == 1 && theirs.nextRevocationNumber() == 0;
+        return waits ? Reestablish.start(this, link, link.features().orElseThrow(), context).and(heard) : heard;
     }
 
     /** @param news of a block, which shows that the channel was paid for */

@@ -11,6 +11,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -296,6 +297,27 @@ class OutsideFundingTest {
 
         assertThat(claimedSat(pair.bob.last(Effect.PublishTx.class).orElseThrow().transaction()))
                 .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
+    }
+
+    /** LDK ends the connection, which is its other channels' too, every two minutes while it gets no answer. */
+    @Test
+    void aPeerWhoseSignatureWasLostInACrashIsAnswered() {
+        alice.tell(new Command.FundingPrepared(Bytes.EMPTY, FUNDING));
+        pair.deliver(alice);
+        alice.crash();
+        pair.disconnect();
+        alice.tell(new Command.CaughtUp(alice.node.height));
+        alice.tell(new Command.FundingFound(false));
+        pair.connect();
+        pair.exchange();
+        alice.tell(new Command.PayDebts());
+        alice.tell(new Command.FundingFound(false));
+
+        assertThat(alice.sent).filteredOn(ChannelReestablish.class::isInstance).hasSize(1);
+        assertThat(pair.bob.state()).isInstanceOf(AwaitingReady.class);
+        pair.disconnect();
+        assertThat(alice.state()).as("it may be funded yet").isInstanceOf(AwaitingSignature.class);
+        assertNothingIsPaid();
     }
 
     @Test
