@@ -56,7 +56,8 @@ public record AwaitingSignature(Funded funded) implements Live {
             case Command.FundingFound notThere when link.chainHeight().isEmpty() ->
                     Decision.of(link, Live.watch(funded));
             case Command.OutputSpent spent -> lostBefore(spent, link, context);
-            case Command.FundingDeep deep -> lostBefore(deep, link, context);
+            // The link does not know of a connection that there may be: the peer is asked over the next one.
+            case Command.FundingDeep deep -> Channel.then(lostBefore(deep, link, context), new Effect.Disconnect(LOST));
             case Command.CaughtUp searched -> findFunding(link);
             // Somebody else publishes it, and does so later where he was told of a signature that is lost now.
             case Command.FundingFound notYet when funded.fundingTx().isEmpty() -> Decision.none(link);

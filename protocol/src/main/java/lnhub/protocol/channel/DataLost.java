@@ -4,6 +4,7 @@ import java.util.Optional;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 
@@ -77,6 +78,10 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
             }
             case Command.FromPeer message when message.message() instanceof ChannelReestablish -> Decision.of(link,
                     new Effect.Send(request()));
+            // lnd reads nothing of a channel that was pending when it connected. Recorded, so that it happens once.
+            case Command.FromPeer(ChannelReady ready) when !funded.remoteReady() -> Decision.recorded(link,
+                    new Event.ChannelReadyReceived(ready.secondPerCommitmentPoint(), Optional.empty()),
+                    new Effect.Disconnect(reason));
             case Command.FromPeer message -> Decision.none(link);
             // Its answer. For some time connections are the other channels' now.
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
@@ -146,6 +151,7 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
     @Override
     public ChannelState applyHere(Event event) {
         return switch (event) {
+            case Event.ChannelReadyReceived ready -> with(funded.remoteReady(ready));
             case Event.ClosingAgreed seen -> new DataLost(funded, reason, Optional.of(seen.transaction()));
             case Event.FundingSpent spent -> OnChain.spent(this, close, true, spent);
             default -> Live.impossible(this, event);

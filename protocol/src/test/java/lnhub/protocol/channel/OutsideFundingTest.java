@@ -11,6 +11,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import org.junit.jupiter.api.BeforeEach;
@@ -260,6 +261,27 @@ class OutsideFundingTest {
         assertThat(alice.state()).isInstanceOf(DataLost.class);
     }
 
+    /** lnd starts a channel's link, which reads our request, for our channel_ready or for a new connection. */
+    @Test
+    void aPeerThatWasAskedToCloseWhilePendingGetsOneNewConnection() {
+        agree();
+        pair.disconnect();
+        alice.journal.forgetLast();
+        alice.crash();
+        alice.tell(new Command.FundingFound(true));
+        var ready = Reestablish.channelReady(pair.bob.commitments().params(), pair.bob.node.signer(pair.bob.ref));
+
+        for (boolean first : List.of(true, false)) {
+            alice.wantsDisconnect = false;
+            pair.connect();
+            alice.receive(ready);
+            alice.tell(new Command.PayDebts());
+            assertThat(alice.wantsDisconnect).isEqualTo(first);
+            pair.disconnect();
+        }
+        assertThat(alice.state()).isInstanceOf(DataLost.class);
+    }
+
     /** Meanwhile blocks have taken the funding and Bob's commitment: bitcoind has no such output. */
     @Test
     void norIsItWithdrawnThenBeforeTheBlocksAreSearched() {
@@ -318,6 +340,25 @@ class OutsideFundingTest {
         pair.disconnect();
         assertThat(alice.state()).as("it may be funded yet").isInstanceOf(AwaitingSignature.class);
         assertNothingIsPaid();
+    }
+
+    /** Nobody looks for the funding while blocks are missing, so they may be the first to tell of it. */
+    @Test
+    void aConnectedPeerIsAskedToCloseWhenBlocksShowThatItsSignatureWasLost() {
+        agree();
+        pair.disconnect();
+        alice.journal.forgetLast();
+        alice.crash();
+        alice.tell(new Command.CaughtUp(alice.node.height));
+        pair.connect();
+        pair.exchange();
+
+        alice.tell(new Command.FundingDeep(ShortChannelId.of(alice.node.height, 1, 3)));
+        alice.tell(new Command.FundingFound(true));
+        alice.tell(new Command.PayDebts());
+
+        assertThat(alice.state()).isInstanceOf(DataLost.class);
+        assertThat(alice.wantsDisconnect || !alice.sent(ErrorMessage.class).isEmpty()).isTrue();
     }
 
     @Test
