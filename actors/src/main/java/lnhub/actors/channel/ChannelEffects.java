@@ -292,7 +292,11 @@ final class ChannelEffects {
      * An HTLC that is signed cannot be taken back. With a phone that has gone without a word it would stay until it
      * expires, and cost the channel: who was silent is asked first (BOLT 2, "Committing Updates So Far").
      */
-    void askPeer() {
+    void askPeer(boolean lowersFee) {
+        if (lowersFee) {
+            // A pong is no consent to a rate that was lost between processes: then the connection ends instead.
+            peer.tellCounts();
+        }
         signsOnAnswer = true;
         peer.connection().ifPresent(connection -> {
             connection.tell(new ConnectionCommand.AskPeer(context.getSelf()));

@@ -185,7 +185,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     private Effect<Event.Recorded, ChannelState> told(ChannelState state, Command command) {
         if (command instanceof Command.Sign && peer.isSilent(link.lowersFee())) {
-            return heard(effects::askPeer);
+            return heard(() -> effects.askPeer(link.lowersFee()));
         }
         if (command instanceof Command.PeerError error && unheard.keeps(error, state, link)) {
             return heard(() -> pulse.happened(() -> false));

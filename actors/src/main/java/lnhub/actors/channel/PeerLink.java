@@ -125,8 +125,13 @@ final class PeerLink {
         if (hungUp.isPresent() || count.sent() != received) {
             close(hungUp.orElse(LOST));
         } else {
-            tell(new ConnectionCommand.Counted(ref, sent, received));
+            tellCounts();
         }
+    }
+
+    /** The connection ends if it has not got all that was sent. */
+    void tellCounts() {
+        tell(new ConnectionCommand.Counted(ref, sent, received));
     }
 
     /** Nothing is left to say, and the connection outlives that. */

@@ -276,6 +276,7 @@ class ChannelEntityTest extends ChannelEntityFixture {
         channel.tell(new ChannelCommand.Tell(new Command.OfferHtlc(new Offer(new Origin.Local(CHANNEL_ID, 1), 0,
                 10_000_000, CHANNEL_ID, 700, Bytes.wrap(new byte[UpdateAddHtlc.ONION_SIZE])))));
         assertThat(sent(connection)).isInstanceOf(UpdateAddHtlc.class);
+        connection.expectMessageClass(ConnectionCommand.Counted.class, SOON);
         connection.expectMessage(SOON, new ConnectionCommand.AskPeer(channel));
         channel.tell(new ChannelCommand.PeerIsThere(connection.ref()));
         assertThat(sent(connection)).isInstanceOf(CommitmentSigned.class);
@@ -295,6 +296,7 @@ class ChannelEntityTest extends ChannelEntityFixture {
         }
         later = Duration.ofSeconds(5);
         channel.tell(new ChannelCommand.Tell(new Command.Sign()));
+        connection.expectMessageClass(ConnectionCommand.Counted.class, SOON);
         connection.expectMessage(SOON, new ConnectionCommand.AskPeer(channel));
         channel.tell(new ChannelCommand.PeerIsThere(connection.ref()));
         assertThat(sent(connection)).isInstanceOf(CommitmentSigned.class);
