@@ -24,6 +24,8 @@ import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.ops.hubrpc.Member;
+import lnhub.ops.lnrpc.GetInfoRequest;
+import lnhub.ops.lnrpc.GetInfoResponse;
 
 /** The hub's processes while something happens to them, and what is seen of it. Whatever ends is started again. */
 final class Stage {
@@ -70,10 +72,23 @@ final class Stage {
                 "some busy channels stand still", "every busy channel goes on");
         timeline.watch(goOn,
                 "some channels stand still", "reestablish: every channel goes on");
-        timeline.watch(new Hosting(() -> CompletableFuture.supplyAsync(members, Thread::startVirtualThread),
-                channels.size(), System::nanoTime)::isComplete,
-                "some channels have no process, or the hub does not know",
-                "shards and recovery: every channel has a process");
+        watchMoves(channels.size());
+    }
+
+    private void watchMoves(int channels) {
+        Hosting hosting = new Hosting(() -> CompletableFuture.supplyAsync(members, Thread::startVirtualThread),
+                channels, System::nanoTime);
+        timeline.watch(hosting::isComplete,
+                "some channels have no process, or the hub does not know", "shards: every channel has a process");
+        Recovery recovery = new Recovery(() -> CompletableFuture.supplyAsync(this::awake, Thread::startVirtualThread),
+                channels, System::nanoTime);
+        timeline.watch(() -> recovery.isComplete(hosting.isComplete()),
+                "some channels may have to be read anew", "recovery: every channel is read from the journal");
+    }
+
+    private int awake() {
+        GetInfoResponse info = hub.client().lightning().getInfo(GetInfoRequest.getDefaultInstance());
+        return info.getNumActiveChannels() + info.getNumInactiveChannels();
     }
 
     LocalCluster cluster() {

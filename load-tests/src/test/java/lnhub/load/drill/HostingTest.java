@@ -29,6 +29,17 @@ class HostingTest {
         assertThat(hosting.isComplete()).isTrue();
     }
 
+    @Test
+    void aChannelThatHasAProcessIsNotRecoveredUntilItIsRead() {
+        List<Integer> read = new ArrayList<>(List.of(8, 12));
+        Recovery recovery = new Recovery(() -> CompletableFuture.completedFuture(read.removeFirst()), 12,
+                () -> nanos += 1_000_000_000);
+        assertThat(recovery.isComplete(false)).isFalse();
+        assertThat(recovery.isComplete(true)).as("while four wait for their turn").isFalse();
+        assertThat(recovery.isComplete(true)).isTrue();
+        assertThat(recovery.isComplete(true)).as("without another question").isTrue();
+    }
+
     private boolean aSecondLater() {
         nanos += 1_000_000_000;
         return hosting.isComplete();
