@@ -37,6 +37,8 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private static final long MAX_FEE = 0xFFFF_FFFFL;
     /** A channel gives up by itself, and says so, long before. */
     private static final Duration ANSWER_WITHIN = Duration.ofMinutes(10);
+    /** Longer than a move takes, which may drop the question. */
+    private static final Duration PEER_WITHIN = Duration.ofSeconds(20);
 
     sealed interface Message {
     }
@@ -136,8 +138,10 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         this.watch = new StreamWatch(services);
         ActorRef<Message> self = context.getSelf();
         this.unlisten = services.channels().all().stateChanges().listen(change -> self.tell(new StateChanged(change)));
-        services.channels().peers().apply(request.nodeId()).tell(
-                new PeerCommand.Query(context.messageAdapter(PeerCommand.Status.class, Status::new)));
+        context.ask(PeerCommand.Status.class, services.channels().peers().apply(request.nodeId()), PEER_WITHIN,
+                PeerCommand.Query::new, (status, silence) -> silence == null ? new Status(status)
+                        : new NotPossible(Refusals.unavailable("the process that has peer " + request.nodeId()
+                                + " does not answer, and nothing was opened: try again")));
     }
 
     /** @throws Refused naming what is allowed */

@@ -114,6 +114,13 @@ class StreamsTest extends HubFixture {
     }
 
     @Test
+    void anOpeningWhoseFirstQuestionIsLostInAMoveMayBeRepeated() throws Exception {
+        hub.api.openChannel(open(1_000_000, 0), opening);
+        hub.peer.expectMessageClass(PeerCommand.Query.class);
+        opening.expectRefused(Code.UNAVAILABLE, "nothing was opened");
+    }
+
+    @Test
     void argumentsAreRefusedWithWhatIsAllowed() throws Exception {
         hub.api.openChannel(open(19_999, 0), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "must be 20000 to 1000000000, got 19999");
