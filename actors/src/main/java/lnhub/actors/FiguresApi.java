@@ -98,7 +98,8 @@ public interface FiguresApi {
     /**
      * @param block when this process heard of the last one, or began
      * @param heard when the chain had nothing that this process did not know; the epoch before it ever said so
+     * @param audience how many channels were awake at the last block
      */
-    record ChainFigures(int height, Instant block, Instant heard) {
+    record ChainFigures(int height, Instant block, Instant heard, int audience) {
     }
 }

@@ -33,7 +33,7 @@ public final class FakeFigures implements FiguresApi {
         return new Figures(every(ChannelState.class, 2), channels,
                 Map.of(new Failure(Fault.BEYOND, "unread"), 8L, new Failure(Fault.PAYER, "fee_insufficient"), 9L),
                 DURATIONS, new JournalFigures(10, 11, 12, DURATIONS, 13), new ChainFigures(HEIGHT, FakeNode.TIME,
-                        FakeNode.TIME));
+                        FakeNode.TIME, 2));
     }
 
     private static ChannelFigures channel(Optional<Name> name) {

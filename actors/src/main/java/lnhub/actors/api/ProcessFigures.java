@@ -113,7 +113,7 @@ final class ProcessFigures implements FiguresApi {
 
     private ChainFigures chain() {
         ChainView view = services.chain().view();
-        return new ChainFigures(view.height(), lastBlock, view.reliableAt(services.chain().blocks()));
+        return new ChainFigures(view.height(), lastBlock, view.reliableAt(services.chain().blocks()), view.audience());
     }
 
     @Override

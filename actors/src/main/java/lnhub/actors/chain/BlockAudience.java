@@ -47,9 +47,11 @@ final class BlockAudience {
         asleep.remove(ref);
     }
 
-    void connected(int height) {
+    /** @return how many were looked at */
+    int connected(int height) {
         blocks++;
         awake.forEach(ref -> tell(ref, height));
+        return awake.size();
     }
 
     private void tell(ChannelRef ref, int height) {

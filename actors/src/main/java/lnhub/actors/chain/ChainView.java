@@ -38,6 +38,7 @@ public final class ChainView implements Context.Feerates {
     /** The tip's at that moment, or that of headers which have come since: the chain has been so high. */
     private volatile int heardHeight;
     private volatile int followedSince;
+    private volatile int audience;
     /** Whether the chain has had nothing after the tip since we know that. */
     private volatile boolean atTip;
     /** Whether it was asked since the last block, and when that came. */
@@ -87,6 +88,15 @@ public final class ChainView implements Context.Feerates {
     /** Blocks after this one came when they were found; those up to it all at once, after a start or an outage. */
     public int followedSince() {
         return followedSince;
+    }
+
+    /** How many channels were awake at the last block: for the others it has cost nothing. */
+    public int audience() {
+        return audience;
+    }
+
+    void audience(int channels) {
+        audience = channels;
     }
 
     /** When the chain last had nothing that we did not know. */

@@ -387,7 +387,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         }
         fundings.tellDeep(block.height());
         view.awaitFeeRates(chain.feeRates());
-        audience.connected(block.height());
+        view.audience(audience.connected(block.height()));
         inquiries.tellWhoHasCaughtUp();
     }
 

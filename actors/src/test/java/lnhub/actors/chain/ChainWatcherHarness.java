@@ -38,11 +38,12 @@ abstract class ChainWatcherHarness {
     final ChainTransaction close = ScriptedChain.transaction("close", funding.outPoint(0));
     final ChainTransaction claim = ScriptedChain.transaction("claim", close.outPoint(0));
     ActorRef<ChainWatcher.Message> watcher;
+    ChainView view;
     InstantSource clock = InstantSource.system();
 
     /** The process starts when the chain is as it is now. */
     void start() throws Exception {
-        ChainView view = new ChainView(chain.tip().toCompletableFuture().get(), ScriptedChain.RATES,
+        view = new ChainView(chain.tip().toCompletableFuture().get(), ScriptedChain.RATES,
                 clock, Duration.ofHours(1));
         watcher = kit.spawn(ChainWatcher.create(chain, view, (ref, command) -> {
             if (ref.equals(STRANGER)) {

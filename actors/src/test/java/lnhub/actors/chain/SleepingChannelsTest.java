@@ -88,4 +88,15 @@ class SleepingChannelsTest extends ChainWatcherHarness {
         }
         assertThat(heard()).hasExactlyElementsOfTypes(Command.FundingDeep.class);
     }
+
+    @Test
+    void onlyWhoIsAwakeCountsAsToldOfABlock() {
+        chain.mine();
+        assertThat(heard()).isEmpty();
+        assertThat(view.audience()).isZero();
+        wakeUp();
+        chain.mine();
+        assertThat(heard()).isNotEmpty();
+        assertThat(view.audience()).isOne();
+    }
 }

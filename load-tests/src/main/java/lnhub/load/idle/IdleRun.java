@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import lnhub.load.flood.Flood;
 import lnhub.load.flood.FloodRun;
 import lnhub.load.flood.FloodedHub;
@@ -16,12 +17,14 @@ import lnhub.load.report.IdleReport;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.Folders;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.ops.hubrpc.MetricsRequest;
 
 /** A hub with a few busy channels, then with many idle ones beside them, then killed and started again. */
 public final class IdleRun {
     private static final double SECOND = 1e9;
     private static final long PATIENCE_SECONDS = 600;
     private static final int MEASURED_SECONDS = 24;
+    private static final Pattern AWAKE = Pattern.compile("(?m)^hub_channels_awake (\\d+)");
 
     private final IdleSettings settings;
     private final int measuredSeconds;
@@ -103,7 +106,14 @@ public final class IdleRun {
         long aliveBytes = hub.hub().aliveBytes();
         double quietMs = spentMs(hub, 0);
         double withBlocksMs = spentMs(hub, blocks);
-        return new IdleReport.Rest(aliveBytes, quietMs / measuredSeconds, (withBlocksMs - quietMs) / blocks);
+        return new IdleReport.Rest(aliveBytes, quietMs / measuredSeconds, (withBlocksMs - quietMs) / blocks,
+                awake(hub));
+    }
+
+    private static int awake(FloodedHub hub) {
+        return AWAKE.matcher(hub.hub().client().hub().metrics(MetricsRequest.getDefaultInstance()).getText())
+                .results().map(match -> Integer.parseInt(match.group(1))).findFirst()
+                .orElseThrow(() -> new IllegalStateException("the hub's metrics lack hub_channels_awake"));
     }
 
     /** @param blocks that come meanwhile, one a second */

@@ -22,9 +22,10 @@ public record IdleReport(int channels, int idle, Rest few, Rest full, List<Answe
      *
      * @param aliveBytes on its heap
      * @param cpuMsPerSecond compiler and collector included
-     * @param cpuMsPerBlock beside that
+     * @param cpuMsPerBlock beside that: a difference of two times, which may be mostly noise
+     * @param awake channels that the last block was told to
      */
-    public record Rest(long aliveBytes, double cpuMsPerSecond, double cpuMsPerBlock) {
+    public record Rest(long aliveBytes, double cpuMsPerSecond, double cpuMsPerBlock, int awake) {
     }
 
     /** How long the API takes with all channels there. */
@@ -58,6 +59,7 @@ public record IdleReport(int channels, int idle, Rest few, Rest full, List<Answe
                 on the heap                  %8.0f MB, %.1f KB for each idle channel
                 CPU while nothing happens    %8.1f ms a second, %.1f of it for 1,000 idle channels
                 CPU for a block              %8.1f ms, %.1f of it for 1,000 idle channels
+                the last block was told to   %,8d channels
                 the API answers:
                 %s
                 killed and started again:
@@ -68,8 +70,8 @@ public record IdleReport(int channels, int idle, Rest few, Rest full, List<Answe
                 %s
                 """, channels, idle, full.aliveBytes / MB, idleKb(), full.cpuMsPerSecond,
                 forThousand(full.cpuMsPerSecond - few.cpuMsPerSecond), full.cpuMsPerBlock,
-                forThousand(full.cpuMsPerBlock - few.cpuMsPerBlock), said(), start.runsSeconds, start.busySeconds,
-                start.busyCpuMs, start.paidSeconds, start.allSeconds, start.allCpuMs,
+                forThousand(full.cpuMsPerBlock - few.cpuMsPerBlock), full.awake, said(), start.runsSeconds,
+                start.busySeconds, start.busyCpuMs, start.paidSeconds, start.allSeconds, start.allCpuMs,
                 wrong.isEmpty() ? "Nothing was lost." : "Something went wrong: " + String.join("; ", wrong));
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class IdleReportTest {
     @Test
     void itsJsonSaysWhatAnIdleChannelTakes() throws Exception {
-        IdleReport report = new IdleReport(24, 8, new IdleReport.Rest(0, 0, 0), new IdleReport.Rest(8_192, 0, 0),
+        IdleReport report = new IdleReport(24, 8, new IdleReport.Rest(0, 0, 0, 0), new IdleReport.Rest(8_192, 0, 0, 0),
                 List.of(), new IdleReport.Start(1, 2, 0, 3, 3, 0), List.of());
         assertThat(new ObjectMapper().writeValueAsString(report)).contains("\"idleKb\":1.0");
     }

@@ -29,6 +29,7 @@ enum Metric {
     JOURNAL_LAG("hub_journal_lag_seconds", "How long the last write took, or the database has not answered so far."),
     HEIGHT("hub_chain_height", "The last block that this process knows."),
     BLOCK("hub_chain_block_timestamp_seconds", "When this process heard of that block, or began."),
+    AWAKE("hub_channels_awake", "Channels that were awake at that block; the others did not hear of it."),
     HEARD("hub_chain_heard_timestamp_seconds", "When the chain had nothing new for this process; 0: never yet."),
     CLAIMS("hub_claims", "Outputs on chain that are still to be taken.", "waits_for"),
     CLAIMED("hub_claims_satoshis", "What is in these outputs.", "waits_for"),

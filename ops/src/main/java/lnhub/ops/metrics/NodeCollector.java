@@ -98,6 +98,7 @@ final class NodeCollector implements MultiCollector {
     private static void chain(Samples samples, ChainFigures chain) {
         samples.gauge(Metric.HEIGHT, chain.height());
         samples.gauge(Metric.BLOCK, chain.block().getEpochSecond());
+        samples.gauge(Metric.AWAKE, chain.audience());
         samples.gauge(Metric.HEARD, chain.heard().getEpochSecond());
     }
 

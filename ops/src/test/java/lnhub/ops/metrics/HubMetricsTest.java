@@ -44,7 +44,7 @@ class HubMetricsTest {
                 "hub_forward_duration_seconds_bucket{le=\"+Inf\"} 18",
                 "hub_forward_duration_seconds_sum 1.5",
                 "hub_journal_lag_seconds 0.013",
-                "hub_chain_block_timestamp_seconds 1.7E9",
+                "hub_chain_block_timestamp_seconds 1.7E9", "hub_channels_awake 2.0",
                 "hub_claims_satoshis{waits_for=\"maturity\"} 5000.0",
                 "hub_claims_satoshis{waits_for=\"fee\"} 6000.0",
                 "hub_claims_satoshis{waits_for=\"confirmation\"} 7000.0",
