@@ -181,7 +181,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             return refuse(taken(), part -> unknown(part, part.blockHeight()));
         }
         Optional<FailureMessage> tampered = FinalNode.tampered(receive.delivery());
-        if (tampered.isPresent()) {
+        // What is gone counts as too late, which is recorded: a channel that has moved overtakes its own deliveries.
+        if (tampered.isPresent() && !receive.delivery().isGone()) {
             return answer(state, receive, new Settlement.Rejected(tampered.get().encode()));
         }
         int height = receive.blockHeight();

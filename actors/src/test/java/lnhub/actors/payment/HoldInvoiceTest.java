@@ -86,6 +86,17 @@ class HoldInvoiceTest extends InvoiceHarness {
         assertRefused(settle(HEIGHT), InvoiceStatus.OPEN);
     }
 
+    /** A channel that has moved overtakes what it has sent before. Once it is answered it says nothing more. */
+    @Test
+    void whatWasRefusedAsGoneDoesNotPayWhenAnEarlierDeliveryComesLate() {
+        add();
+        gone(1, AMOUNT);
+        assertAnswered(false, 1);
+        deliver(1, AMOUNT);
+        assertThat(status()).isEqualTo(InvoiceStatus.OPEN);
+        assertAnswered(false, 1);
+    }
+
     /** The operator may have acted on the payment, in a swap say: its payer must not be able to take it back. */
     @Test
     void aHeldPartThatIsGoneGoesAloneAndDoesNotCountAsPaid() {
