@@ -221,6 +221,7 @@ class BadMessagesIT {
     void theFirstWordsOfAnUnknownChannelAreAnsweredOnceAllAreAwake() {
         TestPeer peer = hostile.connected();
         peer.send(new ChannelReestablish(UNKNOWN, 1, 0, Bytes32.ZEROES, POINT, TlvStream.EMPTY));
+        assertThat(peer.expect(ChannelReestablish.class).nextCommitmentNumber()).isZero();
         assertThat(peer.expect(ErrorMessage.class).channelId()).isEqualTo(UNKNOWN);
         peer.send(new ChannelReady(UNKNOWN, POINT, TlvStream.EMPTY));
         assertThat(peer.expect(ErrorMessage.class).channelId()).isEqualTo(UNKNOWN);

@@ -106,6 +106,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         switch (message) {
             case ConnectionCommand.Received received -> received(received.message(), traffic.heard(received));
             case ConnectionCommand.Send(ErrorMessage error) -> answer(error);
+            case ConnectionCommand.Send(ChannelMessage zeros) -> answer(zeros);
             case ConnectionCommand.Send send -> peer.send(send.message());
             case ConnectionCommand.ReportUnsent report -> services.gossip().tell(
                     new GossipCommand.Unsent(getContext().getSelf(), peer.unflushedBytes()));

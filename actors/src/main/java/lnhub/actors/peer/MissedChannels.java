@@ -82,14 +82,14 @@ final class MissedChannels {
         };
     }
 
-    /** It was waited for. @return whether it is unknown, and the peer is to hear that */
-    boolean isUnknown(Bytes32 id) {
+    /** It was waited for. @return what the peer said first, if it is unknown and the peer is to hear that */
+    Optional<PeerCommand.Unrouted> takeIfUnknown(Bytes32 id) {
         if (said.containsKey(id) && mayMoreCome()) {
             // With thousands of channels some have their turn later.
             timers.startSingleTimer(id, new PeerCommand.Unknown(id), services.awakeWithin());
-            return false;
+            return Optional.empty();
         }
-        return said.remove(id) != null;
+        return remove(id).stream().findFirst();
     }
 
     /** It is awake. @return what it has missed */

@@ -157,8 +157,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             }
             case PeerCommand.Next stale -> { }
             case PeerCommand.Reconnect again -> reconnect(state);
-            case PeerCommand.Unknown unknown when missed.isUnknown(unknown.channelId()) -> unknown(unknown.channelId());
-            case PeerCommand.Unknown notYet -> { }
+            case PeerCommand.Unknown due -> missed.takeIfUnknown(due.channelId()).ifPresent(this::unknown);
         }
         return Effect().none();
     }
@@ -353,13 +352,13 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         if (ref.isPresent() && (heard || unrouted.message() instanceof ChannelReestablish && lastWords.take())) {
             channel(ref.get(), unrouted.forChannel());
         } else if (heard && !missed.mayCome(unrouted) && unrouted.message().type() <= LAST_CHANNEL_MESSAGE) {
-            unknown(id);
+            unknown(unrouted);
         }
     }
 
-    private void unknown(Bytes32 channelId) {
+    private void unknown(PeerCommand.Unrouted asked) {
         current.flatMap(over -> missed.unknown(persistenceId(), context, over.connection()))
-                .ifPresent(unknown -> unknown.tell(channelId, lastSequenceNumber(context)));
+                .ifPresent(unknown -> unknown.tell(asked.message(), lastSequenceNumber(context)));
     }
 
     /** Said right before the connection ended, it may be heard after that: the peer means its channels all the same. */

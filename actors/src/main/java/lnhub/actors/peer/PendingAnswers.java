@@ -2,8 +2,10 @@ package lnhub.actors.peer;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.MessageCodec;
 import lnhub.protocol.wire.Pong;
 
 /**
@@ -34,6 +36,10 @@ final class PendingAnswers {
         waiting.add(answer);
         waitingBytes += memory(answer);
         sendWhatIsRead();
+        if (answer instanceof ChannelReestablish zeros) {
+            // Made here: between processes the zeros could be lost, and the error arrive alone.
+            add(UnknownChannels.error(zeros.channelId()));
+        }
     }
 
     /** To be called now and then while something waits. */
@@ -54,6 +60,7 @@ final class PendingAnswers {
         return switch (answer) {
             case Pong pong -> pong.ignoredLength();
             case ErrorMessage error -> error.data().length();
+            case ChannelReestablish zeros -> MessageCodec.encode(zeros).length;
             default -> throw new IllegalArgumentException(answer + " answers nothing");
         };
     }

@@ -14,7 +14,10 @@ import akka.persistence.typed.javadsl.SignalHandler;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
+import lnhub.protocol.wire.Message;
 
 /**
  * Tells one connection that a channel is unknown, for which the peer closes it on chain. So that is never said from
@@ -50,7 +53,13 @@ final class UnknownChannels {
     }
 
     /** @param events how many the peer's entity knows of, which does not know the channel */
-    void tell(Bytes32 channelId, long events) {
+    void tell(ChannelMessage asked, long events) {
+        Bytes32 channelId = asked.channelId();
+        boolean mayBePending = asked instanceof ChannelReestablish theirs && theirs.mayBePending();
+        // We may have funded it and lost our data. For an error alone Core Lightning deletes the only commitment that
+        // is left; for zeros it publishes that. The connection adds the error to them.
+        Message answer = mayBePending ? ChannelReestablish.zeros(channelId, ChannelReestablish.NO_POINT)
+                : error(channelId);
         if (read.isDone() || waiting++ < MOST_WAITING) {
             read.whenComplete((found, failed) -> {
                 boolean behind = failed == null && found.events() > events
@@ -61,9 +70,13 @@ final class UnknownChannels {
                 }
                 connection.tell(failed != null || behind
                         ? new ConnectionCommand.Close("the peer's entity may have been replaced")
-                        : new ConnectionCommand.Send(ErrorMessage.of(channelId, "unknown channel")));
+                        : new ConnectionCommand.Send(answer));
             });
         }
+    }
+
+    static ErrorMessage error(Bytes32 channelId) {
+        return ErrorMessage.of(channelId, "unknown channel");
     }
 
     /** Writes nothing. */

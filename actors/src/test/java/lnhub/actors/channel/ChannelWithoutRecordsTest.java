@@ -85,8 +85,9 @@ class ChannelWithoutRecordsTest extends ChannelEntityFixture {
                 ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
     }
 
+    /** The connection adds one to the zeros of the peer's entity. */
     private static boolean isError(ConnectionCommand told) {
-        return told instanceof ConnectionCommand.Send send && send.message() instanceof ErrorMessage
+        return told instanceof ConnectionCommand.Send send && send.message() instanceof ChannelReestablish
                 || told instanceof ConnectionCommand.FromChannel from && from.message() instanceof ErrorMessage;
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** A peer that asks for its channel the moment we are back, before the channel has woken up; and new channels. */
 class PeerEntityTest extends PeerFixture {
     private static ChannelReestablish reestablish(Bytes32 channelId) {
-        return new ChannelReestablish(channelId, 1, 0, Bytes32.ZEROES, PEER, TlvStream.EMPTY);
+        return new ChannelReestablish(channelId, 2, 0, Bytes32.ZEROES, PEER, TlvStream.EMPTY);
     }
 
     @Test
@@ -74,7 +74,7 @@ class PeerEntityTest extends PeerFixture {
         connected();
         assertThat(connection.expectMessageClass(ConnectionCommand.Attach.class).routes()).isEmpty();
         // A stranger may make it as long as a message can be, and it waits.
-        peer.tell(new PeerCommand.Unrouted(connection.ref(), new ChannelReestablish(CHANNEL_ID, 1, 0, Bytes32.ZEROES,
+        peer.tell(new PeerCommand.Unrouted(connection.ref(), new ChannelReestablish(CHANNEL_ID, 2, 0, Bytes32.ZEROES,
                 PEER, TlvStream.of(1_001, Bytes.wrap(new byte[60_000])))));
         peer.tell(new PeerCommand.Register(CHANNEL, CHANNEL_ID));
         channel.expectMessageClass(ChannelCommand.PeerConnected.class);

@@ -7,12 +7,18 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Adapter;
 import akka.persistence.Persistence;
 import akka.persistence.RecoveryPermitter;
+import java.time.Duration;
+import java.util.concurrent.LinkedBlockingQueue;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReady;
+import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Before a channel is called unknown the journal is read, in the queue in which channels wait to be read too. A
@@ -58,6 +64,27 @@ class UnknownChannelsTest extends PeerFixture {
             comesAndAsks();
         }
         assertThat(readers()).as("reads that wait for one stranger").isOne();
+    }
+
+    /** For an error alone Core Lightning deletes a pending channel that we have funded: no backup helps then. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50})
+    void aChannelThatMayBePendingHearsZerosBeforeTheError(int waitedForMs) {
+        kit.stop(peer);
+        awakeWithin = Duration.ofMillis(waitedForMs);
+        peer = spawn();
+        connected();
+        connection.expectMessageClass(ConnectionCommand.Attach.class, SOON);
+        later = Duration.ofHours(-1); // all of that time is left, however slow the machine
+        peer.tell(new PeerCommand.Unrouted(connection.ref(),
+                new ChannelReestablish(UNKNOWN, 1, 0, Bytes32.ZEROES, PEER, TlvStream.EMPTY)));
+
+        // One message has both: of two the first could be lost between processes.
+        var socket = new LinkedBlockingQueue<Object>();
+        new PendingAnswers(new FakeSocket(PEER, socket, () -> 0L))
+                .add(connection.expectMessageClass(ConnectionCommand.Send.class, SOON).message());
+        assertThat(socket.poll()).isEqualTo(ChannelReestablish.zeros(UNKNOWN, ChannelReestablish.NO_POINT));
+        assertThat(socket.poll()).isInstanceOf(ErrorMessage.class);
     }
 
     @Test

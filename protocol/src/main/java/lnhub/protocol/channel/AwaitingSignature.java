@@ -132,7 +132,11 @@ public record AwaitingSignature(Funded funded) implements Live {
         DecisionDraft draft = Reestablish.dropped(this, link);
         draft.event(new Event.FundingAbandoned(reason));
         funded.fundingTx().ifPresent(transaction -> draft.effect(new Effect.ReleaseFunding(transaction)));
-        draft.effect(new Effect.Send(Channel.error(funded.params().channelId(), reason)));
+        // It may be funded yet, and for an error Core Lightning deletes the only commitment. Over its next connection
+        // the channel is unknown, and it hears zeros first.
+        boolean mayBeFunded = !link.isUp() && Closed.withoutFunding(this, reason).mayBeFunded();
+        draft.effect(mayBeFunded ? new Effect.Disconnect(reason)
+                : new Effect.Send(Channel.error(funded.params().channelId(), reason)));
         draft.effect(new Effect.Answer(new Effect.Outcome.Refused(reason)));
         return draft.decision();
     }

@@ -72,10 +72,14 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
             case Command.Connected connected -> {
                 DecisionDraft draft = new DecisionDraft(link.connected(Link.Phase.SYNCING, connected.features()));
                 if (!link.patience().isRebuffed(context.nowMs())) {
-                    draft.effect(new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())));
+                    draft.effect(zeros(context));
                 }
                 yield draft.decision();
             }
+            // It has had no zeros yet: for an error alone Core Lightning would delete the only commitment.
+            case Command.FromPeer(ChannelReestablish theirs)
+                    when theirs.mayBePending() && link.phase() != Link.Phase.SYNCING ->
+                    Decision.of(link, zeros(context), new Effect.Send(request()));
             case Command.FromPeer message when message.message() instanceof ChannelReestablish -> Decision.of(link,
                     new Effect.Send(request()));
             // lnd reads nothing of a channel that was pending when it connected. Recorded, so that it happens once.
@@ -107,7 +111,7 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
                 && !link.patience().isRebuffed(context.nowMs())) {
             // A peer that was told nothing since it connected may need both.
             if (link.isSilent() || link.patience().rebuff().isPresent()) {
-                draft.effect(new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())));
+                draft.effect(zeros(context));
             }
             if (link.isSilent()) {
                 draft.link(link.connected(Link.Phase.SYNCING, link.features().orElseThrow()));
@@ -137,6 +141,10 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
                         .filter(htlc -> !OfferedOutcomes.isFulfilled(htlc))
                         .map(htlc -> new Effect.SettleUpstream(htlc.origin(), OfferedOutcomes.failure(htlc)))
                         .toArray(Effect.Unbinding[]::new));
+    }
+
+    private Effect.Send zeros(Context context) {
+        return new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer()));
     }
 
     private ErrorMessage request() {

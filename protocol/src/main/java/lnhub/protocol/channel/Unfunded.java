@@ -221,7 +221,9 @@ public record Unfunded() implements ChannelState {
 
     private static Decision restore(Command.Restore backup, Link link) {
         Event.Restored event = new Event.Restored(backup.params(), backup.place(), backup.openedAtHeight());
-        return Decision.recorded(link, event, Live.watch(restored(event).funded()));
+        // A peer that is connected already has been told nothing of it.
+        Link silent = link.features().map(features -> link.connected(Link.Phase.DOWN, features)).orElse(link);
+        return Decision.recorded(silent, event, Live.watch(restored(event).funded()));
     }
 
     /**

@@ -166,6 +166,7 @@ class OpeningTest {
         pair.alice.tell(new Command.FundingFound(false));
         assertThat(pair.alice.state()).isInstanceOf(Closed.class);
         assertThat(pair.alice.effects(Effect.ReleaseFunding.class)).hasSize(1);
+        assertThat(pair.alice.sent(ErrorMessage.class)).as("the peer must keep the only commitment").isEmpty();
     }
 
     /** The database has lost the peer's signature, and the transaction may be in a block. */

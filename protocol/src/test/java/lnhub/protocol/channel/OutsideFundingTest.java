@@ -361,6 +361,24 @@ class OutsideFundingTest {
         assertThat(alice.wantsDisconnect || !alice.sent(ErrorMessage.class).isEmpty()).isTrue();
     }
 
+    /** For an error Core Lightning deletes the only commitment, and somebody may still have the transaction. */
+    @Test
+    void aPeerWhoseSignatureIsLostHearsNoErrorWhenTheOperatorGivesUp() {
+        agree();
+        pair.disconnect();
+        alice.journal.forgetLast();
+        alice.crash();
+        alice.tell(new Command.CaughtUp(alice.node.height));
+        pair.connect();
+        pair.exchange();
+
+        alice.tell(new Command.FundingWithdrawn(Closed.GIVEN_UP));
+
+        assertThat(((Closed) alice.state()).mayBeFunded()).isTrue();
+        assertThat(alice.sent(ErrorMessage.class)).isEmpty();
+        assertThat(alice.wantsDisconnect).isTrue();
+    }
+
     @Test
     void itIsForgottenAfterARestartWhenTheTransactionIsWithdrawn() {
         alice.tell(new Command.FundingPrepared(Bytes.EMPTY, FUNDING));

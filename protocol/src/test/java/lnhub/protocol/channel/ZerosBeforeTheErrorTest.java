@@ -1,0 +1,43 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.ErrorMessage;
+import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * For an error alone Core Lightning deletes a pending channel that we have funded, and with it the only commitment.
+ * Here the channel is restored when the peer is connected already.
+ */
+class ZerosBeforeTheErrorTest {
+    private final Pair pair = ChainedPair.unconfirmed(CommitmentFormat.ANCHORS, new SimLedger(1_000)).pair;
+    private final ChannelParams params = pair.alice.commitments().params();
+    private final End restored = new End(pair.alice.node, new Journal(pair.alice.ref, pair.alice.node), pair.bob.node);
+
+    @BeforeEach
+    void restore() {
+        restored.tell(new Command.Connected(new Command.PeerFeatures(true, true, true, true)));
+        restored.tell(new Command.Restore(params, Optional.empty(), 1));
+    }
+
+    @Test
+    void whenWeBegin() {
+        restored.tell(new Command.PayDebts());
+        assertThat(restored.sent).extracting(Message::type).containsExactly(ChannelReestablish.TYPE, ErrorMessage.TYPE);
+    }
+
+    @Test
+    void whenThePeerBegins() {
+        restored.receive(new ChannelReestablish(params.channelId(), 1, 0, Bytes32.ZEROES,
+                params.remote().basepoints().funding(), TlvStream.EMPTY));
+        assertThat(restored.sent).extracting(Message::type).containsExactly(ChannelReestablish.TYPE, ErrorMessage.TYPE);
+    }
+}
