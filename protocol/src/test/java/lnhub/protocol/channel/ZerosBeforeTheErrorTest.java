@@ -34,6 +34,16 @@ class ZerosBeforeTheErrorTest {
         assertThat(restored.sent).extracting(Message::type).containsExactly(ChannelReestablish.TYPE, ErrorMessage.TYPE);
     }
 
+    /** Another hub says both of an opening that it gave up when its connection broke before funding_signed. */
+    @Test
+    void aFundeeWithNothingToLoseForgetsTheChannelAsForTheErrorAlone() {
+        pair.disconnect();
+        pair.bob.tell(new Command.Connected(TestNode.FEATURES));
+        pair.bob.receive(ChannelReestablish.zeros(params.channelId(), ChannelReestablish.NO_POINT));
+        pair.bob.receive(ErrorMessage.of(params.channelId(), "unknown channel"));
+        assertThat(pair.bob.state()).isInstanceOf(Closed.class);
+    }
+
     @Test
     void whenThePeerBegins() {
         restored.receive(new ChannelReestablish(params.channelId(), 1, 0, Bytes32.ZEROES,
