@@ -22,6 +22,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.Init;
@@ -97,8 +98,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     @Override
     public Receive<ConnectionCommand> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(ConnectionCommand.class, this::onMessage)
+        return newReceiveBuilder().onMessage(ConnectionCommand.class, this::onMessage)
                 .onSignal(PostStop.class, signal -> closed()).build();
     }
 
@@ -106,7 +106,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         switch (message) {
             case ConnectionCommand.Received received -> received(received.message(), traffic.heard(received));
             case ConnectionCommand.Send(ErrorMessage error) -> answer(error);
-            case ConnectionCommand.Send(ChannelMessage zeros) -> answer(zeros);
+            case ConnectionCommand.Send(ChannelReestablish zeros) -> answer(zeros);
             case ConnectionCommand.Send send -> peer.send(send.message());
             case ConnectionCommand.ReportUnsent report -> services.gossip().tell(
                     new GossipCommand.Unsent(getContext().getSelf(), peer.unflushedBytes()));
