@@ -186,6 +186,10 @@ final class ChannelEffects {
         }
     }
 
+    void stop() {
+        onChain.stop();
+    }
+
     void giveBackAgain() {
         onChain.giveBackAgain();
     }

@@ -263,7 +263,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         }
     }
 
-    private void dropConnection() {
+    private void fallSilent() {
+        effects.stop();
         peer.drop();
         unheard.dropConnection();
     }
@@ -366,11 +367,11 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     public SignalHandler<ChannelState> signalHandler() {
         return backlog.signals(newSignalHandlerBuilder(), this::recovered)
                 .onSignal(PreRestart.class, (state, signal) -> {
-                    dropConnection();
+                    fallSilent();
                     services.node().channels().restarting(ref).ifPresent(effects::tellGossip);
                 })
                 .onSignal(Terminated.class, (state, caller) -> effects.gone(caller.getRef()))
-                .onSignal(PostStop.class, (state, signal) -> dropConnection()).build();
+                .onSignal(PostStop.class, (state, signal) -> fallSilent()).build();
     }
 
     /** Nothing was sent since the process died: say who we are, and repeat what is owed. */

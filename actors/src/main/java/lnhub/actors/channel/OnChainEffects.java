@@ -123,6 +123,13 @@ final class OnChainEffects {
         reserveNext();
     }
 
+    /** Its successor asks for the same purposes: what still waits here could take or free that one's coins. */
+    void stop() {
+        synchronized (waiting) {
+            waiting.clear();
+        }
+    }
+
     private void reserveNext() {
         Map.Entry<Bytes32, Effect.ReserveCoins> next;
         synchronized (waiting) {

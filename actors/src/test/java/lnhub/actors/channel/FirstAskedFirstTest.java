@@ -314,4 +314,13 @@ class FirstAskedFirstTest {
         effects.giveBackAgain();
         assertThat(released).hasSize(times);
     }
+
+    @Test
+    void aChannelThatHasMovedAsksForNoMore() {
+        ask(DUE);
+        ask(EXPIRED);
+        effects.stop();
+        answer();
+        assertThat(asked).containsExactly(DUE);
+    }
 }
