@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Tally;
+import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.UpdateFee;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,70 @@ class CrossingHtlcsTest {
         assertThat(pair.bob.sent(UpdateAddHtlc.class)).hasSize(parts);
         pair.bob.sign();
         exchange();
+    }
+
+    /**
+     * The hub's HTLC went out before its revocation for Bob's parts, and is repeated behind it. Eclair closes on chain
+     * for one that the funder cannot pay for when it comes, whatever follows (Commitments.scala, canReceiveAdd).
+     */
+    @Test
+    void aRepeatedHtlcComesBehindTheFulfilmentThatPaysForIt() {
+        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
+        pair.hold = true;
+        pair.pay(pair.bob, 1, 50_000_000);
+        pair.exchange();
+        Tally next = Tally.of(pair.alice.commitments(), View.REMOTE_NEXT, List.of());
+        pair.pay(pair.alice, 2, next.toOtherMsat() - next.feesMsat(2, 2)
+                - pair.alice.commitments().params().remote().channelReserveSat() * 1000);
+        for (int part = 0; part < 12; part++) {
+            pair.pay(pair.bob, 100 + part, 1_000_000);
+        }
+        pair.bob.sign();
+        while (!pair.bob.wire.isEmpty()) {
+            pair.deliver(pair.bob);
+        }
+        pair.hold = false;
+        pair.settle(pair.alice);
+        deliverToEclair();
+        pair.alice.sign();
+        assertThat(pair.alice.commitments().unacked()).hasSize(2);
+
+        pair.disconnect();
+        pair.connect();
+        pair.deliver(pair.bob);
+
+        deliverToEclair();
+        assertThat(pair.bob.commitments().received().htlcs()).hasSize(1);
+    }
+
+    @Test
+    void andBehindALowerFeeRate() {
+        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 0);
+        pair.pay(pair.alice, 1, 50_000_000);
+        pair.alice.sign();
+        pair.pay(pair.alice, 2, 50_000_000);
+        pair.alice.tell(new Command.ChangeFeerate(pair.alice.commitments().feeratePerKw() / 2));
+        while (!pair.alice.wire.isEmpty()) {
+            pair.deliver(pair.alice);
+        }
+        pair.deliver(pair.bob);
+        pair.alice.sign();
+        pair.disconnect();
+        pair.connect();
+        pair.deliver(pair.bob);
+
+        assertThat(pair.alice.commitments().unacked()).hasExactlyElementsOfTypes(Update.Add.class, Update.Fee.class);
+        assertThat(pair.alice.wire).extracting(bytes -> End.decode(bytes).type())
+                .containsSequence(UpdateFee.TYPE, UpdateAddHtlc.TYPE, CommitmentSigned.TYPE);
+    }
+
+    private void deliverToEclair() {
+        while (!pair.alice.wire.isEmpty()) {
+            boolean judged = End.decode(pair.alice.wire.peek()) instanceof UpdateAddHtlc;
+            pair.deliver(pair.alice);
+            assertThat(!judged || Limits.funderCanPay(pair.bob.commitments(), View.LOCAL_NEXT,
+                    pair.bob.entity.link.received(), 0)).as("whether the hub can pay for its HTLC").isTrue();
+        }
     }
 
     /**
