@@ -40,7 +40,7 @@ final class CommitmentDance {
             boolean mayObject = link.signing() == Link.Signing.UNOPPOSED && link.lowersFee();
             return Decision.none(mayObject ? link : link.signing(Link.Signing.NONE));
         }
-        if (isTooMuchForFunder(commitments, link.proposed())) {
+        if (isTooMuchForFunder(commitments, link.proposed()) || cannotBeRepeated(commitments, link.proposed())) {
             // Updates that were sent can only be taken back with the connection.
             return Channel.then(Reestablish.disconnect(state, link),
                     new Effect.Disconnect("HTLCs have crossed, and are more than the funder can pay for"));
@@ -72,6 +72,16 @@ final class CommitmentDance {
         List<Update> others = proposed.stream().filter(update -> !(update instanceof Update.Add)).toList();
         return others.size() < proposed.size() && !Limits.funderCanPay(commitments, View.REMOTE_NEXT, proposed, 0)
                 && Limits.funderCanPay(commitments, View.REMOTE_NEXT, others, 0);
+    }
+
+    /**
+     * When our signature is lost the HTLCs come again, behind our revocation for all that has crossed them. LDK and
+     * Eclair close for one that we cannot pay for then; LDK counts no unsigned rate, nor before 0.2.7 a fulfilment.
+     */
+    private static boolean cannotBeRepeated(Commitments commitments, List<Update> proposed) {
+        List<Update> adds = proposed.stream().filter(Update.Add.class::isInstance).toList();
+        return commitments.params().funder() && !adds.isEmpty()
+                && !Limits.funderCanPay(commitments, View.REMOTE_NEXT, adds, 0);
     }
 
     private static Map<ChannelRef, Long> floors(Link link) {

@@ -11,6 +11,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.UpdateFee;
+import lnhub.protocol.wire.UpdateFulfillHtlc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,67 +73,97 @@ class CrossingHtlcsTest {
         exchange();
     }
 
-    /**
-     * The hub's HTLC went out before its revocation for Bob's parts, and is repeated behind it. Eclair closes on chain
-     * for one that the funder cannot pay for when it comes, whatever follows (Commitments.scala, canReceiveAdd).
-     */
+    /** Eclair judges each update when it comes, whatever follows, and by then counts the HTLCs that had crossed it. */
     @Test
-    void aRepeatedHtlcComesBehindTheFulfilmentThatPaysForIt() {
+    void aHigherRateIsRepeatedBehindTheFulfilmentThatMayPayForIt() {
+        holdOneOfBobs();
+        pair.alice.tell(new Command.ChangeFeerate(pair.alice.commitments().feeratePerKw() * 2));
+        pair.settle(pair.alice);
+        pair.alice.sign();
+        pair.disconnect();
+        pair.connect();
+        pair.deliver(pair.bob);
+
+        assertThat(pair.alice.commitments().unacked()).hasExactlyElementsOfTypes(Update.Fee.class, Update.Remove.class);
+        assertThat(pair.alice.wire).extracting(bytes -> End.decode(bytes).type())
+                .containsSequence(UpdateFulfillHtlc.TYPE, UpdateFee.TYPE, CommitmentSigned.TYPE);
+    }
+
+    private void holdOneOfBobs() {
         pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
         pair.hold = true;
         pair.pay(pair.bob, 1, 50_000_000);
         pair.exchange();
+        pair.hold = false;
+    }
+
+    /** The hub's HTLC went out before its revocation for Bob's parts, and would be repeated behind it. */
+    @Test
+    void noHtlcIsRepeatedThatOnlyAFulfilmentPaysFor() {
+        holdOneOfBobs();
+        pair.pay(pair.alice, 2, spendableMsat(1));
+        pair.settle(pair.alice);
+        assertThat(pair.alice.entity.link.proposed()).hasSize(2);
+
+        ldkCrossesAndMissesTheSignature(12);
+    }
+
+    @Test
+    void noHtlcIsRepeatedThatOnlyALowerRatePaysFor() {
+        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
+        pair.alice.tell(new Command.ChangeFeerate(pair.alice.commitments().feeratePerKw() / 2));
+        pair.pay(pair.alice, 1, spendableMsat(1));
+        assertThat(pair.alice.entity.link.proposed()).hasSize(2);
+
+        ldkCrossesAndMissesTheSignature(12);
+    }
+
+    @Test
+    void norOneWhereTheReserveIsShortWithoutIt() {
+        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
+        pair.pay(pair.alice, 1, spendableMsat(2) - 400_000);
+        pair.alice.sign();
+        pair.pay(pair.alice, 2, 400_000);
+        assertThat(pair.alice.sent(UpdateAddHtlc.class)).hasSize(2);
+
+        ldkCrossesAndMissesTheSignature(16);
+    }
+
+    private long spendableMsat(int htlcs) {
         Tally next = Tally.of(pair.alice.commitments(), View.REMOTE_NEXT, List.of());
-        pair.pay(pair.alice, 2, next.toOtherMsat() - next.feesMsat(2, 2)
-                - pair.alice.commitments().params().remote().channelReserveSat() * 1000);
-        for (int part = 0; part < 12; part++) {
+        return next.toOtherMsat() - next.feesMsat(2, htlcs + 1)
+                - pair.alice.commitments().params().remote().channelReserveSat() * 1000;
+    }
+
+    private void ldkCrossesAndMissesTheSignature(int parts) {
+        for (int part = 0; part < parts; part++) {
             pair.pay(pair.bob, 100 + part, 1_000_000);
         }
         pair.bob.sign();
         while (!pair.bob.wire.isEmpty()) {
             pair.deliver(pair.bob);
+            deliverToLdk("the first time");
         }
-        pair.hold = false;
-        pair.settle(pair.alice);
-        deliverToEclair();
         pair.alice.sign();
-        assertThat(pair.alice.commitments().unacked()).hasSize(2);
 
         pair.disconnect();
         pair.connect();
         pair.deliver(pair.bob);
 
-        deliverToEclair();
-        assertThat(pair.bob.commitments().received().htlcs()).hasSize(1);
+        deliverToLdk("when it is repeated");
+        pair.exchange();
+        assertThat(pair.outcomes).containsKey(100L);
     }
 
-    @Test
-    void andBehindALowerFeeRate() {
-        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 0);
-        pair.pay(pair.alice, 1, 50_000_000);
-        pair.alice.sign();
-        pair.pay(pair.alice, 2, 50_000_000);
-        pair.alice.tell(new Command.ChangeFeerate(pair.alice.commitments().feeratePerKw() / 2));
-        while (!pair.alice.wire.isEmpty()) {
-            pair.deliver(pair.alice);
-        }
-        pair.deliver(pair.bob);
-        pair.alice.sign();
-        pair.disconnect();
-        pair.connect();
-        pair.deliver(pair.bob);
-
-        assertThat(pair.alice.commitments().unacked()).hasExactlyElementsOfTypes(Update.Add.class, Update.Fee.class);
-        assertThat(pair.alice.wire).extracting(bytes -> End.decode(bytes).type())
-                .containsSequence(UpdateFee.TYPE, UpdateAddHtlc.TYPE, CommitmentSigned.TYPE);
-    }
-
-    private void deliverToEclair() {
+    /** It closes on chain otherwise. It counts no unsigned rate, and before 0.2.7 no unsigned fulfilment. */
+    private void deliverToLdk(String when) {
         while (!pair.alice.wire.isEmpty()) {
             boolean judged = End.decode(pair.alice.wire.peek()) instanceof UpdateAddHtlc;
             pair.deliver(pair.alice);
-            assertThat(!judged || Limits.funderCanPay(pair.bob.commitments(), View.LOCAL_NEXT,
-                    pair.bob.entity.link.received(), 0)).as("whether the hub can pay for its HTLC").isTrue();
+            List<Update> counted = pair.bob.entity.link.received().stream()
+                    .filter(Update.Add.class::isInstance).toList();
+            assertThat(!judged || Limits.funderCanPay(pair.bob.commitments(), View.LOCAL_NEXT, counted, 0))
+                    .as("whether the hub can pay for its HTLC %s", when).isTrue();
         }
     }
 
