@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.sql.SQLException;
+import lnhub.persistence.journal.LatestDatabase;
 import org.slf4j.Marker;
 
 /**
@@ -28,6 +29,12 @@ public final class FenceFilter extends TurboFilter {
                     String.valueOf(refused.getMessage()).lines().findFirst().orElse(""));
             return FilterReply.DENY;
         }
-        return FilterReply.NEUTRAL;
+        return why instanceof JournalFailureException && isRefusedRead(why) ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
+
+    /** The process ends for the same reason, and says so once: each of its channels would bury that line. */
+    private static boolean isRefusedRead(Throwable why) {
+        return why.getCause() != null ? isRefusedRead(why.getCause())
+                : String.valueOf(why.getMessage()).startsWith(LatestDatabase.REFUSED);
     }
 }

@@ -12,6 +12,9 @@ import slick.jdbc.JdbcBackend;
  * write on behind it.
  */
 public final class LatestDatabase extends Setup {
+    /** How each refusal begins. */
+    public static final String REFUSED = "nothing is read";
+
     private final Check isLatest;
     private final Check listsProcess;
 
@@ -35,10 +38,10 @@ public final class LatestDatabase extends Setup {
     private void require(Connection connection) {
         try {
             if (!isLatest.holds(connection)) {
-                throw new IllegalStateException("nothing is read from a database that is an older one");
+                throw new IllegalStateException(REFUSED + " from a database that is an older one");
             }
             if (!listsProcess.holds(connection)) {
-                throw new IllegalStateException("nothing is read by a process that the others go on without");
+                throw new IllegalStateException(REFUSED + " by a process that the others go on without");
             }
         } catch (SQLException away) {
             throw new IllegalStateException("the database does not say whether it is the latest one", away);
