@@ -54,7 +54,7 @@ public final class Survivors extends DowningProvider {
     private static final Duration STABLE = Duration.ofSeconds(2);
     /** The smaller side lets the larger one ask first. */
     private static final Duration SMALLER = Duration.ofSeconds(4);
-    /** Who has started behind a cut link asks after all others: they have the channels. */
+    /** Who still starts, or has started behind a cut link, asks after all others: they have the channels. */
     private static final Duration NEWCOMER = SMALLER.multipliedBy(2);
     /** Whoever is lost so often within a minute is sick: it comes back each time before it is given up. */
     private static final int SICK = 5;
@@ -84,6 +84,11 @@ public final class Survivors extends DowningProvider {
     /** Of three sides each may be smaller than the rest: with each member fewer one waits two seconds more. */
     static Duration forLargerSides(int reached, int lost) {
         return Duration.ofSeconds(Math.max(0, lost - reached) / 2 * 2L);
+    }
+
+    /** Who starts is slow and hears late: while it reaches one that is at work, that one is the better judge. */
+    static boolean stillStarts(Address self, Set<Address> settled, Set<Address> lost) {
+        return !settled.contains(self) && !lost.containsAll(settled);
     }
 
     private enum Look { NOW }
@@ -163,7 +168,8 @@ public final class Survivors extends DowningProvider {
 
         private Duration patience() {
             Set<Address> members = members();
-            Duration least = isNewcomer() ? NEWCOMER : isSmaller(members) ? SMALLER : STABLE;
+            boolean starts = stillStarts(cluster.selfAddress(), Settled.in(getContext().getSystem()).addresses(), lost);
+            Duration least = isNewcomer() || starts ? NEWCOMER : isSmaller(members) ? SMALLER : STABLE;
             return least.plus(forLargerSides(members.size() - lost.size(), lost.size()));
         }
 
