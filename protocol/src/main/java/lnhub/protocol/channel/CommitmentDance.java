@@ -40,10 +40,8 @@ final class CommitmentDance {
             boolean mayObject = link.signing() == Link.Signing.UNOPPOSED && link.lowersFee();
             return Decision.none(mayObject ? link : link.signing(Link.Signing.NONE));
         }
-        if (isTooMuchForFunder(commitments, link.proposed()) || cannotBeRepeated(commitments, link.proposed())) {
-            // Updates that were sent can only be taken back with the connection.
-            return Channel.then(Reestablish.disconnect(state, link),
-                    new Effect.Disconnect("HTLCs have crossed, and are more than the funder can pay for"));
+        if (CrossedUpdates.areHtlcsTooMuch(commitments, link.proposed())) {
+            return CrossedUpdates.takeBack(state, link);
         }
         if (Limits.hasNoOutput(commitments, View.REMOTE_NEXT, link.proposed())) {
             return UnilateralClose.fail(state, link, context, Limits.NO_OUTPUT);
@@ -62,26 +60,6 @@ final class CommitmentDance {
         }
         ShuttingDown.sayIfDue((Normal) state.apply(event), draft);
         return draft.decision(event, List.of(new Effect.SendBinding(message)));
-    }
-
-    /**
-     * Whether it is for our new HTLCs that the funder has less than its reserve. It could pay for them when they were
-     * proposed; lnd closes on chain when such a commitment is signed.
-     */
-    private static boolean isTooMuchForFunder(Commitments commitments, List<Update> proposed) {
-        List<Update> others = proposed.stream().filter(update -> !(update instanceof Update.Add)).toList();
-        return others.size() < proposed.size() && !Limits.funderCanPay(commitments, View.REMOTE_NEXT, proposed, 0)
-                && Limits.funderCanPay(commitments, View.REMOTE_NEXT, others, 0);
-    }
-
-    /**
-     * When our signature is lost the HTLCs come again, behind our revocation for all that has crossed them. LDK and
-     * Eclair close for one that we cannot pay for then; LDK counts no unsigned rate, nor before 0.2.7 a fulfilment.
-     */
-    private static boolean cannotBeRepeated(Commitments commitments, List<Update> proposed) {
-        List<Update> adds = proposed.stream().filter(Update.Add.class::isInstance).toList();
-        return commitments.params().funder() && !adds.isEmpty()
-                && !Limits.funderCanPay(commitments, View.REMOTE_NEXT, adds, 0);
     }
 
     private static Map<ChannelRef, Long> floors(Link link) {
@@ -116,7 +94,13 @@ final class CommitmentDance {
             draft.effect(new Effect.StoreForwards(forwards));
         }
         remember(state, after, draft);
-        keepFeeAffordable(after, draft, context);
+        if (CrossedUpdates.isRateTooMuch(after.funded().commitments(), draft.link(), context.policy())) {
+            if (CrossedUpdates.isOldRateTooMuch(after.funded().commitments(), link.proposed())) {
+                // Recorded, so that they cannot cross again. The revocation follows over the next connection.
+                return draft.decision(event, List.of()).and(CrossedUpdates.takeBack(after, draft.link()));
+            }
+            takeRateBack(after.funded().commitments(), draft, context);
+        }
         Forwarding.requestSign(after.funded().commitments(), draft);
         long revoked = commitments.local().number();
         RevokeAndAck answer = new RevokeAndAck(commitments.params().channelId(),
@@ -137,17 +121,12 @@ final class CommitmentDance {
      * before it is signed: it would be refused for ever. The last update_fee counts, so we take it back. Not wholly:
      * LDK closes for a rate below what it asks for, unless it is more than the one that is signed.
      */
-    private static void keepFeeAffordable(Normal after, DecisionDraft draft, Context context) {
-        Commitments commitments = after.funded().commitments();
-        List<Update> proposed = draft.link().proposed();
-        if (proposed.stream().anyMatch(Update.Fee.class::isInstance) && !CommitmentFeerate.isAllowed(
-                commitments, proposed, draft.link().unsigned(), context.policy())) {
-            Link more = draft.link().proposing(new Update.Fee(commitments.feeratePerKw() + 1));
-            Update.Fee fee = new Update.Fee(commitments.feeratePerKw() + (CommitmentFeerate.isAllowed(
-                    commitments, more.proposed(), more.unsigned(), context.policy()) ? 1 : 0));
-            draft.link(draft.link().proposing(fee));
-            draft.effect(new Effect.Send(fee.toMessage(commitments.params().channelId())));
-        }
+    private static void takeRateBack(Commitments commitments, DecisionDraft draft, Context context) {
+        Link more = draft.link().proposing(new Update.Fee(commitments.feeratePerKw() + 1));
+        Update.Fee fee = new Update.Fee(commitments.feeratePerKw()
+                + (CrossedUpdates.isRateTooMuch(commitments, more, context.policy()) ? 0 : 1));
+        draft.link(draft.link().proposing(fee));
+        draft.effect(new Effect.Send(fee.toMessage(commitments.params().channelId())));
     }
 
     private static Set<Long> liveIds(Normal state) {

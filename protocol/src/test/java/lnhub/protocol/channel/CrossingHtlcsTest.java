@@ -129,6 +129,38 @@ class CrossingHtlcsTest {
         ldkCrossesAndMissesTheSignature(16);
     }
 
+    /** Here Bob is the hub. With anchors LDK keeps room for one HTLC of his, and closes for one that it cannot pay. */
+    @Test
+    void norOneThatThePeerWouldHaveToPayFor() {
+        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
+        Tally next = Tally.of(pair.alice.commitments(), View.REMOTE_NEXT, List.of());
+        pair.payUnchecked(pair.alice, 1, spendableMsat(1) + next.feesMsat(2, 2) - next.feesMsat(1, 2));
+        pair.alice.sign();
+        pair.pay(pair.bob, 100, 1_000_000);
+        pair.pay(pair.bob, 101, 1_000_000);
+        pair.bob.sign();
+        pair.pay(pair.bob, 102, 1_000_000);
+        for (End from : List.of(pair.bob, pair.alice)) {
+            while (!from.wire.isEmpty()) {
+                pair.deliver(from);
+            }
+        }
+        pair.bob.sign();
+
+        pair.disconnect();
+        pair.connect();
+        pair.deliver(pair.alice);
+
+        while (!pair.bob.wire.isEmpty()) {
+            boolean judged = End.decode(pair.bob.wire.peek()) instanceof UpdateAddHtlc;
+            pair.deliver(pair.bob);
+            assertThat(!judged || Limits.funderCanPay(pair.alice.commitments(), View.LOCAL_NEXT,
+                    pair.alice.entity.link.received(), 0)).as("whether LDK can pay for the repeated HTLC").isTrue();
+        }
+        pair.exchange();
+        assertThat(pair.outcomes).containsKeys(1L, 100L, 101L);
+    }
+
     private long spendableMsat(int htlcs) {
         Tally next = Tally.of(pair.alice.commitments(), View.REMOTE_NEXT, List.of());
         return next.toOtherMsat() - next.feesMsat(2, htlcs + 1)
@@ -209,6 +241,39 @@ class CrossingHtlcsTest {
         pair.pay(pair.bob, 100, 1_000_000);
         pair.bob.sign();
         exchange();
+    }
+
+    /** Eclair closes for any rate that we cannot pay when it comes, the old one too; LDK when it is signed. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRateIsNotTakenBackByOneThatWeCannotPayEither(boolean htlcIsSigned) {
+        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
+        int perKw = pair.alice.commitments().feeratePerKw();
+        if (htlcIsSigned) {
+            pair.pay(pair.alice, 1, spendableMsat(1));
+            pair.alice.sign();
+            pair.alice.tell(new Command.ChangeFeerate(perKw * 3 / 2));
+        } else {
+            pair.alice.tell(new Command.ChangeFeerate(perKw * 9 / 10));
+            pair.pay(pair.alice, 1, spendableMsat(1));
+        }
+        for (int part = 0; part < 12; part++) {
+            pair.pay(pair.bob, 100 + part, 1_000_000);
+        }
+        pair.bob.sign();
+        while (!pair.bob.wire.isEmpty()) {
+            pair.deliver(pair.bob);
+        }
+
+        while (!pair.alice.wire.isEmpty()) {
+            boolean judged = End.decode(pair.alice.wire.peek()) instanceof UpdateFee;
+            pair.deliver(pair.alice);
+            assertThat(!judged || Limits.funderCanPay(pair.bob.commitments(), View.LOCAL_NEXT,
+                    pair.bob.entity.link.received(), 0)).as("whether the hub can pay its rate").isTrue();
+        }
+        assertThat(pair.alice.wantsDisconnect).isTrue();
+        pair.reconnect();
+        assertThat(pair.outcomes).containsKey(100L);
     }
 
     /** A drained channel; fees rise, and Bob pays before he hears of it. */

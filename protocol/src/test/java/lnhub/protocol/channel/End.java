@@ -4,9 +4,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ErrorMessage;
@@ -22,6 +25,7 @@ final class End {
     final ChannelRef ref;
     final Journal journal;
     private final TestNode peer;
+    private final List<Update> unchecked = new ArrayList<>();
     Entity entity;
     /** Encoded, in order. */
     final Deque<byte[]> wire = new ArrayDeque<>();
@@ -108,11 +112,21 @@ final class End {
         entity.link = entity.link.proposing(update);
         send(update.toMessage(commitments().params().channelId()));
         signRequested = true;
+        unchecked.add(update);
     }
 
+    /** What was {@link #propose}d is signed also where a hub would take it back: else no peer is put to the test. */
     void sign() {
         signRequested = false;
-        tell(new Command.Sign());
+        Link link = entity.link;
+        if (link.proposed().stream().anyMatch(unchecked::contains) && !commitments().remote().awaitingRevocation()
+                && CrossedUpdates.areHtlcsTooMuch(commitments(), link.proposed())) {
+            send(CommitmentTransactions.sign(commitments().proposing(link.proposed(), List.of()), node.signer(ref),
+                    View.REMOTE_NEXT));
+            entity.commit(Decision.recorded(link.signed(), new Event.CommitmentSent(link.proposed(), Map.of())));
+        } else {
+            tell(new Command.Sign());
+        }
     }
 
     /** The process dies: only the journal is left. */
