@@ -55,7 +55,7 @@ public final class Survivors extends DowningProvider {
     /** The smaller side lets the larger one ask first. */
     private static final Duration SMALLER = Duration.ofSeconds(4);
     /** Who still starts, or has started behind a cut link, asks after all others: they have the channels. */
-    private static final Duration NEWCOMER = SMALLER.multipliedBy(2);
+    private static final Duration LATER = Duration.ofSeconds(6);
     /** Whoever is lost so often within a minute is sick: it comes back each time before it is given up. */
     private static final int SICK = 5;
     private static final Duration LATELY = Duration.ofMinutes(1);
@@ -86,9 +86,12 @@ public final class Survivors extends DowningProvider {
         return Duration.ofSeconds(Math.max(0, lost - reached) / 2 * 2L);
     }
 
-    /** Who starts is slow and hears late: while it reaches one that is at work, that one is the better judge. */
-    static boolean stillStarts(Address self, Set<Address> settled, Set<Address> lost) {
-        return !settled.contains(self) && !lost.containsAll(settled);
+    /**
+     * Who starts is slow and hears late: it may miss all that are at work, and is to ask after any of them. Where all
+     * start, the larger side still comes first.
+     */
+    static Duration patienceOf(boolean settled, boolean smaller) {
+        return (smaller ? SMALLER : STABLE).plus(settled ? Duration.ZERO : LATER);
     }
 
     private enum Look { NOW }
@@ -168,8 +171,9 @@ public final class Survivors extends DowningProvider {
 
         private Duration patience() {
             Set<Address> members = members();
-            boolean starts = stillStarts(cluster.selfAddress(), Settled.in(getContext().getSystem()).addresses(), lost);
-            Duration least = isNewcomer() || starts ? NEWCOMER : isSmaller(members) ? SMALLER : STABLE;
+            boolean settled = Settled.in(getContext().getSystem()).addresses().contains(cluster.selfAddress());
+            Duration least = isNewcomer() ? patienceOf(settled, false).plus(LATER)
+                    : patienceOf(settled, isSmaller(members));
             return least.plus(forLargerSides(members.size() - lost.size(), lost.size()));
         }
 

@@ -53,6 +53,7 @@ abstract class ProcessesFixture {
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "hub", ActorSystemSetup.create(
                 BootstrapSetup.create(config), AkkaKryoSerializer.setup(NodeRegistry.create())));
         systems.add(system);
+        Settled.in(system).after(Duration.ZERO, () -> true); // it has nothing to warm up
         return system;
     }
 

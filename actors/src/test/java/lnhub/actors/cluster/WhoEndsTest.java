@@ -3,7 +3,6 @@ package lnhub.actors.cluster;
 import static lnhub.actors.cluster.TestClusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.remote.testkit.Blackhole;
 import akka.remote.testkit.Unthrottled;
@@ -17,7 +16,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import lnhub.persistence.journal.TestDatabase;
@@ -225,12 +223,8 @@ class WhoEndsTest extends ProcessesFixture {
     /** Seen in a drill: one that was starved amid its start struck off a healthy one. */
     @Test
     void whoStillStartsLeavesItToOneThatIsAtWork() {
-        Address fresh = new Address("akka", "fresh");
-        Address reached = new Address("akka", "reached");
-        Address missed = new Address("akka", "missed");
-        Set<Address> settled = Set.of(reached, missed);
-        assertThat(Survivors.stillStarts(fresh, settled, Set.of(missed))).isTrue();
-        assertThat(Survivors.stillStarts(reached, settled, Set.of(missed))).isFalse();
-        assertThat(Survivors.stillStarts(fresh, settled, settled)).as("when nobody else is left").isFalse();
+        assertThat(Survivors.patienceOf(true, false)).hasSeconds(2);
+        assertThat(Survivors.patienceOf(false, false).minus(Survivors.patienceOf(true, true))).hasSeconds(4);
+        assertThat(Survivors.patienceOf(false, true).minus(Survivors.patienceOf(false, false))).hasSeconds(2);
     }
 }
