@@ -224,7 +224,9 @@ public final class DatabaseEpoch implements AutoCloseable {
             case REFUSE -> throw new IllegalStateException(finding + ": it was restored from an older backup, or is"
                     + " another one. To publish an old channel state would lose the channel's money. Bring the latest"
                     + " database, or set hub.journal.older-database to recover (the peers are asked to close all"
-                    + " channels) or to trust (nothing was signed since the backup)");
+                    + " channels) or to trust (nothing was signed since the backup). This is about "
+                    + new Processes(tables).url() + ": of several servers the one promoted last is taken, so to go"
+                    + " back to another, shut this one off first");
             case RECOVER -> declareLost(tables, finding, known);
             case TRUST -> {
                 LOG.warn("{}: trusted as configured", finding);

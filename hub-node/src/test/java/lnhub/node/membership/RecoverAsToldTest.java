@@ -116,6 +116,20 @@ class RecoverAsToldTest {
         }
     }
 
+    /**
+     * Told to bring the latest database he starts the old primary, but the URL still leads to the promoted standby.
+     * Unless the refusal says so, his word for the one is applied to the other.
+     */
+    @Test
+    void theRefusalNamesTheDatabaseThatHisWordWouldBeAbout() throws Exception {
+        Path data = Files.createDirectory(folder.resolve("a"));
+        try (HikariDataSource tables = database()) {
+            runAndRestore(data, tables);
+            assertThat(catchThrowable(() -> DatabaseEpoch.open(data, tables, OlderDatabase.REFUSE, told::add)))
+                    .hasMessageContaining(new Processes(tables).url()).hasMessageContaining("shut this one off");
+        }
+    }
+
     /** The machine is lost with its data folder. The new one has the mnemonic, the backup, and the operator's word. */
     @Test
     void recoverHoldsInANewDataFolderToo() throws Exception {
