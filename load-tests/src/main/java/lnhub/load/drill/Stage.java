@@ -171,14 +171,15 @@ final class Stage {
     /** Until a payment has settled over every channel that is not over yet now. @param means for the timeline */
     void awaitPayments(String means) throws IOException, InterruptedException {
         long now = System.nanoTime();
-        until("payments to settle over every channel", () -> gaps.silentSince(now) == 0);
-        note(means);
+        if (until("payments to settle over every channel", () -> gaps.silentSince(now) == 0)) {
+            note(means);
+        }
     }
 
     /** The same, with all processes there again. */
     private void awaitRecovery() throws IOException, InterruptedException {
-        until("all processes to run", () -> cluster.running().size() == cluster.size());
-        awaitPayments("payments settle over every channel, and all processes run");
+        boolean all = until("all processes to run", () -> cluster.running().size() == cluster.size());
+        awaitPayments("payments settle over every channel" + (all ? ", and all processes run" : ""));
         until("every channel to go on", goOn::getAsBoolean);
     }
 
@@ -186,8 +187,9 @@ final class Stage {
     void awaitSettled() throws IOException, InterruptedException {
         awaitRecovery();
         LastAnswer settled = new LastAnswer(hub::isSettled);
-        until("all processes to have settled", () -> settled.isYes() && goOn.getAsBoolean());
-        note("all processes have settled");
+        if (until("all processes to have settled", () -> settled.isYes() && goOn.getAsBoolean())) {
+            note("all processes have settled");
+        }
     }
 
     /** Time that passes, whatever happens. */
@@ -204,11 +206,14 @@ final class Stage {
         }
     }
 
-    /** When it takes too long, that is wrong, and the drill goes on. */
-    void until(String what, Await.Condition condition) throws IOException, InterruptedException {
-        if (!holds(patienceSeconds, what, condition)) {
+    /** When it takes too long, that is wrong, and the drill goes on. @return whether it has come to hold */
+    boolean until(String what, Await.Condition condition) throws IOException, InterruptedException {
+        boolean held = holds(patienceSeconds, what, condition);
+        if (!held) {
             wrong.add("waited " + patienceSeconds + " s in vain for " + what);
+            note(wrong.getLast());
         }
+        return held;
     }
 
     /** Meanwhile there is a supervisor. @return whether it has come to hold in time */
