@@ -44,7 +44,7 @@
     <jmh>1.37</jmh>
     <jazzer>0.30.0</jazzer>
     <!-- H2 runs as in a hub: some of its assertions are wrong (its issue 4048), and one that fails closes the database. -->
-    <test.jvm>-Xmx1500m -da:org.h2... -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Dakka.logger-startup-timeout=1m -Dakka.remote.artery.bind-timeout=1m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
+    <test.jvm>-Xmx1500m -da:org.h2... -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Dakka.logger-startup-timeout=1m -Dakka.remote.artery.bind.bind-timeout=1m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
     <!-- How many test classes run at once. -->
     <test.classes>2</test.classes>
     <test.parameters>

@@ -69,7 +69,7 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
         timers.startTimerWithFixedDelay(new DirectoryMessage.Tell(), timing.interval());
         timers.startTimerWithFixedDelay(new DirectoryMessage.Check(), timing.check());
         ActorRef<Receptionist.Command> receptionist = context.getSystem().receptionist();
-        receptionist.tell(Receptionist.register(KEY, context.getSelf()));
+        ServiceKeys.register(context.getSystem(), KEY, context.getSelf());
         receptionist.tell(Receptionist.subscribe(KEY,
                 context.messageAdapter(Receptionist.Listing.class, DirectoryMessage.Members::new)));
     }

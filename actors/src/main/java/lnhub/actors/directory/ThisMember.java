@@ -46,7 +46,7 @@ final class ThisMember extends AbstractBehavior<QueryMessage> {
         this.codec = codec;
         this.members = members;
         ActorRef<Receptionist.Command> receptionist = context.getSystem().receptionist();
-        receptionist.tell(Receptionist.register(KEY, context.getSelf()));
+        ServiceKeys.register(context.getSystem(), KEY, context.getSelf());
         receptionist.tell(Receptionist.subscribe(KEY,
                 context.messageAdapter(Receptionist.Listing.class, QueryMessage.Members::new)));
     }

@@ -29,7 +29,7 @@ final class GossipMembers {
         // Unique enough for an order; who is older matters only for who speaks for the node.
         this.born = services.clock().millis() * PER_MILLISECOND + ThreadLocalRandom.current().nextLong(PER_MILLISECOND);
         ServiceKey<MemberMessage> key = key(services.nodeId());
-        system.receptionist().tell(Receptionist.register(key, self));
+        ServiceKeys.register(system, key, self);
         system.receptionist().tell(Receptionist.subscribe(key, context.messageAdapter(
                 Receptionist.Listing.class, listing -> listed(listing.getServiceInstances(key)))));
     }
@@ -55,7 +55,7 @@ final class GossipMembers {
 
     /** Whether the cluster has other members: their gossip actors will be listed. */
     boolean areExpected() {
-        if (!system.settings().config().getString("akka.actor.provider").contains("cluster")) {
+        if (!ServiceKeys.areShared(system)) {
             return false;
         }
         Cluster cluster = Cluster.get(system);

@@ -55,7 +55,7 @@ final class FeedCarrier<T> extends AbstractBehavior<FeedMessage> {
 
     private void meet() {
         ActorRef<Receptionist.Command> receptionist = getContext().getSystem().receptionist();
-        receptionist.tell(Receptionist.register(key, getContext().getSelf()));
+        ServiceKeys.register(getContext().getSystem(), key, getContext().getSelf());
         receptionist.tell(Receptionist.subscribe(key,
                 getContext().messageAdapter(Receptionist.Listing.class, FeedMessage.Members::new)));
     }
