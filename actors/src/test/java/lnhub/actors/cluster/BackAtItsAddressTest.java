@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class BackAtItsAddressTest extends ProcessesFixture {
     private static final ServiceKey<Object> DIRECTORIES = ServiceKeys.named("channel-directory");
+    private static final RelayPolicy POLICY = new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE);
     /** Nobody is let in while there is no porter: that makes a moment last. */
     private static final Config WAITS = ConfigFactory.parseString("akka.cluster.role.porter.min-nr-of-members = 1");
     private static final Config PORTER = ConfigFactory.parseString("akka.cluster.roles = [porter]").withFallback(WAITS);
@@ -44,7 +45,10 @@ class BackAtItsAddressTest extends ProcessesFixture {
 
         ActorSystem<Void> back = undecided(ConfigFactory.parseString("akka.remote.artery.canonical.port = "
                 + (sameAddress ? port : 0)).withFallback(WAITS));
-        NodeChannels hosted = directory(back, DirectoryTiming.DEFAULT);
+        NodeChannels hosted = new NodeChannels(POLICY);
+        // Who is up and listed may still be joining in the eyes of a third one.
+        back.receptionist().tell(Receptionist.register(DIRECTORIES, back.systemActorOf(SharedDirectory.create(
+                hosted, DirectoryTiming.DEFAULT), "shared-directory", Props.empty()).<Object>unsafeUpcast()));
         CompletableFuture<Object> letIn = join(back, address(stays));
         TestProbe<Receptionist.Listing> probe = TestProbe.create(stays);
         stays.receptionist().tell(Receptionist.subscribe(DIRECTORIES, probe.ref()));
@@ -93,7 +97,7 @@ class BackAtItsAddressTest extends ProcessesFixture {
     }
 
     private static NodeChannels directory(ActorSystem<Void> system, DirectoryTiming timing) {
-        NodeChannels channels = new NodeChannels(new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE));
+        NodeChannels channels = new NodeChannels(POLICY);
         system.systemActorOf(SharedDirectory.create(channels, timing), "shared-directory", Props.empty());
         return channels;
     }
