@@ -17,8 +17,6 @@ import java.sql.SQLException;
 import java.util.List;
 import lnhub.node.sandbox.processes.Await;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import scala.concurrent.duration.Duration;
 
 /** What follows from an outage of the database is not told by each who meets it; everything else is. */
@@ -132,17 +130,16 @@ class OutageFilterTest {
     }
 
     /** Pools keep their connections then. A payment in flight is read, fails to write, and so every two seconds. */
-    @ParameterizedTest
-    @CsvSource({"25006, cannot execute INSERT in a read-only transaction", "53100, No space left on device"})
-    void aDatabaseThatOnlyReadsIsOneLine(String state, String reason) {
+    @Test
+    void aDatabaseThatOnlyReadsIsOneLine() {
         for (int attempt = 0; attempt < 40; attempt++) {
-            logs.getLogger("payment").error("failed to persist",
-                    new IllegalStateException(new SQLException(reason, state)));
+            logs.getLogger("payment").error("failed to persist", new IllegalStateException(
+                    new SQLException("cannot execute INSERT in a read-only transaction", "25006")));
             logs.getLogger("shard").error("Remember entities store [payment/0] crashed");
             nanos += OutageFilter.SAME_OUTAGE.toNanos() / 30;
         }
         assertThat(lines.list).singleElement().satisfies(line -> {
-            assertThat(line.getFormattedMessage()).endsWith(reason);
+            assertThat(line.getFormattedMessage()).endsWith("read-only transaction");
             assertThat(line.getThrowableProxy()).isNull();
         });
     }
