@@ -248,7 +248,9 @@ public final class Processes {
             }
             // Processes of the version before know two stages only.
             boolean deaf = stage == Stage.DEAF;
-            return Sql.update(connection, "UPDATE hub_process SET heard_at = CURRENT_TIMESTAMP, stage = ?, deaf = ? "
+            // A heartbeat of its start that was given up may arrive only now: a member stays one.
+            return Sql.update(connection, "UPDATE hub_process SET heard_at = CURRENT_TIMESTAMP, "
+                    + "stage = CASE WHEN stage = 'STARTING' THEN CAST(? AS VARCHAR) ELSE stage END, deaf = ? "
                     + "WHERE id = ?", (deaf ? Stage.MEMBER : stage).name(), deaf, id) == 1;
         }
     }

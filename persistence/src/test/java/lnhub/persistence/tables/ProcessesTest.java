@@ -65,6 +65,21 @@ class ProcessesTest {
         }
     }
 
+    /** It commits by itself, so no timeout ends it: a proxy may deliver it long after it was given up. */
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void aLateHeartbeatOfItsStartDoesNotEndAMember(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
+            Schema.migrate(tables);
+            Processes processes = new Processes(tables);
+            processes.start("a", "", "akka://hub@a:1", DEAD);
+            processes.heard("a", Stage.MEMBER);
+            processes.heard("a", Stage.STARTING);
+            assertThat(processes.goOnWith("a", Set.of("akka://hub@a:1"), Set.of("akka://hub@dead:1")))
+                    .as("nobody has struck it off").isTrue();
+        }
+    }
+
     /** The database's machine had a clock that was ahead, or a standby has taken over whose clock is behind. */
     @ParameterizedTest
     @EnumSource(Dialect.class)
