@@ -234,7 +234,8 @@ public final class NodeActors {
 
     private PatientFinder routeFinder(Set<ChannelRef> open) {
         return new PatientFinder(new GraphRouteFinder(nodeId, graph::graph, directory, outside.view()::height,
-                experience::penalties, system.executionContext()), directory, open, settings.clock());
+                experience::penalties, system.executionContext()), directory, open, settings.clock(),
+                () -> outside.view().heard().isAfter(Instant.EPOCH));
     }
 
     private void startDirectoryLog(MissingChannels missing) {

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
@@ -36,17 +37,21 @@ final class PatientFinder implements RouteFinder {
     private final NodeChannels channels;
     private final Set<ChannelRef> away = ConcurrentHashMap.newKeySet();
     private final InstantSource clock;
+    private final BooleanSupplier chainIsHeard;
     private final long startMs;
     private final LongFunction<Executor> later;
     private final AtomicInteger waiting = new AtomicInteger();
 
-    PatientFinder(GraphRouteFinder finder, NodeChannels channels, Collection<ChannelRef> open, InstantSource clock) {
-        this(finder, channels, open, clock, ms -> CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS));
+    PatientFinder(GraphRouteFinder finder, NodeChannels channels, Collection<ChannelRef> open, InstantSource clock,
+            BooleanSupplier chainIsHeard) {
+        this(finder, channels, open, clock, chainIsHeard,
+                ms -> CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS));
     }
 
     /** @param open the channels that were open before the start. @param later who runs something in so many ms */
     PatientFinder(GraphRouteFinder finder, NodeChannels channels, Collection<ChannelRef> open, InstantSource clock,
-            LongFunction<Executor> later) {
+            BooleanSupplier chainIsHeard, LongFunction<Executor> later) {
+        this.chainIsHeard = chainIsHeard;
         this.finder = finder;
         this.channels = channels;
         this.away.addAll(open);
@@ -63,6 +68,10 @@ final class PatientFinder implements RouteFinder {
     @Override
     public CompletionStage<Answer> find(Wanted wanted) {
         int awayBefore = away.size();
+        if (awayBefore > 0 && !chainIsHeard.getAsBoolean() && hasJustStarted() && hasTime(wanted, PAUSE_MS)) {
+            // A channel may be back first: it would refuse every deadline, and be avoided for that.
+            return findLater(wanted, PAUSE_MS);
+        }
         return finder.find(wanted).thenCompose(answer -> {
             long pauseMs = Math.max(PAUSE_MS, waiting.get() * PAUSE_FOR_EACH_MS);
             if (answer instanceof Answer.Found || !hasTime(wanted, pauseMs)) {
@@ -92,8 +101,12 @@ final class PatientFinder implements RouteFinder {
                 .thenCompose(now -> find(wanted));
     }
 
+    private boolean hasJustStarted() {
+        return clock.millis() - startMs < BACK_WITHIN.toMillis();
+    }
+
     private Set<ChannelRef> away() {
-        if (clock.millis() - startMs >= BACK_WITHIN.toMillis()) {
+        if (!hasJustStarted()) {
             away.clear();
         }
         away.removeIf(this::isBack);

@@ -40,6 +40,7 @@ class PatientFinderTest {
     private static final Answer NO_ROUTE = new Answer.None(PaymentFailure.NO_ROUTE);
 
     private long nowMs = 1_000_000;
+    private boolean chainIsHeard = true;
     private Graph graph = Graph.EMPTY;
     private final NodeChannels channels =
             new NodeChannels(new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE), () -> nowMs * 1_000_000);
@@ -48,7 +49,7 @@ class PatientFinderTest {
     private final Deque<Runnable> meanwhile = new ArrayDeque<>();
     private final PatientFinder finder = new PatientFinder(new GraphRouteFinder(TestStates.NODE, this::graph, channels,
             () -> 500, amountMsat -> Map.of(), Runnable::run), channels, List.of(TestStates.ref(1)),
-            () -> Instant.ofEpochMilli(nowMs), ms -> then -> pauses.add(new Pause(ms, then)));
+            () -> Instant.ofEpochMilli(nowMs), () -> chainIsHeard, ms -> then -> pauses.add(new Pause(ms, then)));
 
     private record Pause(long ms, Runnable then) {
     }
@@ -218,5 +219,16 @@ class PatientFinderTest {
         }
         assertThat(pauses.getFirst().ms()).isEqualTo(500);
         assertThat(pauses.getLast().ms()).isGreaterThan(4_000);
+    }
+
+    @Test
+    void aPaymentWaitsForTheFirstWordOfTheChainThoughItsChannelIsBack() {
+        chainIsHeard = false;
+        peerIs(true);
+        var answer = find(TestStates.PEER, AMOUNT, MINUTE);
+        assertThat(answer).isNotDone();
+        chainIsHeard = true;
+        pass();
+        assertThat(answer.join()).isInstanceOf(Answer.Found.class);
     }
 }
