@@ -37,7 +37,6 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.Signer;
-import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ChannelRef;
 
 /**
@@ -56,6 +55,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private final Signer signer;
     private final ChannelEffects effects;
     private Link link = Link.DOWN;
+    private boolean hasWritten;
     private final PeerLink peer;
     private final EndedAttempts attempts;
     /** Until the chain was searched for what happened while we were away nothing is said to the peer. */
@@ -272,11 +272,13 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     /** Effects run only after the events are durable; while they are written other messages wait. */
     private Effect<Event.Recorded, ChannelState> decide(ChannelState state, Command command) {
         opening.notice(command);
-        return switch (Channel.decide(state, attempts.checked(command), link, world())) {
+        Decision decision = Channel.decide(state, attempts.checked(command), link, world());
+        return switch (hasWritten ? decision : decision.recordedBeforePublishing(state)) {
             case Decision.Recorded ours when Reflection.isAcceptedBy(ours, services) ->
                 decide(state, Reflection.REFUSAL);
             case Decision.Recorded recorded -> Effect().persist(new Event.Recorded(recorded.events()))
                     .thenRun(after -> {
+                        hasWritten = true;
                         linked(recorded.link(), after);
                         services.node().channels().records().tell(new ChannelRecords.Step(state, command, recorded,
                                 services.identity().nodeKey(), services.settings().clock().millis()));
@@ -317,7 +319,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     /** It was woken by what came late for a channel that came to nothing, and would be remembered for ever. */
     private void leaveUnlessOpened(ChannelState state) {
-        if (opening.peer().isEmpty()) {
+        if (opening.peer(state).isEmpty()) {
             vanish(state);
         }
     }
@@ -346,17 +348,9 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     /** The peer has nothing more to hear of this channel, so its connection outlives it. */
     private void vanish(ChannelState state) {
-        remoteNodeId(state).ifPresent(effects::ended);
+        opening.peer(state).ifPresent(effects::ended);
         peer.leave();
         passivate.accept(context.getSelf());
-    }
-
-    private Optional<PublicKey> remoteNodeId(ChannelState state) {
-        return switch (state) {
-            case Live live -> Optional.of(live.funded().params().remoteNodeId());
-            case Closed closed -> Optional.of(closed.params().remoteNodeId());
-            case Unfunded unfunded -> opening.peer();
-        };
     }
 
     private Context world() {

@@ -4,7 +4,11 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.Optional;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.crypto.PublicKey;
 
 /** With whom a channel is being opened, and when an opening of ours is given up. */
@@ -37,8 +41,12 @@ final class OpeningDeadline {
                 "the peer has not agreed within " + within.toSeconds() + " seconds")), within);
     }
 
-    /** Empty unless this incarnation was asked to open the channel. */
-    Optional<PublicKey> peer() {
-        return peer;
+    /** Empty where nothing is recorded, unless this incarnation was asked to open the channel. */
+    Optional<PublicKey> peer(ChannelState state) {
+        return switch (state) {
+            case Live live -> Optional.of(live.funded().params().remoteNodeId());
+            case Closed closed -> Optional.of(closed.params().remoteNodeId());
+            case Unfunded unfunded -> peer;
+        };
     }
 }
