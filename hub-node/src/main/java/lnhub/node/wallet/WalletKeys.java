@@ -15,6 +15,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -54,7 +55,13 @@ final class WalletKeys {
     record Path(Branch branch, int index) {
     }
 
-    private record Parent(PrivateKey key, byte[] chainCode) {
+    private record Parent(PrivateKey key, PublicKey point, byte[] chainCode) {
+    }
+
+    private record Child(PrivateKey key, byte[] chainCode) {
+        Parent asParent() {
+            return new Parent(key, key.publicKey(), chainCode);
+        }
     }
 
     WalletKeys(DeterministicKey account) {
@@ -62,9 +69,9 @@ final class WalletKeys {
             throw new IllegalArgumentException("the account key must be an extended private key");
         }
         this.account = Bytes.wrap(Hashes.hash160(account.getPubKey()));
-        Parent parent = new Parent(PrivateKey.wrap(padded(account)), account.getChainCode());
+        Parent parent = new Child(PrivateKey.wrap(padded(account)), account.getChainCode()).asParent();
         for (Branch branch : Branch.values()) {
-            branches[branch.ordinal()] = child(parent, branch.ordinal());
+            branches[branch.ordinal()] = child(parent, branch.ordinal()).asParent();
             derive(branch);
         }
     }
@@ -75,14 +82,14 @@ final class WalletKeys {
     }
 
     /** BIP 32, "Private parent key to private child key", for a child that is not hardened. */
-    private static Parent child(Parent parent, int index) {
+    private static Child child(Parent parent, int index) {
         try {
             Mac mac = Mac.getInstance("HmacSHA512");
             mac.init(new SecretKeySpec(parent.chainCode, "HmacSHA512"));
-            mac.update(parent.key.publicKey().unsafeArray());
+            mac.update(parent.point.unsafeArray());
             byte[] out = mac.doFinal(ByteBuffer.allocate(Integer.BYTES).putInt(index).array());
             PrivateKey key = Secp256k1.add(parent.key, Bytes32.wrap(Arrays.copyOf(out, 32)));
-            return new Parent(key, Arrays.copyOfRange(out, 32, 64));
+            return new Child(key, Arrays.copyOfRange(out, 32, 64));
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every JDK has HmacSHA512", impossible);
         }

@@ -1,5 +1,6 @@
 package lnhub.protocol.transactions;
 
+import java.util.Optional;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -10,7 +11,28 @@ import lnhub.protocol.units.Bytes32;
  * Commitments are numbered from 0; the specification's index counts down from 2^48 - 1.
  */
 public final class PerCommitment {
+    /** So many low bits tell the commitments of one {@link Branch} apart. */
+    private static final int BRANCH_BITS = 8;
+
     private PerCommitment() {
+    }
+
+    /** What the secrets of 256 commitments in a row have in common: from here each takes four hashes, and not 48. */
+    public static final class Branch {
+        private final long upperBits;
+        private final Bytes32 base;
+
+        public Branch(Bytes32 seed, long commitmentNumber) {
+            this.upperBits = index(commitmentNumber) >>> BRANCH_BITS;
+            this.base = derive(seed, 48, upperBits << BRANCH_BITS);
+        }
+
+        /** Empty for a commitment of another branch. */
+        public Optional<Bytes32> secret(long commitmentNumber) {
+            long index = index(commitmentNumber);
+            return index >>> BRANCH_BITS == upperBits ? Optional.of(derive(base, BRANCH_BITS, index))
+                    : Optional.empty();
+        }
     }
 
     /** The secret that revokes a commitment of ours once revealed; until then it must stay with us. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Set;
+import lnhub.protocol.channel.commitment.LocalSigner;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.units.Bytes;
@@ -13,6 +14,15 @@ class ChannelKeysTest {
     private static final NodeSeed SEED = NodeSeed.of(Bytes.fromHex("00".repeat(32)));
     private static final Bytes PATH = Bytes.fromHex("000102030405060708090a0b0c0d0e0f");
     private static final ChannelKeys KEYS = ChannelKeys.derive(SEED, PATH);
+
+    @Test
+    void aSignerHasTheSecretsOfTheSeedInWhateverOrderItIsAsked() {
+        LocalSigner signer = new LocalSigner(KEYS);
+        for (long number : new long[] {0, 1, 255, 256, 254, 257, 511, 512, 1 << 16, CommitmentNumber.MAX, 0}) {
+            assertThat(signer.commitmentSecret(number)).isEqualTo(PerCommitment.secret(KEYS.commitmentSeed(), number));
+            assertThat(signer.commitmentPoint(number)).isEqualTo(PerCommitment.point(KEYS.commitmentSeed(), number));
+        }
+    }
 
     /** Written down once: should these ever differ, old channels' money is lost. */
     @Test

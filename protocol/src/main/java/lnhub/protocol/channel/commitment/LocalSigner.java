@@ -2,6 +2,7 @@ package lnhub.protocol.channel.commitment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.claims.SigningKey;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -16,6 +17,8 @@ import lnhub.protocol.units.Bytes32;
 /** Signs with keys held in this process. */
 public final class LocalSigner implements Signer {
     private final ChannelKeys keys;
+    /** Of the commitment that was asked for last; null before. Two threads may both derive it. */
+    private PerCommitment.Branch branch;
 
     public LocalSigner(ChannelKeys keys) {
         this.keys = keys;
@@ -29,12 +32,16 @@ public final class LocalSigner implements Signer {
 
     @Override
     public PublicKey commitmentPoint(long number) {
-        return PerCommitment.point(keys.commitmentSeed(), number);
+        return PerCommitment.pointOf(commitmentSecret(number));
     }
 
     @Override
     public Bytes32 commitmentSecret(long number) {
-        return PerCommitment.secret(keys.commitmentSeed(), number);
+        return Optional.ofNullable(branch).flatMap(last -> last.secret(number)).orElseGet(() -> {
+            PerCommitment.Branch its = new PerCommitment.Branch(keys.commitmentSeed(), number);
+            branch = its;
+            return its.secret(number).orElseThrow();
+        });
     }
 
     @Override
