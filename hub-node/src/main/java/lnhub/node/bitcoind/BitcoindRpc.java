@@ -8,11 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -29,26 +25,12 @@ public final class BitcoindRpc implements AutoCloseable {
     private static final ObjectMapper MAPPER = mapper();
 
     private final BitcoindConfig config;
-    private HttpClient http;
-    private boolean closed;
+    private final HttpPosts http;
     private volatile String authorization;
 
     public BitcoindRpc(BitcoindConfig config) {
         this.config = config;
-        this.http = newClient();
-    }
-
-    private HttpClient newClient() {
-        return HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1).connectTimeout(config.requestTimeout()).build();
-    }
-
-    /** A client ends for good with whatever is thrown in its one thread: in a moment without memory, say. */
-    private synchronized HttpClient client() {
-        if (!closed && http.isTerminated()) {
-            http = newClient();
-        }
-        return http;
+        this.http = new HttpPosts(config.uri(), config.requestTimeout(), MAX_ANSWER);
     }
 
     private static ObjectMapper mapper() {
@@ -69,8 +51,8 @@ public final class BitcoindRpc implements AutoCloseable {
      */
     public JsonNode call(Duration longer, String method, Object... params) throws InterruptedException {
         byte[] body = body(method, params);
-        HttpResponse<byte[]> response = send(body, longer, method);
-        if (response.statusCode() == 401) {
+        HttpPosts.Answer response = send(body, longer, method);
+        if (response.status() == 401) {
             authorization = null;
             response = send(body, longer, method);
         }
@@ -86,16 +68,16 @@ public final class BitcoindRpc implements AutoCloseable {
         return request.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private HttpResponse<byte[]> send(byte[] body, Duration longer, String method) throws InterruptedException {
+    private HttpPosts.Answer send(byte[] body, Duration longer, String method) throws InterruptedException {
         try {
-            HttpRequest request = request(body, longer);
+            String known = authorization();
             try {
-                return client().send(request, limited());
-            } catch (HttpTimeoutException | ConnectException noSecondChance) {
+                return http.post(known, body, longer);
+            } catch (SocketTimeoutException | ConnectException noSecondChance) {
                 throw noSecondChance;
             } catch (IOException brokenOff) {
-                HttpResponse<byte[]> second = client().send(request, limited());
-                if (second.statusCode() != 200 && method.equals("sendrawtransaction")) {
+                HttpPosts.Answer second = http.post(known, body, longer);
+                if (second.status() != 200 && method.equals("sendrawtransaction")) {
                     // It may have been taken and relayed the first time: who is told of a refusal pays again.
                     throw brokenOff;
                 }
@@ -107,41 +89,26 @@ public final class BitcoindRpc implements AutoCloseable {
         }
     }
 
-    private HttpResponse.BodyHandler<byte[]> limited() {
-        return head -> new FlowingBody(isTooLong(head.headers()) ? HttpResponse.BodySubscribers.replacing(new byte[0])
-                : HttpResponse.BodySubscribers.limiting(HttpResponse.BodySubscribers.ofByteArray(), MAX_ANSWER),
-                config.requestTimeout());
-    }
-
-    private static boolean isTooLong(HttpHeaders headers) {
-        return headers.firstValueAsLong("Content-Length").orElse(0) > MAX_ANSWER;
-    }
-
-    private HttpRequest request(byte[] body, Duration longer) throws IOException {
+    private String authorization() throws IOException {
         String known = authorization;
         if (known == null) {
             byte[] credentials = config.credentials().userAndPassword().getBytes(StandardCharsets.UTF_8);
             known = "Basic " + Base64.getEncoder().encodeToString(credentials);
             authorization = known;
         }
-        return HttpRequest.newBuilder(config.uri())
-                .timeout(config.requestTimeout().plus(longer))
-                .header("Authorization", known)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                .build();
+        return known;
     }
 
-    private JsonNode result(String method, HttpResponse<byte[]> response) {
-        switch (response.statusCode()) {
+    private JsonNode result(String method, HttpPosts.Answer response) {
+        switch (response.status()) {
             case 401, 403 -> throw new ChainException(Kind.UNAUTHORIZED, "bitcoind at " + config.uri()
-                    + " refuses us (HTTP " + response.statusCode() + "): check the RPC user and password or the cookie,"
+                    + " refuses us (HTTP " + response.status() + "): check the RPC user and password or the cookie,"
                     + " and rpcallowip, and that an rpcwhitelist has " + method);
             case 503 -> throw new ChainException(Kind.BUSY, "bitcoind at " + config.uri()
                     + " has too many calls queued (rpcworkqueue), or is stopping");
             default -> { }
         }
-        if (isTooLong(response.headers())) {
+        if (response.isTooLong()) {
             throw new RpcError(RpcError.TOO_LONG, "the answer to " + method + " has more than " + MAX_ANSWER
                     + " bytes");
         }
@@ -156,7 +123,7 @@ public final class BitcoindRpc implements AutoCloseable {
         return answer.get("result");
     }
 
-    private JsonNode json(String method, HttpResponse<byte[]> response) {
+    private JsonNode json(String method, HttpPosts.Answer response) {
         try {
             return MAPPER.readTree(response.body());
         } catch (IOException notJson) {
@@ -164,9 +131,9 @@ public final class BitcoindRpc implements AutoCloseable {
         }
     }
 
-    private ChainException notUnderstood(String method, HttpResponse<byte[]> response, IOException cause) {
+    private ChainException notUnderstood(String method, HttpPosts.Answer response, IOException cause) {
         return new ChainException(Kind.REFUSED, "what answers at " + config.uri() + " is no bitcoind: HTTP "
-                + response.statusCode() + " and no JSON-RPC result to " + method, cause);
+                + response.status() + " and no JSON-RPC result to " + method, cause);
     }
 
     private RuntimeException failure(String method, JsonNode error) {
@@ -178,8 +145,7 @@ public final class BitcoindRpc implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        http.shutdownNow();
+    public void close() {
+        http.close();
     }
 }

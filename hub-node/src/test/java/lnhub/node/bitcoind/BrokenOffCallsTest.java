@@ -12,8 +12,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import lnhub.actors.chain.Chain;
@@ -26,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** One call to bitcoind goes wrong, and all is well afterwards. Without the next blocks nobody sees a cheater. */
-@Isolated("it finds the thread of its HTTP client among the new ones, and other tests start such clients too")
+@Isolated("its calls have three seconds")
 class BrokenOffCallsTest {
     private static final Duration SHORT = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -96,23 +94,6 @@ class BrokenOffCallsTest {
     @Test
     void followsOnWhenTheRestOfABlockNeverComes() throws Exception {
         followsAfter(Half.NEVER_COMES);
-    }
-
-    /** Java's client has one thread that reads for all, and whatever is thrown there ends it: no memory, say. */
-    @Test
-    void followsOnWhenTheThreadThatReadsHasEnded() throws Exception {
-        Set<Thread> before = Thread.getAllStackTraces().keySet();
-        try (Chain chain = new BitcoindChain(config)) {
-            chain.subscribe(1, told);
-            told.connectedUpTo(regtest.generate(1, TestMoney.SCRIPT).getLast());
-            List<Thread> readers = Thread.getAllStackTraces().keySet().stream()
-                    .filter(thread -> !before.contains(thread) && thread.getName().endsWith("-SelectorManager"))
-                    .toList();
-            assertThat(readers).hasSize(1);
-            readers.getFirst().interrupt();
-            assertThat(readers.getFirst().join(PATIENCE)).isTrue();
-            told.connectedUpTo(regtest.generate(2, TestMoney.SCRIPT).getLast());
-        }
     }
 
     /** A channel asks again what has failed, but never what is still being looked up. */
