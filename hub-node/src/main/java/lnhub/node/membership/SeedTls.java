@@ -27,6 +27,8 @@ import scala.Option;
 final class SeedTls implements SSLEngineProvider {
 
     private static final String VERSION = "TLSv1.3";
+    /** Until the optimising compiler has come to it AES-GCM takes five times as long, and such processes are young. */
+    private static final String CIPHER = "TLS_CHACHA20_POLY1305_SHA256";
     /** RFC 5280, 4.1.2.5: no end. */
     private static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z");
 
@@ -60,6 +62,7 @@ final class SeedTls implements SSLEngineProvider {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(client);
         engine.setEnabledProtocols(new String[] {VERSION});
+        engine.setEnabledCipherSuites(new String[] {CIPHER});
         return engine;
     }
 
