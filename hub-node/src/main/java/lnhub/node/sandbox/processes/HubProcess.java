@@ -17,6 +17,10 @@ public final class HubProcess implements AutoCloseable {
      * seconds, which the JVM's usual one does not: they have enough from the start.
      */
     public static final String COLLECTOR = "-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m";
+    /** As bin/hub has it. */
+    private static final List<String> LATE_COMPILER = List.of("-XX:Tier4InvocationThreshold=50000",
+            "-XX:Tier4MinInvocationThreshold=6000", "-XX:Tier4CompileThreshold=150000",
+            "-XX:Tier4BackEdgeThreshold=400000");
     /** A start wants some twenty seconds of a slow CPU, which other processes may leave it a tenth of. */
     private static final long START_SECONDS = 300;
     private static final long STOP_SECONDS = 60;
@@ -86,6 +90,7 @@ public final class HubProcess implements AutoCloseable {
         if (Files.isDirectory(Path.of("/sys/kernel/mm/transparent_hugepage"))) {
             command.add("-XX:+UseTransparentHugePages"); // as bin/hub has it
         }
+        command.addAll(LATE_COMPILER);
         command.addAll(options);
         classArchive().ifPresent(archive -> command.addAll(List.of(
                 "-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive, "-Xlog:disable",
