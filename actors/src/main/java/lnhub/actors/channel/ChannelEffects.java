@@ -17,6 +17,7 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.persistence.tables.WakeTable;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
@@ -147,6 +148,12 @@ final class ChannelEffects {
     }
 
     void sleeps(boolean asleep) {
+        services.node().channels().seen(ref).ifPresent(seen -> {
+            if (asleep && seen.state() instanceof Live live) {
+                services.node().localEntities().fallenAsleep().put(ref,
+                        new WakeTable.Sleeper(ref.toHex(), seen.revision(), live.funded().params().funding()));
+            }
+        });
         services.chain().watcher().tell(asleep ? new ChainWatcher.Sleeps(ref) : new ChainWatcher.Blocks(ref));
     }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.persistence.tables.WakeTable;
 import lnhub.protocol.channel.CoinTurns;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.units.ChannelRef;
@@ -22,6 +23,7 @@ public final class LocalChannelEntities {
     }
 
     private final Map<ChannelRef, Here> channels = new ConcurrentHashMap<>();
+    private final Map<ChannelRef, WakeTable.Sleeper> fallenAsleep = new ConcurrentHashMap<>();
     private final AtomicLong incarnations = new AtomicLong(NOBODY);
     private final WakingOrder waking = new WakingOrder();
     private final CoinTurns coinTurns = new CoinTurns();
@@ -32,6 +34,11 @@ public final class LocalChannelEntities {
     /** In which order those come that are to live here. */
     public WakingOrder waking() {
         return waking;
+    }
+
+    /** Those that {@link Sleepers} has not written down yet. */
+    Map<ChannelRef, WakeTable.Sleeper> fallenAsleep() {
+        return fallenAsleep;
     }
 
     CoinTurns coinTurns() {
@@ -69,6 +76,7 @@ public final class LocalChannelEntities {
     void left(ChannelRef ref, ActorRef<ChannelCommand> channel) {
         channels.computeIfPresent(ref, (same, here) -> here.channel().equals(channel) ? null : here);
         waking.done(ref);
+        fallenAsleep.remove(ref);
         htlcs.left(ref);
     }
 

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -40,7 +41,7 @@ public final class WakingOrder {
     private final Executor endOfTurn;
     private final Executor allThere;
     private final Map<ChannelRef, Runnable> first = new LinkedHashMap<>();
-    private final Map<ChannelRef, Runnable> others = new LinkedHashMap<>();
+    private final SequencedMap<ChannelRef, Runnable> others = new LinkedHashMap<>();
     /** Connections whose peers' channels have not heard of them: these come in between, else we dial those peers. */
     private final Map<ChannelRef, Runnable> peers = new LinkedHashMap<>();
     /** Whose turn it is, and which one. */
@@ -52,6 +53,7 @@ public final class WakingOrder {
     private final BitSet wantedPeers = new BitSet();
     private long turns;
     private Set<ChannelRef> busy = Set.of();
+    private Set<ChannelRef> awake = Set.of();
     /** Whether one has come since it was looked last, and how often it is looked again. */
     private boolean comes;
     private int looks;
@@ -78,6 +80,11 @@ public final class WakingOrder {
         }
     }
 
+    /** @param channels that may have a deadline or a debt: they are the first of the others */
+    synchronized void awake(Set<ChannelRef> channels) {
+        awake = channels;
+    }
+
     synchronized Set<ChannelRef> busy() {
         return busy;
     }
@@ -89,6 +96,11 @@ public final class WakingOrder {
             busy(busy); // forgets who was let in meanwhile
         }
         next();
+    }
+
+    /** Whether a peer waits for the busy channels. @param peerMark see {@link ChannelRef#peerMark} */
+    synchronized boolean holds(int peerMark) {
+        return othersHeld && !wantedPeers.get(peerMark);
     }
 
     synchronized boolean mayPeersWait() {
@@ -112,7 +124,11 @@ public final class WakingOrder {
         synchronized (this) {
             look = isOver() && looks == 0;
             looks = look ? MOST_LOOKS : looks;
-            (busy.contains(ref) ? first : others).put(ref, wake);
+            if (awake.contains(ref) && !busy.contains(ref)) {
+                others.putFirst(ref, wake);
+            } else {
+                (busy.contains(ref) ? first : others).put(ref, wake);
+            }
             comes = true;
         }
         if (look) {

@@ -40,7 +40,6 @@ import lnhub.actors.chain.Publisher;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.channel.ChannelServices;
-import lnhub.actors.channel.HeadStart;
 import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.cluster.Moves;
 import lnhub.actors.cluster.PlacedById;
@@ -94,8 +93,6 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.NodeAddress;
 import lnhub.routing.gossip.GossipRules;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Everything that runs in the actor system of one process is started here, and gets here what it needs of the rest.
@@ -103,14 +100,12 @@ import org.slf4j.LoggerFactory;
  * comes from outside.
  */
 public final class NodeActors {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeActors.class);
     private static final int MAX_OPENING_PER_PEER = 8;
     private static final int MAX_CHANNELS_PER_PEER = 1_000;
     /** A peer may take its time to answer each of the two messages that come before the funding is published. */
     private static final Duration OPEN_WITHIN = Duration.ofMinutes(5);
     private static final Duration COUNT_AGAIN = Duration.ofSeconds(10);
     private static final int TICKS_UNTIL_MISSED = 12;
-    private static final Duration BUSY_AGAIN = Duration.ofMinutes(1);
     private static final Duration DIRECTORY_RETRY = Duration.ofSeconds(5);
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("hub-blocking-dispatcher");
     private static final DispatcherSelector ASKING = DispatcherSelector.fromConfig("hub-asking-dispatcher");
@@ -129,6 +124,7 @@ public final class NodeActors {
     private final GraphView graph = new GraphView();
     private final NodeChannels directory;
     private final LocalChannelEntities localEntities = new LocalChannelEntities();
+    private final WakeUpCalls wakeUpCalls;
     private final AllMembers members;
     private final ChannelSeal seal;
     private final NodeFeeds feeds;
@@ -192,7 +188,7 @@ public final class NodeActors {
         MissingChannels missing = new MissingChannels(system, tables, directory);
         this.awakening = new Awakening(system, localEntities, members, directory, missing);
         startPeers();
-        followBusyChannels(open);
+        this.wakeUpCalls = new WakeUpCalls(system, outside, tables, localEntities, directory, open);
         startChannels(channelServices());
         // It wakes channels, which must be known to sharding by then.
         startDirectoryLog(missing);
@@ -292,20 +288,6 @@ public final class NodeActors {
                         ChannelLogs.revoked(system, outside.database(), localEntities::tell), outside.lost()));
     }
 
-    /** Those that forward most wake up first, here too when the process that has them now dies. */
-    private void followBusyChannels(Set<ChannelRef> open) throws SQLException {
-        localEntities.waking().busy(tables.latelyBusy());
-        system.scheduler().scheduleWithFixedDelay(HeadStart.LOOK_EVERY, HeadStart.LOOK_EVERY,
-                new HeadStart(localEntities.waking(), directory, open)::look, system.executionContext());
-        system.scheduler().scheduleWithFixedDelay(BUSY_AGAIN, BUSY_AGAIN, () -> {
-            try {
-                localEntities.waking().busy(tables.latelyBusy());
-            } catch (SQLException notNow) {
-                LOG.debug("which channels are busy is not known anew: {}", notNow.toString());
-            }
-        }, system.dispatchers().lookup(BLOCKING));
-    }
-
     private void startChannels(ChannelServices services) {
         sharding.init(PlacedById.place(system, Entity.of(Entities.CHANNEL, entity -> ChannelEntity.create(
                         new ChannelRef(Bytes32.fromHex(entity.getEntityId())), services, entities,
@@ -325,6 +307,10 @@ public final class NodeActors {
 
     /** What the transport asks for every authenticated connection. */
     public Transport.Inbound accept(PeerConnection connection) {
+        return wakeUpCalls.accept(connection, () -> greet(connection));
+    }
+
+    private Transport.Inbound greet(PeerConnection connection) {
         ConnectionServices services = new ConnectionServices(InitMessages.OURS, settings.chainHash(), gossip,
                 settings.heartbeat(), peerConnections, localEntities.waking()::connected);
         // Whoever remembers an actor that has ended keeps what it was made with: that must not be the connection.

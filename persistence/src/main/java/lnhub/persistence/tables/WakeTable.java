@@ -3,50 +3,42 @@ package lnhub.persistence.tables;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import javax.sql.DataSource;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 
 /**
- * What can wake a sleeping channel: its outputs on chain, its nearest deadline, a debt to another channel.
- * A channel puts its row here before it goes to sleep, and may only sleep once that has returned; something that is
- * always awake asks at each block. A row that wakes a channel too often costs time; a missing row costs money.
+ * Which channels sleep, and the outputs whose spending wakes them: for those that are not in memory. One that has a
+ * deadline or a debt does not sleep. A row counts only while its record is the channel's last, so nothing is written
+ * for waking up, and a row that is late or lost only has its channel read sooner.
  */
 public final class WakeTable {
-    public static final int MAX_LIMIT = 10_000;
-    /** A commitment has at most 966 HTLCs (BOLT 2, max_accepted_htlcs); both sides' outputs fit generously. */
-    public static final int MAX_OUTPUTS = 4_096;
-
-    private static final Table TABLE = Table.of("wake",
-            "entity_id VARCHAR(255), revision BIGINT, deadline_height BIGINT, debt BOOLEAN", "entity_id");
+    private static final Table TABLE = Table.of("wake", "entity_id VARCHAR(255), revision BIGINT, debt BOOLEAN",
+            "entity_id");
+    private static final Table OUTPUTS = Table.of("wake_output",
+            "entity_id VARCHAR(255), txid VARBINARY(32), output_index INTEGER", "entity_id", "txid", "output_index");
     private static final int CHUNK = 500;
+    /** Always the same number of marks, so that one prepared statement serves all. */
+    private static final String WATCHING = "SELECT entity_id, txid, output_index FROM wake_output WHERE txid IN ("
+            + "?, ".repeat(CHUNK - 1) + "?)";
+    /** Akka's names are lower case in every database: H2 finds them only in quotes. */
+    private static final String AWAKE = """
+            SELECT listed.entity_id FROM channel_directory listed LEFT JOIN wake ON wake.entity_id = listed.entity_id
+            WHERE listed.closed = FALSE AND (wake.revision IS NULL OR wake.revision <> (SELECT MAX("sequence_number")
+            FROM "event_journal" WHERE "persistence_id" = CAST(? AS VARCHAR) || listed.entity_id))
+            """;
 
-    /** A transaction output to watch; the txid in internal byte order. */
-    public record Output(Bytes32 txid, int index) {
+    /** @param revision the sequence number of the record behind which the channel has fallen asleep */
+    public record Sleeper(String entityId, long revision, OutPoint funding) {
     }
 
-    /**
-     * What one channel waits for.
-     *
-     * @param revision       the sequence number of its last event: a late report does not undo a newer one
-     * @param deadlineHeight block height at which it must be awake at the latest
-     * @param debt           it owes another channel or the chain something that must be repeated until acknowledged
-     */
-    public record Wake(String entityId, long revision, Set<Output> outputs, OptionalLong deadlineHeight,
-            boolean debt) {
-        public Wake {
-            outputs = Set.copyOf(outputs);
-            if (outputs.size() > MAX_OUTPUTS) {
-                throw new IllegalArgumentException(entityId + " wants " + outputs.size() + " outputs watched; "
-                        + "allowed are " + MAX_OUTPUTS);
-            }
-        }
+    private record Watched(String entityId, OutPoint output) {
     }
 
     private final DataSource dataSource;
@@ -55,73 +47,58 @@ public final class WakeTable {
         this.dataSource = dataSource;
     }
 
-    /** Replaces the channel's row and outputs. @return false when a newer revision is there and stays */
-    public boolean put(Wake wake) throws SQLException {
-        return Sql.transaction(dataSource, connection -> {
-            Long deadline = wake.deadlineHeight().isPresent() ? wake.deadlineHeight().getAsLong() : null;
-            if (!Sql.put(connection, TABLE, wake.entityId(), wake.revision(), deadline, wake.debt())) {
-                return false;
+    /** In one transaction, so some hundred at most. Most have slept before, and need one statement together. */
+    public void put(List<Sleeper> sleepers) throws SQLException {
+        // Two processes may tell of the same channels: in one order neither waits for the other for ever.
+        List<Sleeper> sorted = sleepers.stream().sorted(Comparator.comparing(Sleeper::entityId)).toList();
+        Sql.transaction(dataSource, connection -> {
+            int[] known = renew(connection, sorted);
+            for (int i = 0; i < known.length; i++) {
+                Sleeper sleeper = sorted.get(i);
+                if (known[i] == 0) {
+                    Sql.insertIfAbsent(connection, TABLE, sleeper.entityId, sleeper.revision, false);
+                    Sql.insertIfAbsent(connection, OUTPUTS, sleeper.entityId, sleeper.funding.txid().unsafeArray(),
+                            sleeper.funding.index());
+                }
             }
-            Sql.update(connection, "DELETE FROM wake_output WHERE entity_id = ?", wake.entityId());
-            insertOutputs(connection, wake);
-            return true;
+            return null;
         });
     }
 
-    private static void insertOutputs(Connection connection, Wake wake) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO wake_output (entity_id, txid, output_index) VALUES (?, ?, ?)")) {
-            for (Output output : wake.outputs()) {
-                Sql.bind(insert, wake.entityId(), output.txid().unsafeArray(), output.index());
-                insert.addBatch();
+    private static int[] renew(Connection connection, List<Sleeper> sleepers) throws SQLException {
+        try (PreparedStatement renew = connection.prepareStatement(
+                "UPDATE wake SET revision = ? WHERE entity_id = ?")) {
+            for (Sleeper sleeper : sleepers) {
+                Sql.bind(renew, sleeper.revision, sleeper.entityId);
+                renew.addBatch();
             }
-            insert.executeBatch();
+            return renew.executeBatch();
         }
     }
 
-    /** For a channel that is closed and buried: nothing can wake it any more. */
-    public void remove(String entityId) throws SQLException {
-        Sql.transaction(dataSource,
-                connection -> Sql.update(connection, "DELETE FROM wake WHERE entity_id = ?", entityId));
+    /**
+     * The channels that have not ended, and are not known to sleep.
+     *
+     * @param prefix of a channel's persistence id, before its entity id
+     */
+    public List<String> awake(String prefix) throws SQLException {
+        return Sql.query(dataSource, AWAKE, row -> row.getString(1), prefix);
     }
 
-    /** The channels that watch any of these outputs, such as all that one block spends. */
-    public Set<String> watching(Collection<Output> outputs) throws SQLException {
-        Set<Output> asked = Set.copyOf(outputs);
-        List<byte[]> txids = new ArrayList<>();
-        outputs.stream().map(Output::txid).distinct().forEach(txid -> txids.add(txid.unsafeArray()));
+    /** The channels that any of these outputs wakes, such as all that one block spends. */
+    public Set<String> watching(Collection<OutPoint> outputs) throws SQLException {
+        Set<OutPoint> asked = new HashSet<>(outputs);
+        List<byte[]> txids = outputs.stream().map(OutPoint::txid).distinct().map(Bytes32::unsafeArray).toList();
         Set<String> entities = new HashSet<>();
         for (int from = 0; from < txids.size(); from += CHUNK) {
             List<byte[]> chunk = txids.subList(from, Math.min(from + CHUNK, txids.size()));
-            // Always the same number of marks, so that one prepared statement serves all.
             Object[] parameters = new Object[CHUNK];
             Arrays.setAll(parameters, i -> chunk.get(Math.min(i, chunk.size() - 1)));
-            Sql.query(dataSource, WATCHING, row -> asked.contains(
-                    new Output(Bytes32.wrap(row.getBytes(2)), row.getInt(3))) ? row.getString(1) : "", parameters)
-                    .stream().filter(entity -> !entity.isEmpty()).forEach(entities::add);
+            Sql.query(dataSource, WATCHING, row -> new Watched(row.getString(1),
+                            new OutPoint(Bytes32.wrap(row.getBytes(2)), row.getInt(3))), parameters).stream()
+                    .filter(watched -> asked.contains(watched.output))
+                    .forEach(watched -> entities.add(watched.entityId));
         }
         return entities;
-    }
-
-    private static final String WATCHING = "SELECT entity_id, txid, output_index FROM wake_output WHERE txid IN ("
-            + "?, ".repeat(CHUNK - 1) + "?)";
-
-    /**
-     * The channels that must be awake at a height, by entity id.
-     *
-     * @param after the last entity id of the page before, "" for the first page
-     * @param limit 1 to {@link #MAX_LIMIT}
-     */
-    public List<String> due(long height, String after, int limit) throws SQLException {
-        Sql.requireLimit(limit, MAX_LIMIT);
-        return Sql.query(dataSource, "SELECT entity_id FROM wake WHERE deadline_height <= ? AND entity_id > ? "
-                + "ORDER BY entity_id FETCH FIRST ? ROWS ONLY", row -> row.getString(1), height, after, limit);
-    }
-
-    /** The channels that owe something, by entity id, paged as in {@link #due}. */
-    public List<String> indebted(String after, int limit) throws SQLException {
-        Sql.requireLimit(limit, MAX_LIMIT);
-        return Sql.query(dataSource, "SELECT entity_id FROM wake WHERE debt = TRUE AND entity_id > ? "
-                + "ORDER BY entity_id FETCH FIRST ? ROWS ONLY", row -> row.getString(1), after, limit);
     }
 }

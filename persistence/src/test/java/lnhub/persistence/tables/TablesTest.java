@@ -9,15 +9,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.ChannelDirectory.Listing;
 import lnhub.persistence.tables.ForwardingHistory.Forward;
-import lnhub.persistence.tables.WakeTable.Output;
-import lnhub.persistence.tables.WakeTable.Wake;
+import lnhub.persistence.tables.WakeTable.Sleeper;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,32 +103,28 @@ class TablesTest {
 
     @ParameterizedTest
     @EnumSource(Dialect.class)
-    void aSleepingChannelIsFoundByWhatCanWakeIt(Dialect dialect) throws SQLException {
+    void aChannelSleepsWhileItsRowIsOfItsLastRecord(Dialect dialect) throws SQLException {
         try (HikariDataSource tables = tables(dialect)) {
             WakeTable wake = new WakeTable(tables);
-            Output shared = new Output(id(1), 0);
-            Output own = new Output(id(2), 3);
-            assertThat(wake.put(new Wake("a", 5, Set.of(shared, own), OptionalLong.of(800), false))).isTrue();
-            assertThat(wake.put(new Wake("b", 5, Set.of(shared), OptionalLong.empty(), true))).isTrue();
-            assertThat(wake.put(new Wake("c", 5, Set.of(), OptionalLong.of(900), true))).isTrue();
-            assertThat(wake.watching(List.of(shared))).containsExactlyInAnyOrder("a", "b");
-            assertThat(wake.watching(List.of(own))).containsExactly("a");
-            assertThat(wake.watching(List.of(new Output(id(2), 2), new Output(id(5), 3)))).isEmpty();
-            assertThat(wake.due(799, "", 10)).isEmpty();
-            assertThat(wake.due(800, "", 10)).containsExactly("a");
-            assertThat(wake.due(1_000, "a", 10)).containsExactly("c");
-            assertThat(wake.indebted("", 10)).containsExactly("b", "c");
-            assertThat(wake.indebted("", 1)).containsExactly("b");
+            for (int n = 0; n < 3; n++) {
+                new ChannelDirectory(tables).put(listing(n, 1, "Normal", n == 2));
+            }
+            record(tables, "c|channel-0000", 1);
+            wake.put(List.of(new Sleeper("channel-0000", 1, new OutPoint(id(1), 0))));
+            assertThat(wake.awake("c|")).containsExactly("channel-0001");
 
-            assertThat(wake.put(new Wake("a", 4, Set.of(), OptionalLong.empty(), true))).isFalse();
-            assertThat(wake.watching(List.of(own))).containsExactly("a");
-            assertThat(wake.put(new Wake("a", 6, Set.of(new Output(id(8), 1)), OptionalLong.of(950), true))).isTrue();
-            assertThat(wake.watching(List.of(own, shared))).containsExactly("b");
-            assertThat(wake.due(900, "", 10)).containsExactly("c");
-            wake.remove("a");
-            assertThat(wake.watching(List.of(new Output(id(8), 1)))).isEmpty();
-            assertThat(wake.indebted("", 10)).containsExactly("b", "c");
+            record(tables, "c|channel-0000", 2);
+            assertThat(wake.awake("c|")).containsExactlyInAnyOrder("channel-0000", "channel-0001");
+            wake.put(List.of(new Sleeper("channel-0000", 2, new OutPoint(id(1), 0))));
+            assertThat(wake.awake("c|")).containsExactly("channel-0001");
         }
+    }
+
+    private static void record(HikariDataSource tables, String id, long number) throws SQLException {
+        Sql.transaction(tables, connection -> Sql.update(connection, """
+                INSERT INTO "event_journal" ("persistence_id", "sequence_number", "deleted", "writer",
+                "write_timestamp", "adapter_manifest", "event_ser_id", "event_ser_manifest", "event_payload")
+                VALUES (?, ?, FALSE, 'one', 0, '', 0, '', ?)""", id, number, new byte[1]));
     }
 
     @ParameterizedTest
@@ -137,13 +132,12 @@ class TablesTest {
     void aWholeBlockIsAskedAtOnce(Dialect dialect) throws SQLException {
         try (HikariDataSource tables = tables(dialect)) {
             WakeTable wake = new WakeTable(tables);
-            for (int n = 0; n < 40; n++) {
-                wake.put(new Wake("channel-" + n, 1, Set.of(new Output(id(n * 50), n)), OptionalLong.empty(), false));
-            }
-            List<Output> block = LongStream.range(0, 1_750)
-                    .mapToObj(n -> new Output(id((int) n), (int) n / 50)).toList();
+            wake.put(IntStream.range(0, 40).mapToObj(n -> new Sleeper("channel-" + n, 1, new OutPoint(id(n * 50), n)))
+                    .toList());
+            List<OutPoint> block = IntStream.range(0, 1_750).mapToObj(n -> new OutPoint(id(n), n / 50)).toList();
             assertThat(wake.watching(block)).hasSize(35).contains("channel-0", "channel-34")
                     .doesNotContain("channel-35");
+            assertThat(wake.watching(List.of(new OutPoint(id(50), 0)))).isEmpty();
             assertThat(wake.watching(List.of())).isEmpty();
         }
     }
