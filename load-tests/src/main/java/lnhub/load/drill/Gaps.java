@@ -1,11 +1,13 @@
 package lnhub.load.drill;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import lnhub.load.flood.Flood;
 import lnhub.load.peer.SyntheticChannel;
@@ -24,6 +26,7 @@ final class Gaps implements Flood.Onlooker {
     private final Map<SyntheticChannel, Track> tracks = new HashMap<>();
     private final List<Silence> silences = new ArrayList<>();
     private long longestPaymentNanos;
+    private long askAfterNanos = Long.MAX_VALUE;
 
     /** From good to bad. A channel that was down or touched is in doubt until a payment has settled over it. */
     private enum Health { WELL, TOUCHED, BACK, DOWN }
@@ -71,6 +74,11 @@ final class Gaps implements Flood.Onlooker {
             stillNanos += Math.min(waitedNanos, nowNanos - lookedNanos);
             lookedNanos = nowNanos;
             longest = longest.or(new Longest(nowNanos - settledNanos, stillNanos));
+        }
+
+        /** Nothing is under way that would show whether it can forward. */
+        private boolean isUnasked() {
+            return waiting.stream().allMatch(payment -> payment.other.health != Health.WELL);
         }
 
         private int trouble() {
@@ -126,6 +134,25 @@ final class Gaps implements Flood.Onlooker {
         long nowNanos = clock.getAsLong();
         tracks.values().forEach(track -> track.look(nowNanos));
         tracks.forEach((channel, track) -> track.seen(channel.isUp(), nowNanos));
+    }
+
+    /** From now on, see {@link #wanted}. */
+    synchronized void askAfter(Duration silence) {
+        askAfterNanos = silence.toNanos();
+    }
+
+    /**
+     * A channel that is well, and whose partners in turn are not, pays the one that has settled last. Else its gap
+     * would tell how many of its partners in a row are away, and nothing of itself.
+     */
+    @Override
+    public synchronized Optional<Flood.Wish> wanted(long dueNanos) {
+        List<SyntheticChannel> well = tracks.keySet().stream().filter(channel -> track(channel).health == Health.WELL)
+                .sorted(Comparator.comparingLong(channel -> track(channel).settledNanos - dueNanos)).toList();
+        return well.stream()
+                .filter(from -> dueNanos - track(from).settledNanos >= askAfterNanos && track(from).isUnasked())
+                .findFirst().flatMap(from -> well.reversed().stream().filter(to -> to != from).findFirst()
+                        .map(to -> new Flood.Wish(from, to, dueNanos)));
     }
 
     @Override

@@ -3,6 +3,7 @@ package lnhub.load.drill;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -62,6 +63,8 @@ final class Stage {
         this.patienceSeconds = PATIENCE_SECONDS + channels.size() / CHANNELS_A_SECOND
                 + 2L * busy.size() / settings.rate();
         this.gaps = gaps;
+        // Two rounds: each payment is one for two channels.
+        gaps.askAfter(Duration.ofSeconds(busy.size()).dividedBy(settings.rate()));
         this.chance = new SplittableRandom(settings.seed());
         this.timeline = new Timeline(progress);
         List<SyntheticPeer> peers = hub.crowd().peers();

@@ -52,6 +52,11 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
 
     /** Is told of each payment that leaves at its own time: once, however many attempts it takes. */
     public interface Onlooker {
+        /** A payment that is to leave now, before the one whose turn it is. */
+        default Optional<Wish> wanted(long dueNanos) {
+            return Optional.empty();
+        }
+
         default void began(Wish wish) {
         }
 
@@ -169,7 +174,8 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     }
 
     private void send(long dueNanos) {
-        Optional<Payment> made = planner.next(dueNanos, measured);
+        Optional<Payment> made = onlooker.wanted(dueNanos).flatMap(planner::wished)
+                .or(() -> planner.next(dueNanos, measured));
         if (settings.arrival().isOpen() && measured) {
             made.ifPresentOrElse(this::sendAtItsTime, () -> {
                 measurements.ended(Outcome.UNSENT, dueNanos, System.nanoTime());

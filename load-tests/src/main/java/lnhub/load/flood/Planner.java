@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import lnhub.load.flood.Payment.Kind;
 import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.peer.SyntheticPeer;
@@ -89,10 +90,31 @@ final class Planner {
         Kind kind = jams ? Kind.HELD : kind(chance.nextDouble());
         SyntheticChannel named = payee.channels().get(chance.nextInt(payee.channels().size()));
         List<SyntheticChannel> over = settings.arrival().inTurn() ? payer.channelsInTurn() : payer.channels();
-        Optional<Payment> payment = make(new Order(kind, payer, over, payee, named, amountMsat, dueNanos, measured), 0,
-                chance);
+        return makeOrRelease(new Order(kind, payer, over, payee, named, amountMsat, dueNanos, measured), chance);
+    }
+
+    /** One that counts, and is paid. Empty as for {@link #next}, and where both channels are of one peer. */
+    Optional<Payment> wished(Flood.Wish wish) {
+        SplittableRandom chance = split();
+        SyntheticPeer payer = peerOf(wish.from());
+        SyntheticPeer payee = peerOf(wish.to());
+        long amountMsat = amountMsat(chance);
+        if (payer == payee || !payee.reserve(amountMsat)) {
+            return Optional.empty();
+        }
+        return makeOrRelease(new Order(Kind.PAID, payer, List.of(wish.from()), payee, wish.to(), amountMsat,
+                wish.dueNanos(), true), chance);
+    }
+
+    private SyntheticPeer peerOf(SyntheticChannel channel) {
+        return Stream.concat(senders.stream(), receivers.stream()).filter(peer -> peer.channels().contains(channel))
+                .findFirst().orElseThrow();
+    }
+
+    private Optional<Payment> makeOrRelease(Order order, SplittableRandom chance) {
+        Optional<Payment> payment = make(order, 0, chance);
         if (payment.isEmpty()) {
-            payee.release(amountMsat);
+            order.payee.release(order.amountMsat);
         }
         return payment;
     }

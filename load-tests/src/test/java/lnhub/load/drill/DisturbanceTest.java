@@ -3,6 +3,7 @@ package lnhub.load.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,27 @@ class DisturbanceTest {
         assertThat(disturbance.elsewhere(Longest::standstillNanos)).isEqualTo(new Spread(2, 30, 30, 30));
         assertThat(disturbance.elsewhere(Longest::gapNanos)).isEqualTo(new Spread(2, 5_030, 5_030, 5_030));
         assertThat(disturbance.ofAll(Longest::standstillNanos)).isEqualTo(new Spread(4, 0, 30, 30));
+    }
+
+    @Test
+    void aChannelWhosePartnersAreAwayPaysOneThatIsNotAndShowsItsOwnGap() {
+        gaps.askAfter(Duration.ofMillis(300));
+        touch(1);
+        send(FAR, HOSTED);
+        send(CONNECTED, FARTHER);
+        pass(299);
+        assertThat(gaps.wanted(nanos)).isEmpty();
+        pass(1);
+        Wish wish = gaps.wanted(nanos).orElseThrow();
+        assertThat(List.of(wish.from(), wish.to()))
+                .containsExactlyInAnyOrder(hub.channels().get(FAR), hub.channels().get(FARTHER));
+
+        gaps.began(wish);
+        pass(2_000);
+        assertThat(gaps.wanted(nanos)).as("while the hub takes its time").isEmpty();
+        settle(wish);
+        disturbance.turn(places);
+        assertThat(disturbance.elsewhere(Longest::gapNanos)).isEqualTo(new Spread(2, 2_300, 2_300, 2_300));
     }
 
     @Test
