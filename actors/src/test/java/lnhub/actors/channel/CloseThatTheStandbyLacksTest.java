@@ -105,6 +105,8 @@ class CloseThatTheStandbyLacksTest extends ChannelEntityFixture {
 
         assertThat(first.appliedTo(TestStates.normal(1).apply(new Event.Connected()))).isEqualTo(closing);
         assertThat(first.appliedTo(closing)).isSameAs(closing);
+        ChannelState lost = closing.apply(new Event.DataLost("the peer has its secret"));
+        assertThat(first.appliedTo(lost)).as("what must not be published any more").isSameAs(lost);
     }
 
     /** @param failover what becomes of the journal before writes go on */

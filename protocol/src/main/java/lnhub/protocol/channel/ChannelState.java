@@ -24,6 +24,11 @@ package lnhub.protocol.channel;
  * Closing            FundingSpent             OnChain
  * DataLost           FundingSpent             OnChain
  * Live               ForceCloseStarted        OnChain
+ * AwaitingSignature  CloseRepeated            OnChain
+ * AwaitingReady      CloseRepeated            OnChain
+ * Normal             CloseRepeated            OnChain
+ * NegotiatingClose   CloseRepeated            OnChain
+ * Closing            CloseRepeated            OnChain
  * AwaitingSignature  DataLost                 DataLost
  * AwaitingReady      DataLost                 DataLost
  * Normal             DataLost                 DataLost

@@ -42,15 +42,14 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     /** Nothing has spent the funding output yet. */
     static OnChain published(Live state, Event.ForceCloseStarted started) {
         OnChain before = state instanceof OnChain onChain ? onChain : begun(state, Optional.empty(), "", false);
-        return before.closeAgain().equals(Optional.of(started)) ? before
-                : new OnChain(before.funded, Optional.of(started.transaction()), started.reason(), false,
-                        ChainFacts.NONE, before.resolved, before.failed, List.of(), before.coins);
+        return new OnChain(before.funded, Optional.of(started.transaction()), started.reason(), false,
+                ChainFacts.NONE, before.resolved, before.failed, List.of(), before.coins);
     }
 
-    /** The event that changes nothing here, and brings an open channel here; none once a block has a close. */
-    Optional<Event.ForceCloseStarted> closeAgain() {
+    /** None once a block has a close. */
+    Optional<Event.CloseRepeated> closeAgain() {
         return transaction.filter(raw -> !lost && facts.spend().isEmpty())
-                .map(raw -> new Event.ForceCloseStarted(reason, raw));
+                .map(raw -> new Event.CloseRepeated(new Event.ForceCloseStarted(reason, raw)));
     }
 
     private static OnChain begun(Live state, Optional<Bytes> transaction, String reason, boolean lost) {

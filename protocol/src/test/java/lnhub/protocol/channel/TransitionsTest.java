@@ -135,6 +135,7 @@ class TransitionsTest {
         add(new Event.ForceCloseStarted("why", Pair.FUNDING_TX), new Event.ChannelClosed(1), new Event.BlocksUndone(1),
                 new Event.FundingSpent(Onions.hash(1), Pair.FUNDING_TX, 1, Onions.hash(2),
                         new FundingSpend.MutualClose()),
+                new Event.CloseRepeated(new Event.ForceCloseStarted("why", Pair.FUNDING_TX)),
                 new Event.RevokedHtlcsFound(List.of()), new Event.OfferedResolved(Map.of()),
                 new Event.ForwardsEarned(List.of()),
                 new Event.OutputTaken(output, new ChainFacts.Taken(Onions.hash(1), 1, Onions.hash(2), false,
