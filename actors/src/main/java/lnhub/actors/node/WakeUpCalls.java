@@ -58,7 +58,12 @@ final class WakeUpCalls {
 
     private Void read() throws SQLException {
         here.waking().busy(tables.latelyBusy());
-        sleepers.readWhoIsAwake();
+        try {
+            sleepers.readWhoIsAwake();
+        } catch (SQLException slow) {
+            // It looks at the journal of each channel. A cold disk must not keep a process from starting.
+            LOG.debug("who sleeps is not known anew: {}", slow.toString());
+        }
         return null;
     }
 
