@@ -63,8 +63,8 @@ final class Stage {
         this.patienceSeconds = PATIENCE_SECONDS + channels.size() / CHANNELS_A_SECOND
                 + 2L * busy.size() / settings.rate();
         this.gaps = gaps;
-        // Two rounds: each payment is one for two channels.
-        gaps.askAfter(Duration.ofSeconds(busy.size()).dividedBy(settings.rate()));
+        // A round and a half: each payment is one for two channels.
+        gaps.askAfter(Duration.ofSeconds(3L * busy.size()).dividedBy(4L * settings.rate()));
         this.chance = new SplittableRandom(settings.seed());
         this.timeline = new Timeline(progress);
         List<SyntheticPeer> peers = hub.crowd().peers();
