@@ -16,8 +16,8 @@ import lnhub.protocol.units.ChannelRef;
 public final class Greetings {
     /** LDK may hang up after ten seconds without init, lnd and Eclair do after fifteen. */
     static final Duration AT_MOST = Duration.ofSeconds(7);
-    /** Half of what the transport takes: when that is full, it drops who has said nothing. */
-    static final int MOST_WAITING = 5_000;
+    /** With those that were greeted. Half of what the transport takes: when full, it drops who has said nothing. */
+    static final int MOST_CONNECTIONS = 5_000;
 
     private final WakingOrder order;
     private final LongSupplier nanos;
@@ -31,9 +31,9 @@ public final class Greetings {
         this.nanos = nanos;
     }
 
-    /** Whether this peer, who has just dialled us, is to wait. */
-    public synchronized boolean mustWait(PublicKey peer) {
-        return waiting.size() < MOST_WAITING && order.holds(mark(peer));
+    /** Whether this peer, who has just dialled us, is to wait. @param greeted how many connections there are */
+    public synchronized boolean mustWait(PublicKey peer, int greeted) {
+        return greeted + waiting.size() < MOST_CONNECTIONS && order.holds(mark(peer));
     }
 
     /** @param greet run once by {@link #look} @return to be run when the connection has ended */

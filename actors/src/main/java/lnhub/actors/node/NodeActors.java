@@ -307,7 +307,7 @@ public final class NodeActors {
 
     /** What the transport asks for every authenticated connection. */
     public Transport.Inbound accept(PeerConnection connection) {
-        return wakeUpCalls.accept(connection, () -> greet(connection));
+        return wakeUpCalls.accept(connection, peerConnections.size(), () -> greet(connection));
     }
 
     private Transport.Inbound greet(PeerConnection connection) {

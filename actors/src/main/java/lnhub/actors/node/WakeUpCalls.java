@@ -77,9 +77,9 @@ final class WakeUpCalls {
         }), system.executionContext());
     }
 
-    /** @param greet begins the connection, now or in its turn */
-    Transport.Inbound accept(PeerConnection connection, Supplier<Transport.Inbound> greet) {
-        return connection.incoming() && greetings.mustWait(connection.nodeId())
+    /** @param others how many connections have begun. @param greet begins this one, now or in its turn */
+    Transport.Inbound accept(PeerConnection connection, int others, Supplier<Transport.Inbound> greet) {
+        return connection.incoming() && greetings.mustWait(connection.nodeId(), others)
                 ? new Ungreeted(connection, greet, begin -> greetings.await(connection.nodeId(), begin)) : greet.get();
     }
 }

@@ -288,7 +288,7 @@ public final class Connections {
                 .filter(connection -> connection.nodeId().equals(peer)).findFirst();
     }
 
-    int size() {
+    public int size() {
         return numbers.size();
     }
 

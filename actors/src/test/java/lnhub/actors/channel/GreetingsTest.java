@@ -31,7 +31,7 @@ class GreetingsTest {
     }
 
     private Runnable idleDials() {
-        assertThat(greetings.mustWait(IDLE)).isTrue();
+        assertThat(greetings.mustWait(IDLE, 0)).isTrue();
         return greetings.await(IDLE, () -> greeted.add(IDLE));
     }
 
@@ -46,9 +46,15 @@ class GreetingsTest {
 
     @Test
     void aBusyPeerNeverWaitsAndNobodyWithoutAHeadStart() {
-        assertThat(greetings.mustWait(BUSY)).isFalse();
+        assertThat(greetings.mustWait(BUSY, 0)).isFalse();
         order.holdOthers(false);
-        assertThat(greetings.mustWait(IDLE)).isFalse();
+        assertThat(greetings.mustWait(IDLE, 0)).isFalse();
+    }
+
+    @Test
+    void norAnybodyWhereRoomGetsScarce() {
+        assertThat(greetings.mustWait(IDLE, Greetings.MOST_CONNECTIONS - 1)).isTrue();
+        assertThat(greetings.mustWait(IDLE, Greetings.MOST_CONNECTIONS)).isFalse();
     }
 
     @Test
@@ -73,11 +79,11 @@ class GreetingsTest {
     @Test
     void whoHasLeftIsNotGreetedAndKeepsNoPlace() {
         List<Runnable> ends = new ArrayList<>();
-        for (int i = 0; i < Greetings.MOST_WAITING; i++) {
+        for (int i = 0; i < Greetings.MOST_CONNECTIONS; i++) {
             nanos++;
             ends.add(idleDials());
         }
-        assertThat(greetings.mustWait(IDLE)).isFalse();
+        assertThat(greetings.mustWait(IDLE, 0)).isFalse();
         ends.forEach(Runnable::run);
         idleDials();
         assertGreetedOnceAfter(() -> order.holdOthers(false));
