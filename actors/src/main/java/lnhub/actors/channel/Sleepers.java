@@ -20,7 +20,8 @@ import lnhub.protocol.units.ChannelRef;
 
 /**
  * Looks after the channels that are not read yet, by the {@link WakeTable}: one that was not asleep has its turn before
- * those that were, and a block that spends the funding of one of these wakes it at once. For one caller at a time.
+ * those that were, and a block that comes while one waits here, and spends its funding, wakes it at once. For one
+ * caller at a time.
  */
 public final class Sleepers {
     private static final int AT_ONCE = 500;
