@@ -86,6 +86,8 @@ class PluginCallsTest {
         assertThat(hub.feeds.held().isWanted()).isFalse();
         assertThat(hub.feeds.held().wasWantedWithin(HoldingRelay.BACK_WITHIN)).isTrue();
         hub.api.plugins().decideForwards(new RecordedUpdates<>()).leave();
+        // That is written behind its coming, and not by a node that has stopped meanwhile.
+        awaitNoted(false);
         restart();
         assertThat(hub.feeds.held().wasWantedWithin(HoldingRelay.BACK_WITHIN)).as("one that has left").isFalse();
         decider.cancel();
@@ -108,8 +110,12 @@ class PluginCallsTest {
         plugins.decideForwards(forwards).cancel();
         hub.awaitWritten();
         rename("away", "hub_program");
+        awaitNoted(true);
+    }
+
+    private void awaitNoted(boolean there) {
         hub.woken.awaitAssert(Duration.ofSeconds(30), () -> {
-            assertThat(assertDoesNotThrow(hub.tables.program()::isThere)).isTrue();
+            assertThat(assertDoesNotThrow(hub.tables.program()::isThere)).isEqualTo(there);
             return true;
         });
     }
