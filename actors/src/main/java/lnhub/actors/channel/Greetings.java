@@ -14,7 +14,7 @@ import lnhub.protocol.units.ChannelRef;
  * line behind a thousand idle ones: for these nothing but that is done at first. Any thread may call it.
  */
 public final class Greetings {
-    /** LDK may hang up after ten seconds without init, lnd and Eclair do after fifteen. */
+    /** Eclair and LDK may hang up after ten seconds without init, lnd does after fifteen. */
     static final Duration AT_MOST = Duration.ofSeconds(7);
     /** With those that were greeted. Half of what the transport takes: when full, it drops who has said nothing. */
     static final int MOST_CONNECTIONS = 5_000;
