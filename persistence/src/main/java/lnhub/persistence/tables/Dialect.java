@@ -85,6 +85,11 @@ public enum Dialect {
             // Nor a network.
         }
 
+        @Override
+        void endFrozenAppends(Connection connection) {
+            // Nor other processes.
+        }
+
         /** It is a commit too. */
         @Override
         void compact(Connection connection) throws SQLException {
@@ -154,6 +159,14 @@ public enum Dialect {
                     + "WHERE datname = current_database() AND usename = current_user AND state = 'active' "
                     + "AND wait_event = 'ClientRead' AND query ~* '^(insert|update)' "
                     + "AND state_change < CURRENT_TIMESTAMP - INTERVAL '7 seconds'", row -> row.getBoolean(1));
+        }
+
+        @Override
+        void endFrozenAppends(Connection connection) throws SQLException {
+            Sql.query(connection, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity "
+                    + "WHERE datname = current_database() AND usename = current_user AND xact_start IS NOT NULL "
+                    + "AND wait_event = 'ClientRead' AND query ~* '^insert into \"?event_journal' "
+                    + "AND state_change < statement_timestamp() - INTERVAL '3 seconds'", row -> row.getBoolean(1));
         }
 
         /** The server looks by itself once a minute: the table then stays as large as what is written in that time. */
@@ -234,6 +247,12 @@ public enum Dialect {
      * locks, and to the database's own timeouts such a connection is busy, not idle.
      */
     abstract void endHalfSent(Connection connection) throws SQLException;
+
+    /**
+     * Ends the appends that have not gone on for as long as it takes to miss a process, at once. Its successor writes
+     * the same keys next, and while one append waits Akka tells no entity of that process of a later one.
+     */
+    abstract void endFrozenAppends(Connection connection) throws SQLException;
 
     /** Gives back room in which nothing is needed any more, see {@link Compaction}. */
     abstract void compact(Connection connection) throws SQLException;

@@ -182,6 +182,7 @@ public final class Processes {
                     delete(connection, row.id());
                 }
             }
+            Dialect.of(connection).endFrozenAppends(connection);
             return true;
         });
     }

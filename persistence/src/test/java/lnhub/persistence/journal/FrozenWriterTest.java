@@ -13,9 +13,11 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import lnhub.persistence.tables.Dialect;
@@ -83,6 +85,31 @@ class FrozenWriterTest {
                 LockSupport.parkNanos(100_000_000);
             }
             assertThat(next.join().count()).isEqualTo(4);
+        }
+    }
+
+    /** All other entities of the successor's process would wait with it, for the seconds that are left. */
+    @Test
+    void whoIsGivenUpIsCutOffAtOnce() throws SQLException {
+        Processes processes = new Processes(tables);
+        processes.start("next", "", "here", Processes.DEAD);
+        processes.heard("next", Processes.Stage.MEMBER);
+        try (Connection frozen = DriverManager.getConnection("jdbc:" + HalfSent.address(tables), "postgres", "");
+                Connection operator = DriverManager.getConnection("jdbc:" + HalfSent.address(tables), "postgres", "");
+                Statement insert = frozen.createStatement(); Statement look = operator.createStatement()) {
+            operator.setAutoCommit(false);
+            look.execute("SELECT * FROM event_journal");
+            frozen.setAutoCommit(false);
+            insert.execute(APPEND);
+            CompletableFuture<Void> failed = Tallies.ended(process, successor);
+            CompletableFuture<Tally.Total> next = Tallies.add(process, successor, 1);
+            while (!next.isDone() && !failed.isDone()) {
+                assertThat(processes.goOnWith("next", Set.of("here"), Set.of())).isTrue();
+                LockSupport.parkNanos(100_000_000);
+            }
+
+            assertThat(next).as("no timeout of the database ends these connections").isCompleted();
+            assertThatCode(operator::commit).doesNotThrowAnyException();
         }
     }
 
