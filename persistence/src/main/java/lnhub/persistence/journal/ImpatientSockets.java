@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
@@ -26,6 +27,10 @@ public final class ImpatientSockets extends SocketFactory {
     private static final int QUESTIONS = 6;
 
     private static final class Impatient extends Socket {
+        /** By {@link System#nanoTime}: when the write that is under way must have ended. */
+        private OptionalLong due = OptionalLong.empty();
+        private OptionalLong nextLook = OptionalLong.empty();
+
         /** Who waits without a limit, as for a migration, learns only so that the connection is gone. */
         @Override
         public void setKeepAlive(boolean on) throws SocketException {
@@ -54,33 +59,55 @@ public final class ImpatientSockets extends SocketFactory {
                 @Override
                 public void write(byte[] bytes, int from, int length) throws IOException {
                     for (int done = 0; done < length; done += PART) {
-                        CompletableFuture<Void> written = deadline();
+                        begin();
                         try {
                             out.write(bytes, from + done, Math.min(PART, length - done));
                         } finally {
-                            written.complete(null);
+                            end();
                         }
                     }
                 }
             };
         }
 
-        private CompletableFuture<Void> deadline() throws SocketException {
-            int millis = getSoTimeout();
-            CompletableFuture<Void> written = new CompletableFuture<>();
-            if (millis > 0) {
-                written.orTimeout(millis, TimeUnit.MILLISECONDS).exceptionally(_ -> giveUp());
+        private synchronized void begin() throws SocketException {
+            long patience = TimeUnit.MILLISECONDS.toNanos(getSoTimeout());
+            if (patience > 0) {
+                due = OptionalLong.of(System.nanoTime() + patience);
+                lookBy(due.getAsLong());
             }
-            return written;
         }
 
-        private Void giveUp() {
+        private synchronized void end() {
+            due = OptionalLong.empty();
+        }
+
+        /** One timer serves all writes that begin before it runs out: each timer wakes a thread. */
+        private void lookBy(long nanos) {
+            if (nextLook.isEmpty() || nanos - nextLook.getAsLong() < 0) {
+                nextLook = OptionalLong.of(nanos);
+                CompletableFuture.delayedExecutor(nanos - System.nanoTime(), TimeUnit.NANOSECONDS,
+                        Thread::startVirtualThread).execute(() -> look(nanos));
+            }
+        }
+
+        private synchronized void look(long plannedNanos) {
+            if (nextLook.equals(OptionalLong.of(plannedNanos))) {
+                nextLook = OptionalLong.empty();
+            }
+            if (due.isPresent() && System.nanoTime() - due.getAsLong() >= 0) {
+                giveUp();
+            } else {
+                due.ifPresent(this::lookBy);
+            }
+        }
+
+        private void giveUp() {
             try {
                 close();
             } catch (IOException gone) {
                 LOG.warn("a connection to the database that takes nothing could not be closed", gone);
             }
-            return null;
         }
     }
 
