@@ -97,7 +97,7 @@ class CloseThatTheStandbyLacksTest extends ChannelEntityFixture {
         assertThat(published).succeedsWithin(PATIENCE).isEqualTo(closing.transaction().orElseThrow());
     }
 
-    /** The journal takes a late host's first record behind whatever has the number that it has read last. */
+    /** A second guard: the journal refuses a first record behind another than the one that was read. */
     @Test
     void whereAnotherHostHasWrittenInItsPlaceTheRecordClosesTheChannelAllTheSame() {
         Decision first = Decision.of(Link.DOWN, new Effect.PublishAgain(closing.transaction().orElseThrow()))

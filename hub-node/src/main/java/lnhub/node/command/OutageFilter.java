@@ -78,8 +78,9 @@ public final class OutageFilter extends TurboFilter {
             case SQLTransientConnectionException pool -> text.contains("(total=0,");
             // The pool's, of one that broke at a commit: Slick uses it once more, and forgets the first failure.
             case SQLException closed when text.equals("Connection is closed") -> true;
-            // The connection has broken, or the server ends, starts or only reads (PostgreSQL, "Error Codes").
-            case SQLException sql -> String.valueOf(sql.getSQLState()).matches("08...|57P0[123]|25006");
+            // The connection has broken, or stalled in a transaction, or the server ends, starts or only reads
+            // (PostgreSQL, "Error Codes").
+            case SQLException sql -> String.valueOf(sql.getSQLState()).matches("08...|57P0[123]|25006|25P03");
             // The journal's, after ten failures.
             case CircuitBreakerOpenException open -> true;
             case TimeoutException late -> text.startsWith("Circuit Breaker");

@@ -5,44 +5,54 @@ import akka.persistence.jdbc.journal.dao.DefaultJournalDao;
 import akka.persistence.jdbc.journal.dao.JournalTables;
 import akka.serialization.Serialization;
 import akka.stream.Materializer;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lnhub.persistence.tables.Sql;
 import scala.Tuple2;
-import scala.collection.immutable.List$;
 import scala.collection.immutable.Seq;
 import scala.collection.immutable.Set;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
-import scala.jdk.javaapi.FutureConverters;
+import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
 import slick.jdbc.JdbcBackend;
 import slick.jdbc.JdbcProfile;
+import slick.jdbc.PostgresProfile;
 
 /**
  * The journal's way to the database, which counts what this process writes, and how long that takes.
  * {@code journal.conf} names it.
  */
 public final class CountedJournal extends DefaultJournalDao {
-    private static final Logger LOG = LoggerFactory.getLogger(CountedJournal.class);
     private static final LongAdder TRANSACTIONS = new LongAdder();
     private static final LongAdder EVENTS = new LongAdder();
     private static final LongAdder BYTES = new LongAdder();
     private static final Durations DURATIONS = new Durations();
     private static final long NANOS_PER_MS = 1_000_000;
     /** Of SQL, whichever database: somebody has written that number of that entity. */
-    private static final String UNIQUE_VIOLATION = "23505";
+    static final String UNIQUE_VIOLATION = "23505";
     /** When the transactions that are not done yet have begun. A few at most are under way at a time. */
     private static final Map<Object, Long> UNDER_WAY = new ConcurrentHashMap<>();
+    private static final String APPEND = """
+            INSERT INTO "event_journal" ("persistence_id", "sequence_number", "writer", "write_timestamp",
+            "adapter_manifest", "event_ser_id", "event_ser_manifest", "event_payload")
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
+    /** A late process and its successor write the same keys: in different orders each would wait for the other. */
+    private static final Comparator<JournalTables.JournalAkkaSerializationRow> BY_KEY =
+            Comparator.comparing(JournalTables.JournalAkkaSerializationRow::persistenceId)
+                    .thenComparingLong(JournalTables.JournalAkkaSerializationRow::sequenceNumber);
     private static volatile long lastNanos;
 
     private final ExecutionContext threads;
     private final Optional<LatestDatabase> latest;
+    private final LastRead lastRead = new LastRead();
 
     /** Since this process began. @param bytes of the events alone, without what the database adds */
     public record Written(long transactions, long events, long bytes) {
@@ -54,20 +64,6 @@ public final class CountedJournal extends DefaultJournalDao {
         super(database, profile, config, serialization, threads, streams);
         this.threads = threads;
         this.latest = serialization.system().settings().setup().get(LatestDatabase.class);
-        compileInsert();
-    }
-
-    /**
-     * Writes no events. Slick compiles a query when it is first run, for half a second in a young JVM:
-     * the first channel that moves here would wait for that, and its payments with it.
-     */
-    private void compileInsert() {
-        CompletableFuture.supplyAsync(() -> super.writeJournalRows(List$.MODULE$.empty()), Thread::startVirtualThread)
-                .thenCompose(FutureConverters::asJava)
-                .exceptionally(failed -> {
-                    LOG.debug("the journal's insert is compiled when it is needed", failed);
-                    return BoxedUnit.UNIT;
-                });
     }
 
     public static Written written() {
@@ -125,7 +121,8 @@ public final class CountedJournal extends DefaultJournalDao {
         Object transaction = new Object();
         long began = System.nanoTime();
         UNDER_WAY.put(transaction, began);
-        Future<BoxedUnit> written = super.writeJournalRows(rows);
+        Future<BoxedUnit> written = JournalPool.ask(db(), connection -> append(connection,
+                CollectionConverters.asJava(rows).stream().map(Tuple2::_1).sorted(BY_KEY).toList()));
         written.onComplete(done -> {
             long took = System.nanoTime() - began;
             lastNanos = took;
@@ -135,13 +132,45 @@ public final class CountedJournal extends DefaultJournalDao {
         return written;
     }
 
+    /** Not by one statement that commits itself: that would be written long after a stall has made us give it up. */
+    private BoxedUnit append(Connection connection, List<JournalTables.JournalAkkaSerializationRow> rows)
+            throws SQLException {
+        List<LastRead.Event> read = lastRead.of(rows.stream().map(row -> row.persistenceId()).toList());
+        Sql.transaction(connection, _ -> {
+            LastRead.require(connection, read);
+            return insert(connection, rows);
+        });
+        lastRead.written(read);
+        return BoxedUnit.UNIT;
+    }
+
+    /** Slick builds the library's statement anew each time. No event of the hub's has tags or metadata. */
+    private static int[] insert(Connection connection, List<JournalTables.JournalAkkaSerializationRow> rows)
+            throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(APPEND)) {
+            for (JournalTables.JournalAkkaSerializationRow row : rows) {
+                insert.setString(1, row.persistenceId());
+                insert.setLong(2, row.sequenceNumber());
+                insert.setString(3, row.writer());
+                insert.setLong(4, row.writeTimestamp());
+                insert.setString(5, row.adapterManifest());
+                insert.setInt(6, row.eventSerId());
+                insert.setString(7, row.eventSerManifest());
+                insert.setBytes(8, row.eventPayload());
+                insert.addBatch();
+            }
+            return insert.executeBatch();
+        }
+    }
+
     /**
      * Whoever is read begins with this, and can write on only from the number that it gets. A backup may have taken the
      * database's place a moment ago: a channel read from it would publish a commitment that was revoked since.
      */
     @Override
     public Future<Object> highestSequenceNr(String id, long from) {
-        Future<Object> highest = super.highestSequenceNr(id, from);
+        Future<Object> highest = profile() instanceof PostgresProfile && LastRead.isKeptOf(id)
+                ? lastRead.read(db(), id, threads) : super.highestSequenceNr(id, from);
         return latest.isEmpty() ? highest : highest.flatMap(number -> latest.get().ifLatest(db(), number), threads);
     }
 }

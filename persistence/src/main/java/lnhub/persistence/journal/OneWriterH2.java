@@ -93,8 +93,21 @@ public final class OneWriterH2 extends org.h2.Driver {
                 }
                 case "createStatement", "prepareStatement", "prepareCall" -> statement(method.getReturnType(),
                         method.invoke(connection, arguments), arguments);
-                default -> method.invoke(connection, arguments);
+                default -> {
+                    try {
+                        yield method.invoke(connection, arguments);
+                    } finally {
+                        endIfClosed();
+                    }
+                }
             });
+        }
+
+        /** H2 closes itself when it cannot write: then whatever would end a transaction fails. */
+        private void endIfClosed() throws SQLException {
+            if (connection.isClosed()) {
+                end();
+            }
         }
 
         private void autoCommit(boolean each) throws SQLException {
@@ -105,10 +118,10 @@ public final class OneWriterH2 extends org.h2.Driver {
             try {
                 connection.setAutoCommit(each);
             } finally {
-                // H2 closes itself when it cannot write: then this has failed, and so will whatever ends a transaction.
-                if (each || connection.isClosed()) {
+                if (each) {
                     end();
                 }
+                endIfClosed();
             }
         }
 

@@ -9,8 +9,8 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /** The few lines around every statement. */
-final class Sql {
-    interface Work<T> {
+public final class Sql {
+    public interface Work<T> {
         T in(Connection connection) throws SQLException;
     }
 
@@ -23,7 +23,13 @@ final class Sql {
 
     /** All of it or nothing. */
     static <T> T transaction(DataSource dataSource, Work<T> work) throws SQLException {
-        try (Connection connection = dataSource.getConnection(); Open _ = new Open(connection)) {
+        try (Connection connection = dataSource.getConnection()) {
+            return transaction(connection, work);
+        }
+    }
+
+    public static <T> T transaction(Connection connection, Work<T> work) throws SQLException {
+        try (Open _ = new Open(connection)) {
             connection.setAutoCommit(false);
             T result = work.in(connection);
             connection.commit();

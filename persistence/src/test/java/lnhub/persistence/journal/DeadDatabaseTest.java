@@ -100,7 +100,7 @@ class DeadDatabaseTest {
             byte[] some = new byte[100_000];
             for (int length = in.read(some); length >= 0; length = in.read(some)) {
                 if (machine.dies && !machine.dead && new String(some, 0, length, StandardCharsets.ISO_8859_1)
-                        .contains("insert into \"event_journal\"")) {
+                        .contains("INSERT INTO \"event_journal\"")) {
                     machines.add(new Machine());
                     machine.dead = true;
                 }

@@ -52,6 +52,32 @@ class OtherPredecessorTest {
         }
     }
 
+    /** The fence knows nothing of one that has only read so far. */
+    @Test
+    void norCanAChannelThatHasReadWhatIsLost() throws Exception {
+        TestDatabase database = TestDatabase.fresh(Dialect.POSTGRESQL, folder);
+        ActorSystem<SpawnProtocol.Command> first = Tally.system(database.config());
+        ActorSystem<SpawnProtocol.Command> second = Tally.system(database.config());
+        try (HikariDataSource tables = database.dataSource()) {
+            Schema.migrate(tables);
+            Tallies.add(second, Tallies.spawn(second, "channel|1"), 3).join();
+            ActorRef<Tally.Add> reader = Tallies.spawn(first, "channel|1");
+            assertThat(Tallies.add(first, reader, 0).join().count()).isEqualTo(3);
+            assertThat(run(tables, "DELETE FROM event_journal WHERE sequence_number > 2")).isOne();
+            assertThat(Tallies.add(second, Tallies.spawn(second, "channel|1"), 1).join().count()).isEqualTo(3);
+
+            CompletableFuture<Void> ended = Tallies.ended(first, reader);
+            CompletableFuture<Tally.Total> late = Tallies.add(first, reader, 1);
+            CompletableFuture.anyOf(ended, late).join();
+            assertThat(late).as("it has appended behind an event that it does not know").isNotDone();
+            ActorRef<Tally.Add> readAgain = Tallies.spawn(first, "channel|1");
+            assertThat(Tallies.add(first, readAgain, 1).join().count()).isEqualTo(4);
+        } finally {
+            Tally.stop(first);
+            Tally.stop(second);
+        }
+    }
+
     @Test
     void noSnapshotIsTakenOfALostEventWhoseNumberWasUsedAgain() throws Exception {
         TestDatabase database = TestDatabase.fresh(Dialect.POSTGRESQL, folder);

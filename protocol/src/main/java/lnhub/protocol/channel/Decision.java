@@ -54,7 +54,7 @@ public sealed interface Decision {
      * For a channel that has written nothing since it was read. A database that has started again shows a record that
      * its standby still lacks: where that takes over, the channel would go on, and revoke what it has published. So a
      * write comes first, which is confirmed only with all before it. A close is recorded once more in it: the standby
-     * may have another host's record in its place (ops/decisions/older-database.md says what is left).
+     * may have another host's record in its place (ops/decisions/older-database.md).
      */
     default Decision recordedBeforePublishing(ChannelState state) {
         if (this instanceof Unrecorded && effects().stream().noneMatch(Decision::publishesFundingOrClose)) {
