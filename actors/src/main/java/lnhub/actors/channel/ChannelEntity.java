@@ -17,6 +17,7 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import lnhub.actors.entity.Backlog;
@@ -190,7 +191,11 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         if (command instanceof Command.PeerError error && unheard.keeps(error, state, link)) {
             return heard(() -> pulse.happened(() -> false));
         }
-        caughtUpBy(command);
+        if (command instanceof Command.CaughtUp && !caughtUp) {
+            caughtUp = true;
+            services.node().localEntities().waking().done(ref);
+            unheard.caughtUp();
+        }
         if (command instanceof Command.NewBlock) {
             CommitmentFeerate.due(state, world()).ifPresent(change ->
                     context.getSelf().tell(new ChannelCommand.Tell(change)));
@@ -255,14 +260,6 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return decide(state, new Command.Disconnected());
     }
 
-    private void caughtUpBy(Command command) {
-        if (command instanceof Command.CaughtUp && !caughtUp) {
-            caughtUp = true;
-            services.node().localEntities().waking().done(ref);
-            unheard.caughtUp();
-        }
-    }
-
     private void fallSilent() {
         effects.stop();
         peer.drop();
@@ -276,17 +273,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return switch (hasWritten ? decision : decision.recordedBeforePublishing(state)) {
             case Decision.Recorded ours when Reflection.isAcceptedBy(ours, services) ->
                 decide(state, Reflection.REFUSAL);
-            case Decision.Recorded recorded -> Effect().persist(new Event.Recorded(recorded.events()))
-                    .thenRun(after -> {
-                        hasWritten = true;
-                        linked(recorded.link(), after);
-                        services.node().channels().records().tell(new ChannelRecords.Step(state, command, recorded,
-                                services.identity().nodeKey(), services.settings().clock().millis()));
-                        effects.run(recorded.effects(), after);
-                        settled(state, after);
-                        services.node().channels().stateChanges().tell(ref, Optional.of(state), after,
-                                lastSequenceNumber(context));
-                    });
+            case Decision.Recorded recorded -> write(state, new Steps(List.of(new ChannelRecords.Step(state, command,
+                    recorded, services.identity().nodeKey(), services.settings().clock().millis()))));
             case Decision.Unrecorded unrecorded -> {
                 boolean wasUsable = link.takesHtlcs();
                 linked(unrecorded.link(), state);
@@ -301,6 +289,20 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                 yield Effect().none();
             }
         };
+    }
+
+    /** What waits already is to be signed too. */
+    private Effect<Event.Recorded, ChannelState> write(ChannelState state, Steps decided) {
+        Steps steps = backlog.isEmpty() ? decided.withSignature(world()) : decided;
+        Decision all = steps.together();
+        return Effect().persist(new Event.Recorded(all.events())).thenRun(after -> {
+            hasWritten = true;
+            linked(all.link(), after);
+            steps.each().forEach(services.node().channels().records()::tell);
+            effects.run(all.effects(), after);
+            settled(state, after);
+            services.node().channels().stateChanges().tell(ref, Optional.of(state), after, lastSequenceNumber(context));
+        });
     }
 
     private void linked(Link now, ChannelState state) {

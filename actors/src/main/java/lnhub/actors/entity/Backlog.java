@@ -97,6 +97,10 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
         return none;
     }
 
+    public boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
     /** What the entity itself has kept until now comes before everything that waits, in order. */
     public void first(List<C> kept) {
         kept.reversed().forEach(waiting::addFirst);

@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.units.Bytes;
@@ -40,6 +41,22 @@ public final class Channel {
         } catch (Violation violation) {
             return recordAcknowledgements(state, answer(state, command, following, context, violation), context);
         }
+    }
+
+    /**
+     * Our signature, where it is due as soon as we have revoked: recorded together they take one write, not two. A
+     * crash leaves what two writes would whose messages were lost (BOLT 2, "Message Retransmission").
+     *
+     * @param decided of {@code command} in {@code state}
+     * @return what follows on that decision, if anything
+     */
+    public static Optional<Decision.Recorded> signatureBehind(ChannelState state, Command command,
+            Decision.Recorded decided, Context context) {
+        boolean isDue = command instanceof Command.FromPeer(CommitmentSigned _)
+                && decided.effects().contains(new Effect.RequestSign(0, 0));
+        return isDue && decide(decided.appliedTo(state), new Command.Sign(), decided.link(), context)
+                instanceof Decision.Recorded signed && signed.events().getFirst() instanceof Event.CommitmentSent
+                ? Optional.of(signed) : Optional.empty();
     }
 
     /**
