@@ -44,6 +44,7 @@ public final class RemoteChannels {
     private final AtomicLong order = new AtomicLong();
     private final LongSupplier nanoTime;
     private final Consumer<ChannelRef> changed;
+    private volatile Consumer<ChannelRef> arrived = ref -> { };
     /** When a channel last left its host, or came to another member. */
     private volatile long movedNanos;
     /** Since when the database owes an answer. */
@@ -65,8 +66,17 @@ public final class RemoteChannels {
         this.changed = changed;
     }
 
+    /** @param listener told of each recorded channel that a member says to host, and has not until then */
+    public void onArrival(Consumer<ChannelRef> listener) {
+        arrived = listener;
+    }
+
     /** The member hosts the channel, and this is how it is. */
     public void here(Object member, HostedChannel channel) {
+        if (channel.isRecorded() && claims.getOrDefault(channel.ref(), List.of()).stream()
+                .noneMatch(claim -> claim.member.equals(member) && claim.channel.isRecorded())) {
+            arrived.accept(channel.ref());
+        }
         claims.compute(channel.ref(), (ref, known) -> with(known == null ? List.of() : known, member, channel));
         if (moving.containsKey(channel.ref())) {
             movedNanos = nanoTime.getAsLong();

@@ -41,6 +41,7 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.channel.ChannelServices;
 import lnhub.actors.channel.LocalChannelEntities;
+import lnhub.actors.cluster.KnownHomes;
 import lnhub.actors.cluster.Moves;
 import lnhub.actors.cluster.PlacedById;
 import lnhub.actors.directory.AllMembers;
@@ -202,6 +203,8 @@ public final class NodeActors {
     }
 
     private void shareDirectory() {
+        directory.remote().onArrival(new KnownHomes(system,
+                ref -> entities.channel(ref).tell(new ChannelCommand.PolicyChanged()))::arrived);
         system.systemActorOf(SharedDirectory.create(directory, DirectoryTiming.DEFAULT), "shared-directory",
                 Props.empty());
     }
