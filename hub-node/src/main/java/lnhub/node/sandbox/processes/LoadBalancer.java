@@ -1,19 +1,29 @@
 package lnhub.node.sandbox.processes;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,27 +35,73 @@ import org.slf4j.LoggerFactory;
 public final class LoadBalancer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LoadBalancer.class);
     private static final int CONNECT_WITHIN_MS = 2_000;
-    private static final int BUFFER = 16 * 1024;
     private static final int MAX_CONNECTIONS = 10_000;
+    /**
+     * One for all. A payment passes them some fifty times, to peers, the database and other processes: with a thread
+     * for each connection it waited for a core twice each time.
+     */
+    private static final EventLoopGroup THREAD = new MultiThreadIoEventLoopGroup(1,
+            Thread.ofPlatform().daemon().name("load-balancer").factory(), NioIoHandler.newFactory());
 
-    private final ServerSocket server;
-    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger turn = new AtomicInteger();
+    private final Channel server;
+    private final InetSocketAddress address;
+    /** With the way on from each, once there is one; until then with itself. */
+    private final Map<SocketChannel, Channel> accepted = new ConcurrentHashMap<>();
+    private final Map<Integer, InetSocketAddress> led = new ConcurrentHashMap<>();
+    private int turn;
     private volatile List<InetSocketAddress> behind = List.of();
     private volatile Predicate<InetAddress> refused = source -> false;
 
+    /** Writes to the other end what one end says, no faster than that reads. When one is closed, both are. */
+    private static final class Relay extends ChannelInboundHandlerAdapter {
+        private final Channel other;
+
+        private Relay(Channel other) {
+            this.other = other;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext end, Object bytes) {
+            other.write(bytes).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext end) {
+            other.flush();
+        }
+
+        @Override
+        public void channelWritabilityChanged(ChannelHandlerContext end) {
+            other.config().setAutoRead(end.channel().isWritable());
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext end) {
+            other.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext end, Throwable why) {
+            LOG.debug("a connection has ended", why);
+            end.close();
+        }
+    }
+
     /** Listens on a free port of the loopback address. */
     public LoadBalancer() {
-        try {
-            server = new ServerSocket(0, 1_024, InetAddress.getLoopbackAddress());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        Thread.ofVirtual().name("load-balancer").start(this::accept);
+        server = new ServerBootstrap().group(THREAD).channel(NioServerSocketChannel.class)
+                .childOption(ChannelOption.AUTO_READ, false)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel peer) {
+                        accept(peer);
+                    }
+                }).bind(InetAddress.getLoopbackAddress(), 0).syncUninterruptibly().channel();
+        address = (InetSocketAddress) server.localAddress();
     }
 
     public InetSocketAddress address() {
-        return (InetSocketAddress) server.getLocalSocketAddress();
+        return address;
     }
 
     /** From now on connections go to these. Those there are stay where they are. */
@@ -55,88 +111,72 @@ public final class LoadBalancer implements AutoCloseable {
 
     /** Where the connections that there are have gone, by the port that the process sees them come from. */
     Map<Integer, InetSocketAddress> led() {
-        Map<Integer, InetSocketAddress> led = new HashMap<>();
-        open.stream().filter(socket -> socket.isConnected() && socket.getLocalPort() != server.getLocalPort())
-                .forEach(socket -> led.put(socket.getLocalPort(), (InetSocketAddress) socket.getRemoteSocketAddress()));
-        return led;
+        return new HashMap<>(led);
     }
 
     /** From now on connections from there are closed, those that there are too. */
     public void refuse(Predicate<InetAddress> sources) {
         refused = sources;
-        open.stream().filter(socket -> sources.test(socket.getInetAddress())).forEach(this::close);
-    }
-
-    private void accept() {
-        while (!server.isClosed()) {
-            try {
-                Socket peer = server.accept();
-                if (open.size() >= 2 * MAX_CONNECTIONS || refused.test(peer.getInetAddress())) {
-                    peer.close();
-                } else {
-                    open.add(peer);
-                    Thread.ofVirtual().start(() -> serve(peer));
-                }
-            } catch (IOException closedOrRefused) {
-                LOG.debug("a connection was not accepted", closedOrRefused);
+        THREAD.submit(() -> accepted.forEach((peer, process) -> {
+            if (isRefused(peer)) {
+                process.close();
+                peer.close();
             }
-        }
+        })).syncUninterruptibly();
     }
 
-    private void serve(Socket peer) {
-        List<InetSocketAddress> processes = behind;
-        int first = turn.getAndIncrement();
-        for (int i = 0; i < processes.size(); i++) {
-            Socket process = new Socket();
-            open.add(process);
-            try {
-                process.connect(processes.get(Math.floorMod(first + i, processes.size())), CONNECT_WITHIN_MS);
-                peer.setTcpNoDelay(true);
-                process.setTcpNoDelay(true);
-                Thread.ofVirtual().start(() -> pump(peer, process));
-                pump(process, peer);
-                return;
-            } catch (IOException away) {
-                LOG.debug("a process does not answer, the next one is tried", away);
-                close(process);
+    private boolean isRefused(SocketChannel peer) {
+        return refused.test(peer.remoteAddress().getAddress());
+    }
+
+    private void accept(SocketChannel peer) {
+        if (accepted.size() >= MAX_CONNECTIONS || isRefused(peer)) {
+            peer.close();
+            return;
+        }
+        accepted.put(peer, peer);
+        peer.closeFuture().addListener(_ -> accepted.remove(peer));
+        List<InetSocketAddress> processes = new ArrayList<>(behind);
+        Collections.rotate(processes, -turn++);
+        lead(peer, processes);
+    }
+
+    /** To the first of these that answers. */
+    private void lead(SocketChannel peer, List<InetSocketAddress> processes) {
+        if (processes.isEmpty() || !peer.isOpen()) {
+            peer.close();
+            return;
+        }
+        ChannelFuture dialled = new Bootstrap().group(THREAD).channel(NioSocketChannel.class)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_WITHIN_MS).handler(new Relay(peer))
+                .connect(processes.getFirst());
+        dialled.addListener(_ -> {
+            if (dialled.isSuccess()) {
+                join(peer, (SocketChannel) dialled.channel());
+            } else {
+                LOG.debug("a process does not answer, the next one is tried", dialled.cause());
+                lead(peer, processes.subList(1, processes.size()));
             }
-        }
-        close(peer);
+        });
     }
 
-    /** Until one end is closed; then both are. */
-    private void pump(Socket from, Socket to) {
-        byte[] buffer = new byte[BUFFER];
-        try {
-            InputStream in = from.getInputStream();
-            OutputStream out = to.getOutputStream();
-            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                out.write(buffer, 0, read);
-            }
-        } catch (IOException ended) {
-            LOG.debug("a connection has ended", ended);
-        } finally {
-            close(from);
-            close(to);
+    private void join(SocketChannel peer, SocketChannel process) {
+        if (!peer.isOpen()) {
+            process.close();
+            return;
         }
-    }
-
-    private void close(Socket socket) {
-        open.remove(socket);
-        try {
-            socket.close();
-        } catch (IOException closedAlready) {
-            LOG.debug("a connection was closed already", closedAlready);
-        }
+        int port = process.localAddress().getPort();
+        InetSocketAddress to = process.remoteAddress();
+        accepted.put(peer, process);
+        led.put(port, to);
+        process.closeFuture().addListener(_ -> led.remove(port, to));
+        peer.pipeline().addLast(new Relay(process));
+        peer.config().setAutoRead(true);
     }
 
     @Override
     public void close() {
-        try {
-            server.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        List.copyOf(open).forEach(this::close);
+        server.close().syncUninterruptibly();
+        refuse(anybody -> true);
     }
 }
