@@ -30,6 +30,8 @@ public enum Action {
             stage.turnTo(victim);
             stage.note("process " + (victim + 1) + " is frozen");
             stage.cluster().freeze(victim);
+            // A payment may have got through before the signal did: its channels would pass for well.
+            stage.touch(process);
             stage.awaitPayments("payments settle over every channel without it");
             // It may have hosted none.
             stage.until("the others to go on without it", stage::hasGivenUpOne);

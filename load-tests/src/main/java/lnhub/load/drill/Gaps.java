@@ -81,6 +81,10 @@ final class Gaps implements Flood.Onlooker {
             return waiting.stream().allMatch(payment -> payment.other.health != Health.WELL);
         }
 
+        private boolean seemsUp() {
+            return health == Health.WELL || health == Health.TOUCHED;
+        }
+
         private int trouble() {
             return switch (health) {
                 case WELL -> 0;
@@ -123,7 +127,7 @@ final class Gaps implements Flood.Onlooker {
 
     /** Something happens now to the process that hosts them, or that has their peer's connection. */
     synchronized void touch(Collection<SyntheticChannel> channels) {
-        channels.stream().map(this::track).filter(track -> track.health == Health.WELL).forEach(track -> {
+        channels.stream().map(this::track).filter(Track::seemsUp).forEach(track -> {
             track.health = Health.TOUCHED;
             track.touchedNanos = clock.getAsLong();
         });

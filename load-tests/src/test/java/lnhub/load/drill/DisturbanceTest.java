@@ -102,6 +102,21 @@ class DisturbanceTest {
     }
 
     @Test
+    void whatSettlesBeforeTheSignalHasArrivedDoesNotMakeAChannelWell() {
+        touch(1);
+        settle(send(HOSTED, FAR));
+        Wish nearlyThrough = send(HOSTED, FARTHER);
+        pass(100);
+        disturbance.touch(1);
+        settle(nearlyThrough);
+        send(FAR, HOSTED);
+        pass(5_000);
+
+        assertThat(standstillsMs().get(HOSTED)).isEqualTo(5_000);
+        assertThat(standstillsMs().get(FAR)).isZero();
+    }
+
+    @Test
     void whereOnlyOnePairDoesNotGetThroughTheLongestPaymentShowsIt() {
         touch(1);
         Wish refused = send(HOSTED, FAR);
