@@ -52,7 +52,7 @@ public final class CountedJournal extends DefaultJournalDao {
 
     private final ExecutionContext threads;
     private final Optional<LatestDatabase> latest;
-    private final LastRead lastRead = new LastRead();
+    private final LastRead lastRead;
 
     /** Since this process began. @param bytes of the events alone, without what the database adds */
     public record Written(long transactions, long events, long bytes) {
@@ -64,6 +64,7 @@ public final class CountedJournal extends DefaultJournalDao {
         super(database, profile, config, serialization, threads, streams);
         this.threads = threads;
         this.latest = serialization.system().settings().setup().get(LatestDatabase.class);
+        this.lastRead = LastRead.in(serialization.system());
     }
 
     public static Written written() {

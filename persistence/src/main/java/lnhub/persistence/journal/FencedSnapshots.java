@@ -18,6 +18,7 @@ public final class FencedSnapshots extends DefaultSnapshotDao {
     private final JdbcBackend.DatabaseDef database;
     private final ExecutionContext threads;
     private final Optional<LatestDatabase> latest;
+    private final LastRead lastRead;
 
     /** Called by the plugin. */
     public FencedSnapshots(JdbcBackend.DatabaseDef database, JdbcProfile profile, SnapshotConfig config,
@@ -26,15 +27,19 @@ public final class FencedSnapshots extends DefaultSnapshotDao {
         this.database = database;
         this.threads = threads;
         this.latest = serialization.system().settings().setup().get(LatestDatabase.class);
+        this.lastRead = LastRead.in(serialization.system());
     }
 
     /**
      * A snapshot is dated just before this. Whoever was frozen until then is not listed any more; of one that freezes
      * later the database sees that its snapshot is older than the successor's event.
+     * Akka also takes one of whoever was read from many events, and deletes nothing for it. Of a channel that is left
+     * out: a standby may lack the last event, and the snapshot would stand for what another host writes instead.
      */
     @Override
     public Future<BoxedUnit> save(SnapshotMetadata metadata, Object snapshot) {
-        return ifLatest(() -> super.save(metadata, snapshot));
+        return lastRead.isUnconfirmed(metadata.persistenceId()) ? Future.unit()
+                : ifLatest(() -> super.save(metadata, snapshot));
     }
 
     /** Akka deletes the number of a snapshot that was refused. That may be the successor's. */

@@ -1,5 +1,9 @@
 package lnhub.persistence.journal;
 
+import akka.actor.AbstractExtensionId;
+import akka.actor.ActorSystem;
+import akka.actor.ExtendedActorSystem;
+import akka.actor.Extension;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -17,7 +21,7 @@ import slick.jdbc.JdbcBackend;
  * and another host use its number again. The fence knows a writer only by its earlier events, so it would take the
  * first one behind whatever has that number: the channel would publish what the other host has revoked.
  */
-final class LastRead {
+final class LastRead implements Extension {
     /** Strangers can have any number of other entities read, and none of those publishes. */
     private static final String CHANNELS = "channel|";
     private static final String LAST = """
@@ -38,6 +42,28 @@ final class LastRead {
     /** Each has its own: the answer to an entity that has ended may come after that to its successor. */
     private static final class Reading {
         private volatile Event last;
+    }
+
+    private static final class Id extends AbstractExtensionId<LastRead> {
+        private static final Id ID = new Id();
+
+        @Override
+        public LastRead createExtension(ExtendedActorSystem system) {
+            return new LastRead();
+        }
+    }
+
+    private LastRead() {
+    }
+
+    /** One for its events and its snapshots. */
+    static LastRead in(ActorSystem system) {
+        return Id.ID.get(system);
+    }
+
+    /** Whether all that this entity has in memory may rest on an event that was never confirmed. */
+    boolean isUnconfirmed(String id) {
+        return readings.containsKey(id);
     }
 
     static boolean isKeptOf(String id) {

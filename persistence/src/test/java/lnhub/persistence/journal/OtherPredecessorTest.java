@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
@@ -75,6 +76,32 @@ class OtherPredecessorTest {
         } finally {
             Tally.stop(first);
             Tally.stop(second);
+        }
+    }
+
+    /** It would be read from that the next time, and nothing would show whose event it stands for. */
+    @Test
+    void aChannelLeavesNoSnapshotOfWhatItHasOnlyRead() throws Exception {
+        TestDatabase database = TestDatabase.fresh(Dialect.POSTGRESQL, folder);
+        ActorSystem<SpawnProtocol.Command> process = Tally.system(database.config());
+        try (HikariDataSource tables = database.dataSource()) {
+            Schema.migrate(tables);
+            for (String id : List.of("channel|1", "invoice|1")) {
+                Tallies.add(process, Tallies.spawn(process, id), 1).join();
+                run(tables, """
+                        INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp,
+                        adapter_manifest, event_ser_id, event_ser_manifest, event_payload)
+                        SELECT persistence_id, n, writer, write_timestamp, adapter_manifest, event_ser_id,
+                        event_ser_manifest, event_payload FROM event_journal, generate_series(2, %d) n
+                        WHERE persistence_id = '%s'""".formatted(Tally.SNAPSHOT_EVERY, id));
+                Tallies.add(process, Tallies.spawn(process, id), 0).join();
+            }
+
+            String snapshots = "DELETE FROM snapshot WHERE persistence_id = '%s'";
+            assertThat(run(tables, snapshots.formatted("invoice|1"))).as("as Akka has it").isOne();
+            assertThat(run(tables, snapshots.formatted("channel|1"))).isZero();
+        } finally {
+            Tally.stop(process);
         }
     }
 
