@@ -46,8 +46,6 @@ class StartedAgainWithAStuckBitcoindIT {
     void itsChannelsStayWithWhoHearsTheChain(@TempDir Path folder) throws Exception {
         try (EmbeddedPostgres postgres = DurablePostgres.start(folder.resolve("postgres"));
                 TestNetwork network = new TestNetwork(folder)) {
-            HubNode alice = network.start("alice");
-            network.fund(alice, 1);
             HubNode one = network.start(network.configure("one", settings(postgres)));
             Path config = network.configure("two", settings(postgres));
             Files.copy(network.folder("one").resolve("seed.txt"), network.folder("two").resolve("seed.txt"));
@@ -55,16 +53,16 @@ class StartedAgainWithAStuckBitcoindIT {
             try (NodeClient client = one.client()) {
                 Await.until("both processes to have settled", () -> LocalCluster.isSettled(client, 2));
             }
-            network.connect(alice, one.nodeId(), one.lightningAddress());
-            network.open(alice, one.nodeId(), 2_000_000, 0);
-            network.mine(TestNetwork.DEPTH);
-            network.awaitUsable(alice, 1);
-            Await.until("a host", () -> hosts(one) || hosts(two));
-            HubNode host = hosts(one) ? one : two;
-            network.stop(host);
-            Await.until("the other one to have the channel", () -> hosts(host == one ? two : one));
+            int channels = 0;
+            // Two peers do, unless they share a shard.
+            while (hosted(one) == 0 || hosted(two) == 0) {
+                open(network, network.start("peer" + ++channels), one);
+            }
+            int all = channels;
+            network.stop(two);
+            Await.until("the other one to have all channels", () -> hosted(one) == all);
 
-            assertThat(takesItBack(network, host.dataFolder().resolve("node.conf")))
+            assertThat(takesItBack(network, config))
                     .as("whether a process that has never heard the chain takes a channel from one that does")
                     .isFalse();
         }
@@ -90,7 +88,14 @@ class StartedAgainWithAStuckBitcoindIT {
         }
     }
 
-    /** With the same address it is to host the same shards after each start. */
+    private static void open(TestNetwork network, HubNode peer, HubNode hub) {
+        network.fund(peer, 1);
+        network.connect(peer, hub.nodeId(), hub.lightningAddress());
+        network.open(peer, hub.nodeId(), 2_000_000, 0);
+        network.mine(TestNetwork.DEPTH);
+        network.awaitUsable(peer, 1);
+    }
+
     private static String settings(EmbeddedPostgres postgres) throws IOException {
         return "cluster { enabled = true, port = " + FreePort.find() + " }\n" + DurablePostgres.journal(postgres);
     }
@@ -108,9 +113,9 @@ class StartedAgainWithAStuckBitcoindIT {
             CompletableFuture<HubNode> again = HubNode.start(NodeConfig.read(config)).toCompletableFuture();
             try {
                 HubNode back = Await.get(again);
-                boolean early = Await.holds("the channel to move", MOVES_WITHIN, () -> hosts(back));
+                boolean early = Await.holds("the channel to move", MOVES_WITHIN, () -> hosted(back) > 0);
                 stuck = false;
-                Await.until("the channel to move once the chain is heard", () -> hosts(back));
+                Await.until("the channel to move once the chain is heard", () -> hosted(back) > 0);
                 return early;
             } finally {
                 stuck = false;
@@ -136,10 +141,10 @@ class StartedAgainWithAStuckBitcoindIT {
         }
     }
 
-    private static boolean hosts(HubNode node) {
+    private static int hosted(HubNode node) {
         try (NodeClient client = node.client()) {
             return client.hub().members(MembersRequest.getDefaultInstance()).getMembersList().stream()
-                    .filter(Member::getAnswers).anyMatch(member -> member.getHosted().getChannels() > 0);
+                    .filter(Member::getAnswers).mapToInt(member -> member.getHosted().getChannels()).sum();
         }
     }
 }

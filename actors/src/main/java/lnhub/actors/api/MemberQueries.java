@@ -39,6 +39,20 @@ final class MemberQueries {
             return Stream.of(channels, peers).flatMap(kind -> kind.getOrDefault(process, Map.of()).keySet().stream())
                     .distinct();
         }
+
+        /** Among those of these processes that have answered: another would seem to have nothing. */
+        Map<Integer, String> moves(List<Address> takers) {
+            List<String> known = takers.stream().filter(channels::containsKey).filter(peers::containsKey)
+                    .map(Address::toString).toList();
+            return known.isEmpty() ? Map.of() : new Placement(known, List.of(hosts(channels), hosts(peers))).moves();
+        }
+
+        private Map<Integer, String> hosts(Map<Address, Map<String, Integer>> kind) {
+            Map<Integer, String> hosts = new HashMap<>();
+            kind.keySet().stream().filter(channels::containsKey).filter(peers::containsKey).forEach(process ->
+                    kind.get(process).keySet().forEach(shard -> hosts.put(Integer.valueOf(shard), process.toString())));
+            return hosts;
+        }
     }
 
     MemberQueries(ApiServices services) {
@@ -82,34 +96,32 @@ final class MemberQueries {
         List<Member> members = new ArrayList<>();
         cluster.getMembers().forEach(members::add);
         Set<Address> settled = Settled.in(services.system()).addresses();
-        Optional<Placement> placement =
-                Settled.in(services.system()).missesOne() ? Optional.empty() : placement(members, settled);
+        Map<Integer, String> moves =
+                Settled.in(services.system()).missesOne() ? Map.of() : shards.moves(takers(members, settled));
         return members.stream().map(member -> {
             Address address = member.address();
             return new NodeMember(hostPort(address), state(member, cluster.getUnreachable(), settled),
-                    address.equals(self), hosted(address, shards, placement),
+                    address.equals(self), hosted(address, shards, moves),
                     Optional.ofNullable(loads.get(address)).map(MemberQueries::load));
         }).sorted(Comparator.comparing(NodeMember::address)).toList();
     }
 
-    private static Optional<NodeMember.Hosted> hosted(Address address, Shards all, Optional<Placement> placement) {
+    private static Optional<NodeMember.Hosted> hosted(Address address, Shards all, Map<Integer, String> moves) {
         if (!all.peers().containsKey(address)) {
             return Optional.empty();
         }
-        long moving = placement.map(to -> all.in(address)
-                .filter(shard -> !to.host(Integer.parseInt(shard)).equals(address.toString())).count()).orElse(0L);
+        long moving = all.in(address).map(Integer::valueOf).filter(moves::containsKey)
+                .filter(shard -> !moves.get(shard).equals(address.toString())).count();
         return Optional.ofNullable(all.channels().get(address)).map(shards -> new NodeMember.Hosted(shards.size(),
                 (int) moving, shards.values().stream().mapToInt(Integer::intValue).sum()));
     }
 
-    /** Where each shard belongs, by the processes that mean to stay. As in sharding, those that have settled win. */
-    private Optional<Placement> placement(List<Member> members, Set<Address> settled) {
+    /** The processes that mean to stay. As in sharding, those that have settled win. */
+    private static List<Address> takers(List<Member> members, Set<Address> settled) {
         List<Address> up = members.stream().filter(member -> member.status() == MemberStatus.up())
                 .map(Member::address).toList();
         List<Address> able = up.stream().filter(settled::contains).toList();
-        List<String> staying = (able.isEmpty() ? up : able).stream().map(Address::toString).toList();
-        return staying.isEmpty() ? Optional.empty() : Optional.of(Placement.of(staying,
-                services.system().settings().config().getInt("akka.cluster.sharding.number-of-shards")));
+        return able.isEmpty() ? up : able;
     }
 
     private static NodeMember.Load load(MemberLoad load) {

@@ -1,8 +1,12 @@
 package lnhub.actors.cluster;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -10,7 +14,8 @@ import java.util.stream.Collectors;
  * Lets shards of one number move together, though Akka asks for each kind of entities by itself: a peer loses its
  * connection when its own entity moves, and again when a channel of it does. Whichever kind is asked for first begins a
  * round, and the others move the same numbers in it. Akka asks many times in a round
- * ({@code akka.cluster.sharding.rebalance-interval}), so all have left before the peer is back.
+ * ({@code akka.cluster.sharding.rebalance-interval}), so all have left before the peer is back. The coordinators of all
+ * kinds are in the oldest process, and learn here where the shards of the others are.
  */
 public final class Moves {
     /** How many shards of a kind move in one round. */
@@ -24,7 +29,9 @@ public final class Moves {
     static final Duration ROUND = Duration.ofSeconds(3);
 
     private final LongSupplier nanos;
-    private Set<Integer> round = Set.of();
+    /** By name, so channels before peers: a peer's entity is the cheaper one to move. */
+    private final SortedMap<String, Map<Integer, String>> kinds = new TreeMap<>();
+    private Map<Integer, String> round = Map.of();
     private long movedAt;
 
     public Moves() {
@@ -45,16 +52,45 @@ public final class Moves {
         movedAt = nanos.getAsLong();
     }
 
+    /** @param hosts the process of each shard of that kind */
+    synchronized void seen(String kind, Map<Integer, String> hosts) {
+        kinds.put(kind, new HashMap<>(hosts));
+    }
+
     /**
-     * @param misplaced what of one kind can move
-     * @param most      how many may begin to move, 0 when it is not time to
-     * @return what of it moves now
+     * Finds a process for a shard of a kind that was {@link #seen}. The next kind is told the same, though it asks
+     * before the shard is there.
+     *
+     * @param destination for which the shard was let go, if it was
      */
-    synchronized Set<Integer> next(SortedSet<Integer> misplaced, int most) {
-        if (round.isEmpty() || nanos.getAsLong() - movedAt >= ROUND.toNanos()) {
-            round = misplaced.stream().limit(most).collect(Collectors.toSet());
+    synchronized String place(String kind, int shard, Optional<String> destination, Set<String> processes) {
+        String host = destination.or(() -> Optional.ofNullable(round.get(shard)).filter(_ -> !isOver()))
+                .filter(processes::contains)
+                .orElseGet(() -> new Placement(processes, kinds.values()).host(shard));
+        kinds.get(kind).put(shard, host);
+        return host;
+    }
+
+    /** See {@link Placement#moves}. */
+    synchronized SortedMap<Integer, String> misplaced(Set<String> processes) {
+        return new Placement(processes, kinds.values()).moves();
+    }
+
+    /**
+     * @param misplaced what can move, and where to
+     * @param most      how many may begin to move, 0 when it is not time to
+     * @return what moves in this round
+     */
+    synchronized Map<Integer, String> next(SortedMap<Integer, String> misplaced, int most) {
+        if (isOver()) {
+            round = misplaced.keySet().stream().limit(most)
+                    .collect(Collectors.toUnmodifiableMap(shard -> shard, misplaced::get));
             underWay();
         }
-        return misplaced.stream().filter(round::contains).collect(Collectors.toSet());
+        return round;
+    }
+
+    private boolean isOver() {
+        return round.isEmpty() || nanos.getAsLong() - movedAt >= ROUND.toNanos();
     }
 }

@@ -32,7 +32,7 @@ public final class PlacedById<M> extends ShardingMessageExtractor<ShardingEnvelo
     public static <M> Entity<M, ShardingEnvelope<M>> place(ActorSystem<?> system,
             Entity<M, ShardingEnvelope<M>> entity, Moves moves) {
         int shards = system.settings().config().getInt("akka.cluster.sharding.number-of-shards");
-        PlacementStrategy placement = new PlacementStrategy(system, shards, moves,
+        PlacementStrategy placement = new PlacementStrategy(system, entity.typeKey().name(), moves,
                 Settled.in(system)::addresses, Settled.in(system)::missesOne);
         AbandonedWrites.endIn(system);
         return entity.withMessageExtractor(new PlacedById<M>(shards))

@@ -9,14 +9,12 @@ import akka.cluster.sharding.ShardCoordinator;
 import akka.cluster.typed.Cluster;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -35,11 +33,12 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
     static final Duration SETTLES_WITHIN = Duration.ofMinutes(1);
 
     private final Cluster cluster;
-    private final int shards;
+    private final String kind;
     private final Moves moves;
     private final Supplier<Set<Address>> settled;
     private final BooleanSupplier missesOne;
-    private Map<Set<String>, Placement> placed = Map.of();
+    /** Of the shards that were let go. */
+    private final Map<Integer, String> destinations = new HashMap<>();
     private final Map<ActorRef, Long> unsettledSince = new HashMap<>();
     private Set<ActorRef> known = Set.of();
     /** Akka offers no shards to a process that hands over its own, but asks where they belong as if it stayed. */
@@ -50,10 +49,10 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
      * @param settled which processes have been at work for a while: {@link Settled}
      * @param missesOne whether one of them has gone lately
      */
-    PlacementStrategy(ActorSystem<?> system, int shards, Moves moves, Supplier<Set<Address>> settled,
+    PlacementStrategy(ActorSystem<?> system, String kind, Moves moves, Supplier<Set<Address>> settled,
             BooleanSupplier missesOne) {
         this.cluster = Cluster.get(system);
-        this.shards = shards;
+        this.kind = kind;
         this.moves = moves;
         this.settled = settled;
         this.missesOne = missesOne;
@@ -68,7 +67,17 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
             return Future.successful(requester);
         }
         Map<String, ActorRef> regions = preferSettled(staying);
-        return Future.successful(regions.get(placement(regions.keySet()).host(Integer.parseInt(shardId))));
+        int shard = Integer.parseInt(shardId);
+        Optional<String> destination = Optional.ofNullable(destinations.remove(shard));
+        seen(hosts(current));
+        return Future.successful(regions.get(moves.place(kind, shard, destination, regions.keySet())));
+    }
+
+    /** What has left counts where it will arrive: else more would be sent there. */
+    private void seen(Map<Integer, String> hosts) {
+        Map<Integer, String> all = new HashMap<>(destinations);
+        all.putAll(hosts);
+        moves.seen(kind, all);
     }
 
     /** For where a shard goes, and whether it does, alike: else it would be let go only to come back. */
@@ -82,7 +91,11 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
     @Override
     public Future<Set<String>> rebalance(Map<ActorRef, IndexedSeq<String>> current, Set<String> inProgress) {
         known = Set.copyOf(current.keySet());
-        if (!inProgress.isEmpty()) {
+        Map<Integer, String> hosts = hosts(current);
+        seen(hosts);
+        if (inProgress.isEmpty()) {
+            destinations.keySet().removeAll(hosts.keySet()); // their moves have come to nothing
+        } else {
             moves.underWay();
         }
         Map<String, ActorRef> regions = stayingRegions(without(known, handingOver));
@@ -90,10 +103,22 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
         // then the shard is nowhere. What a dead one has hosted is placed anew without being moved.
         boolean allThere = regions.size() == current.size() && cluster.state().getUnreachable().isEmpty();
         regions.values().removeAll(stuck());
-        SortedSet<Integer> misplaced = allThere && inProgress.isEmpty() && !regions.isEmpty()
-                ? misplaced(preferSettled(regions), current) : Collections.emptySortedSet();
-        return Future.successful(moves.next(misplaced, most(regions.values(), current)).stream().map(String::valueOf)
-                .collect(Collectors.toSet()));
+        if (!allThere || !inProgress.isEmpty() || regions.isEmpty()) {
+            return Future.successful(Set.of());
+        }
+        return Future.successful(letGo(hosts, preferSettled(regions).keySet(), most(regions.values(), current)));
+    }
+
+    /** This kind's part of the round. */
+    private Set<String> letGo(Map<Integer, String> hosts, Set<String> takers, int most) {
+        Set<String> leaving = new HashSet<>();
+        moves.next(moves.misplaced(takers), most).forEach((shard, to) -> {
+            if (takers.contains(to) && !hosts.getOrDefault(shard, to).equals(to)) {
+                destinations.put(shard, to);
+                leaving.add(String.valueOf(shard));
+            }
+        });
+        return leaving;
     }
 
     /** Time counts only beside one that has settled: where all wait for one bitcoind, all settle within seconds. */
@@ -118,20 +143,11 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
         return takers.stream().map(current::get).anyMatch(IndexedSeq::isEmpty) ? Moves.FIRST : Moves.AT_ONCE;
     }
 
-    private SortedSet<Integer> misplaced(Map<String, ActorRef> regions, Map<ActorRef, IndexedSeq<String>> current) {
-        Placement placement = placement(regions.keySet());
-        SortedSet<Integer> misplaced = new TreeSet<>();
-        current.forEach((region, hosted) -> CollectionConverters.asJava(hosted).stream().map(Integer::valueOf)
-                .filter(shard -> !regions.get(placement.host(shard)).equals(region)).forEach(misplaced::add));
-        return misplaced;
-    }
-
-    /** It is asked for several times a second, and takes hundreds of hashes. */
-    private Placement placement(Set<String> processes) {
-        if (!placed.containsKey(processes)) {
-            placed = Map.of(Set.copyOf(processes), Placement.of(processes, shards));
-        }
-        return placed.get(processes);
+    private Map<Integer, String> hosts(Map<ActorRef, IndexedSeq<String>> current) {
+        Map<Integer, String> hosts = new HashMap<>();
+        current.forEach((region, hosted) -> CollectionConverters.asJava(hosted)
+                .forEach(shard -> hosts.put(Integer.valueOf(shard), address(region).toString())));
+        return hosts;
     }
 
     private static Set<ActorRef> without(Set<ActorRef> regions, Set<ActorRef> some) {

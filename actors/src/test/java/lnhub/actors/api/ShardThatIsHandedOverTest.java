@@ -27,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import lnhub.actors.NodeMember;
-import lnhub.actors.cluster.Placement;
 import lnhub.actors.cluster.Settled;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.directory.AllMembers;
@@ -117,16 +116,8 @@ class ShardThatIsHandedOverTest {
         return EntityTypeKey.create(String.class, kind.name());
     }
 
-    private List<String> members() {
-        return systems.stream().map(system -> Cluster.get(system).selfAddress().toString()).toList();
-    }
-
-    /** An entity at {@link #host} in a shard that belongs to the given process. @return the shard */
-    private String start(EntityTypeKey<?> kind, ActorSystem<Void> belongsTo) {
-        Placement placement = Placement.of(members(), SHARDS);
-        String id = IntStream.range(0, 1_000).mapToObj(Integer::toString).filter(name -> placement
-                .host(name.hashCode() % SHARDS).equals(Cluster.get(belongsTo).selfAddress().toString()))
-                .findFirst().orElseThrow();
+    /** An entity at {@link #host}: of two shards there one has to move. @return the shard */
+    private String start(EntityTypeKey<?> kind, String id) {
         ClusterSharding.get(host).entityRefFor(key(kind), id).tell("begin");
         heard.expectMessage(SOON, "begin");
         return Integer.toString(id.hashCode() % SHARDS);
@@ -154,8 +145,8 @@ class ShardThatIsHandedOverTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void noChannelIsLeftOutOfTheCount(boolean handedOver) {
-        start(Entities.CHANNEL, host);
-        String shard = start(Entities.CHANNEL, oldest);
+        start(Entities.CHANNEL, "1");
+        String shard = start(Entities.CHANNEL, "2");
         if (handedOver) {
             handOver(shard);
         }
@@ -167,8 +158,8 @@ class ShardThatIsHandedOverTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void itIsNotSaidThatNothingMovesWhilePeersDo(boolean handedOver) {
-        start(Entities.CHANNEL, host);
-        String shard = start(Entities.PEER, oldest);
+        start(Entities.CHANNEL, "1");
+        String shard = start(Entities.PEER, "2");
         if (handedOver) {
             handOver(shard);
         }
@@ -181,9 +172,10 @@ class ShardThatIsHandedOverTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nothingBelongsToAProcessThatDoesNotSettle(boolean hostSettles) {
-        start(Entities.CHANNEL, hostSettles ? oldest : host);
+        start(Entities.CHANNEL, "1");
+        start(Entities.CHANNEL, "2");
         Settled.in(hostSettles ? host : oldest).after(Duration.ZERO, () -> true);
         heard.awaitAssert(SOON, () -> assertThat(Settled.in(oldest).addresses()).hasSize(1));
-        assertThat(shown(NodeMember.Hosted::moving)).containsExactly(hostSettles ? 0 : 1);
+        assertThat(shown(NodeMember.Hosted::moving)).containsExactly(hostSettles ? 0 : 2);
     }
 }

@@ -25,11 +25,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import lnhub.actors.api.FakeWallet;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.chain.Chain;
@@ -185,11 +185,27 @@ class FailedMoveTest extends ProcessesFixture {
     @Tag("proof")
     @Test
     void aChannelComesBackWhenTheProcessThatItWasToMoveToIsLost() throws Exception {
-        Map<String, ActorSystem<Void>> both = Stream.of(undecided(), undecided())
-                .collect(Collectors.toMap(system -> address(system).toString(), system -> system));
-        ActorSystem<Void> newcomer = both.remove(Placement.of(both.keySet(), SHARDS).host(Integer.parseInt(SHARD)));
-        ActorSystem<Void> stays = both.values().iterator().next();
+        ActorSystem<Void> stays = undecided();
+        ActorSystem<Void> newcomer = undecided();
+        while (thatStaysInstead(newcomer).isEmpty()) {
+            newcomer = undecided();
+        }
+        loseAmidTheMove(stays, newcomer);
+    }
+
+    /** A process that has only one shard keeps it. */
+    private static OptionalInt thatStaysInstead(ActorSystem<Void> newcomer) {
+        int goes = Integer.parseInt(SHARD);
+        return IntStream.range(0, SHARDS).filter(other -> other != goes && new Placement(
+                List.of("its host", address(newcomer).toString()), List.of(Map.of(goes, "its host", other, "its host")))
+                .moves().containsKey(goes)).findFirst();
+    }
+
+    private void loseAmidTheMove(ActorSystem<Void> stays, ActorSystem<Void> newcomer) throws Exception {
         NodeActors node = withChannel(stays);
+        Bytes32 other = Bytes32.fromHex("%064x".formatted(thatStaysInstead(newcomer).orElseThrow()));
+        node.entities().channel(new ChannelRef(other))
+                .ask(ChannelCommand.Query::new, MINUTE).toCompletableFuture().join();
         started(newcomer, stays);
         Settled.in(newcomer).after(Duration.ofSeconds(3), () -> true);
         TestClusters.await(() -> Settled.in(stays).addresses().size() == 1);

@@ -9,6 +9,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.typed.Cluster;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,6 @@ import scala.jdk.javaapi.CollectionConverters;
 /** Shards move to a second process when a third one joins. Each move ends the connections of the shard's peers. */
 @Timeout(120)
 class JoinedDuringARoundTest {
-    private static final int SHARDS = 64;
     private static final Duration ASKED_EVERY = Duration.ofMillis(200);
     private static final Duration STARTING = Duration.ofSeconds(16);
 
@@ -32,7 +32,7 @@ class JoinedDuringARoundTest {
     private final ActorRef second = region(address(1).toString());
     private final ActorRef starting = region(address(2).toString());
     private long nanos;
-    private final PlacementStrategy strategy = new PlacementStrategy(system, SHARDS, new Moves(() -> nanos),
+    private final PlacementStrategy strategy = new PlacementStrategy(system, "peer", new Moves(() -> nanos),
             () -> Set.of(address(0), address(1)), () -> false);
 
     @AfterEach
@@ -42,12 +42,12 @@ class JoinedDuringARoundTest {
 
     @Test
     void aShardThatHasMovedStaysWhileTheNextProcessStarts() {
-        String shard = ofTheSecondUntilThereAreThree();
-        assertThat(moves(Map.of(first, shards(shard), second, shards()), Set.of())).containsExactly(shard);
-        assertThat(host(shard, Map.of(first, shards(), second, shards()))).isEqualTo(second);
+        String shard = moves(Map.of(first, shards("1", "2"), second, shards()), Set.of()).iterator().next();
+        assertThat(host(shard, Map.of(first, shards("3"), second, shards()))).isEqualTo(second);
 
-        var joined = Map.of(first, shards(), second, shards(shard), starting, shards());
-        var nowhere = Map.of(first, shards(), second, shards(), starting, shards());
+        String staying = thatStaysRatherThan(shard);
+        var joined = Map.of(first, shards("3"), second, shards(shard, staying), starting, shards());
+        var nowhere = Map.of(first, shards("3"), second, shards(staying), starting, shards());
         int inVain = 0;
         while (nanos < STARTING.toNanos()) {
             if (moves(joined, Set.of()).contains(shard)) {
@@ -60,13 +60,22 @@ class JoinedDuringARoundTest {
         assertThat(inVain).as("how often it was stopped, and started again where it was").isZero();
     }
 
-    /** Of its 32 it keeps 22 at most. */
-    private String ofTheSecondUntilThereAreThree() {
-        List<String> all = IntStream.range(0, 3).mapToObj(member -> address(member).toString()).toList();
-        Placement two = Placement.of(all.subList(0, 2), SHARDS);
-        Placement three = Placement.of(all, SHARDS);
-        return IntStream.range(0, SHARDS)
-                .filter(shard -> two.host(shard).equals(all.get(1)) && !three.host(shard).equals(all.get(1)))
+    /** The record of a move may take the coordinator longer than a round. */
+    @Test
+    void noMoreIsSentAfterAShardThatHasNotArrivedYet() {
+        Set<String> left = new HashSet<>(Set.of("1", "2", "3"));
+        left.removeAll(moves(Map.of(first, shards("1", "2", "3"), second, shards()), Set.of()));
+        nanos += Moves.ROUND.toNanos();
+
+        assertThat(moves(Map.of(first, shards(left.toArray(String[]::new)), second, shards()), Set.of())).isEmpty();
+    }
+
+    /** With the second process, once the third has settled. */
+    private String thatStaysRatherThan(String shard) {
+        int goes = Integer.parseInt(shard);
+        String host = address(1).toString();
+        return IntStream.iterate(4, n -> n + 1).filter(other -> new Placement(List.of(host, address(2).toString()),
+                List.of(Map.of(goes, host, other, host))).moves().containsKey(goes))
                 .mapToObj(String::valueOf).findFirst().orElseThrow();
     }
 

@@ -12,6 +12,7 @@ import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import akka.pattern.Patterns;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,7 +39,7 @@ class KnownHomesTest extends ProcessesFixture {
         ActorSystem<Void> hosts = host();
         ActorSystem<Void> offers = host();
         await(() -> regions(offers) == 3);
-        Placement placement = Placement.of(systems.stream().map(one -> address(one).toString()).toList(), SHARDS);
+        Placement placement = new Placement(systems.stream().map(one -> address(one).toString()).toList(), List.of());
         int shard = IntStream.range(0, SHARDS).filter(n -> placement.host(n).equals(address(hosts).toString()))
                 .findFirst().orElseThrow();
         ChannelRef ref = new ChannelRef(Bytes32.fromHex("%064x".formatted(shard)));

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class MovesTest {
@@ -16,7 +20,10 @@ class MovesTest {
     private final Moves moves = new Moves(() -> nanos);
 
     private Set<Integer> next(Collection<Integer> misplaced, boolean mayBegin) {
-        return moves.next(new TreeSet<>(misplaced), mayBegin ? Moves.AT_ONCE : 0);
+        SortedMap<Integer, String> wanted = new TreeMap<>();
+        misplaced.forEach(shard -> wanted.put(shard, "the new one"));
+        return moves.next(wanted, mayBegin ? Moves.AT_ONCE : 0).keySet().stream().filter(misplaced::contains)
+                .collect(Collectors.toSet());
     }
 
     private void halfARoundLater() {
@@ -35,6 +42,37 @@ class MovesTest {
         halfARoundLater();
         assertThat(next(REST, true)).containsExactlyInAnyOrder(9, 11);
         assertThat(next(REST, true)).containsExactlyInAnyOrder(9, 11);
+    }
+
+    /** A process has died, and each coordinator is asked for its shards in another order. */
+    @Test
+    void allKindsOfANumberArePlacedAlikeBeforeAnyHasArrived() {
+        Set<String> left = Set.of("a", "b", "c");
+        moves.seen("channel", Map.of());
+        moves.seen("peer", Map.of());
+
+        List<String> channels = ALL.stream().map(n -> moves.place("channel", n, Optional.empty(), left)).toList();
+        List<String> peers = ALL.reversed().stream().map(n -> moves.place("peer", n, Optional.empty(), left)).toList();
+
+        assertThat(peers.reversed()).isEqualTo(channels).containsAll(left);
+    }
+
+    @Test
+    void whatWasLetGoReturnsToTheOtherKindOnlyIfItsDestinationIsLost() {
+        moves.seen("peer", Map.of(1, "a", 2, "a"));
+        moves.seen("channel", Map.of());
+
+        assertThat(moves.place("channel", 1, Optional.of("b"), Set.of("a", "b", "c"))).isEqualTo("b");
+        assertThat(moves.place("channel", 2, Optional.of("b"), Set.of("a", "c"))).isEqualTo("a");
+    }
+
+    @Test
+    void whatBeginsWhileItsNumberMovesBeginsWhereThatGoes() {
+        moves.seen("channel", Map.of(1, "a", 2, "a"));
+        moves.seen("peer", Map.of());
+        next(List.of(1), true);
+
+        assertThat(moves.place("peer", 1, Optional.empty(), Set.of("a", "the new one"))).isEqualTo("the new one");
     }
 
     /** The slower kind would miss the next round, and its peers lose their connections twice. */

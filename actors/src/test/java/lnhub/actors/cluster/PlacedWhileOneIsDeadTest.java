@@ -50,7 +50,7 @@ class PlacedWhileOneIsDeadTest extends ProcessesFixture {
         ActorSystem<Void> dies = host();
         Address dead = address(dies);
         await(() -> regions(stays) == 2);
-        Placement placement = Placement.of(Set.of(address(stays).toString(), dead.toString()), SHARDS);
+        Placement placement = new Placement(Set.of(address(stays).toString(), dead.toString()), List.of());
         List<String> there = IntStream.range(0, SHARDS).filter(shard -> placement.host(shard).equals(dead.toString()))
                 .mapToObj("%04x"::formatted).toList();
         assertThat(begins(stays, new Started(there.getFirst(), dead))).isTrue();

@@ -134,13 +134,13 @@ class PlacementStrategyTest {
 
     /** A move that a process's end cuts short leaves a peer and its channels apart for as long as that is missed. */
     private void awaitNothingLeftToMove() throws Exception {
-        Placement placement = Placement.of(systems.stream().map(one -> Cluster.get(one).selfMember().address())
-                .map(Address::toString).collect(Collectors.toSet()), SHARDS);
-        for (int n = 0; n < PEERS; n++) {
-            String id = peer(n).toHex();
-            String host = placement.host(Integer.parseInt(new PlacedById<Where>(SHARDS).shardId(id)));
-            TestClusters.await(() -> where(systems.getFirst(), PEER, id).equals(host));
-        }
+        List<String> all = systems.stream().map(one -> Cluster.get(one).selfMember().address().toString()).toList();
+        TestClusters.await(() -> {
+            Map<Integer, String> hosts = new HashMap<>();
+            IntStream.range(0, PEERS).mapToObj(n -> peer(n).toHex()).forEach(id -> hosts.put(
+                    Integer.valueOf(new PlacedById<Where>(SHARDS).shardId(id)), where(systems.getFirst(), PEER, id)));
+            return new Placement(all, List.of(hosts)).moves().isEmpty();
+        });
     }
 
     @Test
@@ -166,7 +166,7 @@ class PlacementStrategyTest {
         awaitTogetherOn(1);
         akka.actor.ActorRef here = region(system, "akka://placement");
         akka.actor.ActorRef gone = region(system, "akka://placement@127.0.0.1:1");
-        PlacementStrategy strategy = new PlacementStrategy(system, 64, new Moves(), () ->
+        PlacementStrategy strategy = new PlacementStrategy(system, "peer", new Moves(), () ->
                 Set.of(Cluster.get(system).selfMember().address(), gone.path().address()), () -> false);
         assertThat(moves(strategy, Map.of(here, shards(), gone, shards("1", "2", "3")))).isEmpty();
     }
@@ -182,7 +182,8 @@ class PlacementStrategyTest {
                     Cluster.get(members.getLast().system()).selfMember().address().toString());
             Set<Address> settled = new HashSet<>(Set.of(Cluster.get(system).selfMember().address()));
             AtomicBoolean missed = new AtomicBoolean();
-            PlacementStrategy strategy = new PlacementStrategy(system, 64, inQuickRounds(), () -> settled, missed::get);
+            PlacementStrategy strategy =
+                    new PlacementStrategy(system, "peer", inQuickRounds(), () -> settled, missed::get);
             var joined = Map.of(here, shardsBelow(64), other, shards());
             assertThat(moves(strategy, joined)).as("to one that still starts").isEmpty();
             assertThat(allocated(strategy, joined)).as("nor does it get what is nowhere").containsOnly(here);
@@ -220,7 +221,7 @@ class PlacementStrategyTest {
             Set<Address> settled = new HashSet<>();
             AtomicLong now = new AtomicLong();
             PlacementStrategy strategy =
-                    new PlacementStrategy(system, 64, new Moves(now::get), () -> settled, () -> false);
+                    new PlacementStrategy(system, "peer", new Moves(now::get), () -> settled, () -> false);
             var inherited = Map.of(deaf, shardsBelow(64), other, shards());
             assertThat(moves(strategy, inherited)).isEmpty();
             now.addAndGet(PlacementStrategy.SETTLES_WITHIN.toNanos());
@@ -243,10 +244,12 @@ class PlacementStrategyTest {
         return strategy.allocateShard(current.keySet().iterator().next(), "1", current).value().get().get();
     }
 
+    /** Where shards go when none is anywhere. */
     private static Set<akka.actor.ActorRef> allocated(PlacementStrategy strategy,
             Map<akka.actor.ActorRef, IndexedSeq<String>> current) {
+        var empty = current.keySet().stream().collect(Collectors.toMap(region -> region, _ -> shards()));
         return IntStream.range(0, 64).mapToObj(shard -> strategy.allocateShard(current.keySet().iterator().next(),
-                String.valueOf(shard), current).value().get().get()).collect(Collectors.toSet());
+                String.valueOf(shard), empty).value().get().get()).collect(Collectors.toSet());
     }
 
     private static akka.actor.ActorRef region(ActorSystem<?> system, String address) {

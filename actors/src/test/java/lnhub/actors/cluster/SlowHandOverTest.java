@@ -16,6 +16,7 @@ import akka.pattern.Patterns;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -50,7 +51,7 @@ class SlowHandOverTest extends ProcessesFixture {
         TestClusters.await(() -> ((ShardRegion.CurrentRegions) Patterns.ask(region(eldest),
                 ShardRegion.getCurrentRegionsInstance(), SOON).toCompletableFuture().join()).regions().size() == 2);
         String there = address(leaving).toString();
-        Placement placement = Placement.of(Set.of(address(eldest).toString(), there), SHARDS);
+        Placement placement = new Placement(Set.of(address(eldest).toString(), there), List.of());
         entity = "%04x".formatted(IntStream.range(0, SHARDS).filter(shard -> placement.host(shard).equals(there))
                 .findFirst().orElseThrow());
         assertThat(nextHost()).isSameAs(leaving);
