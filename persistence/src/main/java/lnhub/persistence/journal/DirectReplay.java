@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import scala.Function1;
 import scala.concurrent.Future;
 import scala.runtime.BoxedUnit;
@@ -28,6 +29,7 @@ public final class DirectReplay extends JdbcAsyncWriteJournal {
             ORDER BY "sequence_number\"""";
 
     private final Serialization serialization = SerializationExtension.get(system());
+    private final ReadsInOrder reads = new ReadsInOrder();
 
     private record Row(long number, String writer, long atMs, String adapter, int serializer, String manifest,
             byte[] payload) {
@@ -36,6 +38,13 @@ public final class DirectReplay extends JdbcAsyncWriteJournal {
     /** Called by Akka. */
     public DirectReplay(Config config) {
         super(config);
+    }
+
+    @Override
+    public Future<Object> asyncReadHighestSequenceNr(String id, long from) {
+        Supplier<Future<Object>> read = () -> super.asyncReadHighestSequenceNr(id, from);
+        return LastRead.isKeptOf(id) ? reads.highest(id, read, () -> journalDao().highestSequenceNr(id, from), ec())
+                : read.get();
     }
 
     /** @param to no higher than the last number that the journal has told */

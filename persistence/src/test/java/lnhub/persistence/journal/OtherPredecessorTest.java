@@ -13,6 +13,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.Test;
@@ -76,6 +79,28 @@ class OtherPredecessorTest {
         } finally {
             Tally.stop(first);
             Tally.stop(second);
+        }
+    }
+
+    /** What a start in the same process has read meanwhile must not be what its first append is compared with. */
+    @Test
+    void aChannelIsReadAgainWhenItHasOvertakenItsLastStart() throws Exception {
+        TestDatabase database = TestDatabase.fresh(Dialect.POSTGRESQL, folder);
+        List<CompletableFuture<Boolean>> reads = Stream.generate(CompletableFuture<Boolean>::new).limit(3).toList();
+        AtomicInteger next = new AtomicInteger();
+        ActorSystem<SpawnProtocol.Command> process = Tally.system(database.config(), new LatestDatabase(
+                _ -> reads.get(next.getAndIncrement()).complete(true) && reads.get(1).join(), _ -> true));
+        try (HikariDataSource tables = database.dataSource()) {
+            Schema.migrate(tables);
+            Tallies.spawn(process, "channel|1");
+            reads.getFirst().get(1, TimeUnit.MINUTES);
+
+            Tallies.add(process, Tallies.spawn(process, "channel|1"), 0).join();
+
+            assertThat(reads).allMatch(CompletableFuture::isDone);
+        } finally {
+            reads.get(1).complete(true);
+            Tally.stop(process);
         }
     }
 
