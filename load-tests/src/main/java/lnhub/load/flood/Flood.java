@@ -32,6 +32,9 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     private final FloodSettings settings;
     private final ScheduledExecutorService threads =
             Executors.newScheduledThreadPool(Runtime.getRuntime().availableProcessors());
+    /** Hundreds are due at once when a peer is back: behind their onions nothing else left for most of a second. */
+    private final ScheduledExecutorService retrying =
+            Executors.newScheduledThreadPool(Runtime.getRuntime().availableProcessors());
     private final Map<Bytes32, Payment> underWay = new ConcurrentHashMap<>();
     /** Over which channel the hub has passed on those that are under way. */
     private final Map<Bytes32, SyntheticChannel> lastHops = new ConcurrentHashMap<>();
@@ -227,7 +230,7 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
         if (used == 0) {
             measurements.retry();
         }
-        threads.schedule(() -> {
+        retrying.schedule(() -> {
             // What cannot arrive is not sent: hundreds of refusals a second would be what slows the hub down.
             if (!isUp(payment.payer()) || !isUp(payment.payee()) || !leave(planner.again(payment, used + 1))) {
                 retry(payment, used + 1, outcome);
@@ -325,5 +328,6 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
+        retrying.shutdownNow();
     }
 }
