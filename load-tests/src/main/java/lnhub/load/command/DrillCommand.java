@@ -33,8 +33,8 @@ public final class DrillCommand implements Callable<Integer> {
             description = "how long, like 300s, 5m or 1h; the actions share it evenly (default: ${DEFAULT-VALUE})")
     private int seconds;
     @Option(names = "--actions", split = ",", paramLabel = "ACTION", converter = Actions.class,
-            description = "what happens, in this order: ${COMPLETION-CANDIDATES} (default: each once)")
-    private List<Action> actions = Action.possible();
+            description = "what happens, in this order: ${COMPLETION-CANDIDATES} (default: each but none, once)")
+    private List<Action> actions = Action.usual();
     @Option(names = "--seed", paramLabel = "N", description = "chooses the victims; the report has it")
     private Long seed;
     @Option(names = "--json", description = "print the report as JSON in the last line")

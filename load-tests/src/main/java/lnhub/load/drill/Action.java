@@ -129,6 +129,14 @@ public enum Action {
                 throw new IOException("the standby does not do as it should", refused);
             }
         }
+    },
+    /** For comparison: what gaps there are then come from the load and the machine alone. */
+    NONE {
+        @Override
+        void happen(Stage stage) throws IOException, InterruptedException {
+            stage.turn();
+            stage.note("nothing happens");
+        }
     };
 
     private static final long FROZEN_SECONDS = 15;
@@ -149,6 +157,11 @@ public enum Action {
     public static List<Action> possible() {
         boolean linux = System.getProperty("os.name").equals("Linux");
         return Arrays.stream(values()).filter(action -> linux || action != PARTITION).toList();
+    }
+
+    /** Of those, the ones in which something happens. */
+    public static List<Action> usual() {
+        return possible().stream().filter(action -> action != NONE).toList();
     }
 
     /** As it is written on the command line. */

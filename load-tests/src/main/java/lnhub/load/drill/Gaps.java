@@ -59,6 +59,8 @@ final class Gaps implements Flood.Onlooker {
     private static final class Track {
         private final List<Waiting> waiting = new ArrayList<>();
         private Health health = Health.WELL;
+        /** Touched, and not down since. Payments may settle among those on the far side of a partition. */
+        private boolean mayBeCutOff;
         private long touchedNanos;
         private long settledNanos;
         private long lookedNanos;
@@ -78,7 +80,11 @@ final class Gaps implements Flood.Onlooker {
 
         /** Nothing is under way that would show whether it can forward. */
         private boolean isUnasked() {
-            return waiting.stream().allMatch(payment -> payment.other.health != Health.WELL);
+            return waiting.stream().allMatch(payment -> !payment.other.isSound());
+        }
+
+        private boolean isSound() {
+            return health == Health.WELL && !mayBeCutOff;
         }
 
         private boolean seemsUp() {
@@ -99,6 +105,7 @@ final class Gaps implements Flood.Onlooker {
                 long sinceNanos = Math.min(nowNanos - touchedNanos, nowNanos - settledNanos);
                 stillNanos = Math.max(stillNanos, sinceNanos);
             }
+            mayBeCutOff &= up;
             health = !up ? Health.DOWN : health == Health.DOWN ? Health.BACK : health;
         }
     }
@@ -121,6 +128,7 @@ final class Gaps implements Flood.Onlooker {
             track.settledNanos = nowNanos;
             track.lookedNanos = nowNanos;
             track.stillNanos = 0;
+            track.mayBeCutOff = false;
             track.longest = Longest.NONE;
         });
     }
@@ -129,8 +137,14 @@ final class Gaps implements Flood.Onlooker {
     synchronized void touch(Collection<SyntheticChannel> channels) {
         channels.stream().map(this::track).filter(Track::seemsUp).forEach(track -> {
             track.health = Health.TOUCHED;
+            track.mayBeCutOff = true;
             track.touchedNanos = clock.getAsLong();
         });
+    }
+
+    /** Whether one was touched, and has neither gone down nor settled a payment since. */
+    synchronized boolean isAnyTouched() {
+        return tracks.values().stream().anyMatch(track -> track.health == Health.TOUCHED);
     }
 
     /** To be called often: standstills are as exact as that. */
@@ -151,7 +165,7 @@ final class Gaps implements Flood.Onlooker {
      */
     @Override
     public synchronized Optional<Flood.Wish> wanted(long dueNanos) {
-        List<SyntheticChannel> well = tracks.keySet().stream().filter(channel -> track(channel).health == Health.WELL)
+        List<SyntheticChannel> well = tracks.keySet().stream().filter(channel -> track(channel).isSound())
                 .sorted(Comparator.comparingLong(channel -> track(channel).settledNanos - dueNanos)).toList();
         return well.stream()
                 .filter(from -> dueNanos - track(from).settledNanos >= askAfterNanos && track(from).isUnasked())

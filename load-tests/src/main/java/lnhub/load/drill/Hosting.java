@@ -4,13 +4,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import lnhub.ops.hubrpc.Member;
 
 /**
  * Whether every channel has a process that hosts it, as the hub says. While a process is silent an answer takes
- * seconds, also when the others have gone on long since: so no question waits for the one before.
+ * seconds, also when the others have gone on long since: so no question waits for the one before. Each goes to every
+ * shard: asked all the time, they took a tenth of two cores from the payments that are measured.
  */
 final class Hosting {
     private static final long PAUSE_NANOS = 250_000_000;
@@ -21,14 +23,22 @@ final class Hosting {
 
     private final Supplier<CompletableFuture<List<Member>>> members;
     private final int channels;
+    private final BooleanSupplier doubted;
     private final LongSupplier clock;
     /** Since the last one that was answered. */
     private final Deque<Question> open = new ArrayDeque<>();
     private long askedNanos;
     private boolean complete = true;
 
-    /** @param members asks the hub. @param channels that it has. @param clock in nanoseconds */
-    Hosting(Supplier<CompletableFuture<List<Member>>> members, int channels, LongSupplier clock) {
+    /**
+     * @param members asks the hub
+     * @param channels that it has
+     * @param doubted whether there is reason to begin asking
+     * @param clock in nanoseconds
+     */
+    Hosting(Supplier<CompletableFuture<List<Member>>> members, int channels, BooleanSupplier doubted,
+            LongSupplier clock) {
+        this.doubted = doubted;
         this.members = members;
         this.channels = channels;
         this.clock = clock;
@@ -41,7 +51,7 @@ final class Hosting {
             complete = open.remove().answer.getNow(false);
         }
         long now = clock.getAsLong();
-        if (now - askedNanos >= PAUSE_NANOS) {
+        if (now - askedNanos >= PAUSE_NANOS && (!complete || !open.isEmpty() || doubted.getAsBoolean())) {
             askedNanos = now;
             open.add(new Question(now, members.get().handle((all, unknown) -> unknown == null && haveAll(all))));
         }

@@ -80,7 +80,7 @@ final class Stage {
 
     private void watchMoves(int channels) {
         Hosting hosting = new Hosting(() -> CompletableFuture.supplyAsync(members, Thread::startVirtualThread),
-                channels, System::nanoTime);
+                channels, () -> !goOn.getAsBoolean() || gaps.isAnyTouched(), System::nanoTime);
         timeline.watch(hosting::isComplete,
                 "some channels have no process, or the hub does not know", "shards: every channel has a process");
         Recovery recovery = new Recovery(() -> CompletableFuture.supplyAsync(this::awake, Thread::startVirtualThread),

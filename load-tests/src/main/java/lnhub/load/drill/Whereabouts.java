@@ -12,6 +12,7 @@ import lnhub.load.flood.HubUnderTest;
 import lnhub.node.NodeFile;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.ops.hubrpc.MetricsRequest;
+import lnhub.ops.lnrpc.GetInfoRequest;
 import lnhub.ops.lnrpc.ListPeersRequest;
 import lnhub.ops.lnrpc.Peer;
 
@@ -33,6 +34,8 @@ record Whereabouts(Map<String, Long> hosts, Map<String, Long> connections) {
         try {
             for (NodeFile process : cluster.running()) {
                 pids.put(process.lightning(), process.pid());
+                // Recovery asks this amid the action: a process's first answer takes it a quarter of a second.
+                hub.client(process).lightning().getInfo(GetInfoRequest.getDefaultInstance());
                 HOSTED.matcher(hub.client(process).hub().metrics(MetricsRequest.getDefaultInstance()).getText())
                         .results().forEach(peer -> hosts.put(peer.group(1), process.pid()));
             }

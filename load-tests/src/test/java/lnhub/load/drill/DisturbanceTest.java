@@ -102,6 +102,21 @@ class DisturbanceTest {
     }
 
     @Test
+    void thoseThatPayEachOtherBeyondAPartitionAreNoPartners() {
+        gaps.askAfter(Duration.ofMillis(300));
+        touch(1);
+        send(FAR, HOSTED);
+        send(FARTHER, CONNECTED);
+        pass(300);
+        settle(send(HOSTED, CONNECTED));
+
+        Wish wish = gaps.wanted(nanos).orElseThrow();
+
+        assertThat(List.of(wish.from(), wish.to()))
+                .containsExactlyInAnyOrder(hub.channels().get(FAR), hub.channels().get(FARTHER));
+    }
+
+    @Test
     void whatSettlesBeforeTheSignalHasArrivedDoesNotMakeAChannelWell() {
         touch(1);
         settle(send(HOSTED, FAR));

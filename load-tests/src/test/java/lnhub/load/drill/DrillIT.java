@@ -30,6 +30,8 @@ class DrillIT {
         assertThat(report.actions()).extracting(DrillReport.Act::action)
                 .isEqualTo(actions.stream().map(Action::toString).toList());
         assertThat(report.actions()).allSatisfy(act -> assertThat(act.gapMaxMs()).isBetween(1.0, BACK_WITHIN_MS));
+        assertThat(report.actions()).flatExtracting(DrillReport.Act::timeline).map(step -> step.what().split(":")[0])
+                .contains("detection", "decision", "shards", "recovery", "reconnection", "reestablish");
         assertThat(report.actions()).filteredOn(act -> Action.of(act.action()).isPlanned()).isNotEmpty()
                 .allSatisfy(act -> {
                     assertThat(act.failed()).as("payments that failed beyond retries in " + act.action()).isZero();

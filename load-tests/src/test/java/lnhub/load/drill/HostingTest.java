@@ -12,10 +12,11 @@ import org.junit.jupiter.api.Test;
 class HostingTest {
     private final List<CompletableFuture<List<Member>>> asked = new ArrayList<>();
     private long nanos;
+    private boolean doubted = true;
     private final Hosting hosting = new Hosting(() -> {
         asked.add(new CompletableFuture<>());
         return asked.getLast();
-    }, 12, () -> nanos);
+    }, 12, () -> doubted, () -> nanos);
 
     @Test
     void aQuestionThatHangsHidesNeitherTheLossNorTheTakeover() {
@@ -27,6 +28,22 @@ class HostingTest {
         assertThat(aSecondLater()).isTrue();
         asked.getFirst().complete(List.of());
         assertThat(hosting.isComplete()).isTrue();
+    }
+
+    @Test
+    void theHubIsAskedFromTheFirstDoubtUntilEveryChannelHasAProcess() {
+        doubted = false;
+        aSecondLater();
+        assertThat(asked).isEmpty();
+
+        doubted = true;
+        aSecondLater();
+        doubted = false;
+        asked.getLast().complete(hosts(8));
+        assertThat(aSecondLater()).isFalse();
+        asked.getLast().complete(hosts(12));
+        assertThat(aSecondLater()).isTrue();
+        assertThat(asked).hasSize(2);
     }
 
     @Test
