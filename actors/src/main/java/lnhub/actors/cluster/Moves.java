@@ -28,7 +28,12 @@ public final class Moves {
      */
     static final Duration ROUND = Duration.ofSeconds(3);
 
+    /** Longer than a process that stops takes for all of its shards ({@code cluster-sharding-shutdown-region}). */
+    static final Duration HANDED_OVER_WITHIN = Duration.ofSeconds(5);
+
     private final LongSupplier nanos;
+    /** When a process has last given up a shard unasked: it stops, and would pass for the emptiest. */
+    private final Map<String, Long> gaveUpAt = new HashMap<>();
     /** By name, so channels before peers: a peer's entity is the cheaper one to move. */
     private final SortedMap<String, Map<Integer, String>> kinds = new TreeMap<>();
     private Map<Integer, String> round = Map.of();
@@ -52,8 +57,13 @@ public final class Moves {
         movedAt = nanos.getAsLong();
     }
 
-    /** @param hosts the process of each shard of that kind */
+    /** @param hosts the process of each shard of that kind, or the one for which it was let go */
     synchronized void seen(String kind, Map<Integer, String> hosts) {
+        kinds.getOrDefault(kind, Map.of()).forEach((shard, process) -> {
+            if (!hosts.containsKey(shard)) {
+                gaveUpAt.put(process, now());
+            }
+        });
         kinds.put(kind, new HashMap<>(hosts));
     }
 
@@ -71,9 +81,11 @@ public final class Moves {
         return host;
     }
 
-    /** See {@link Placement#moves}. */
+    /** See {@link Placement#moves}; nothing while one of them hands over what it has. */
     synchronized SortedMap<Integer, String> misplaced(Set<String> processes) {
-        return new Placement(processes, kinds.values()).moves();
+        gaveUpAt.values().removeIf(at -> now() - at >= HANDED_OVER_WITHIN.toNanos());
+        return processes.stream().anyMatch(gaveUpAt::containsKey) ? new TreeMap<>()
+                : new Placement(processes, kinds.values()).moves();
     }
 
     /**

@@ -68,8 +68,8 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
         }
         Map<String, ActorRef> regions = preferSettled(staying);
         int shard = Integer.parseInt(shardId);
-        Optional<String> destination = Optional.ofNullable(destinations.remove(shard));
         seen(hosts(current));
+        Optional<String> destination = Optional.ofNullable(destinations.remove(shard));
         return Future.successful(regions.get(moves.place(kind, shard, destination, regions.keySet())));
     }
 

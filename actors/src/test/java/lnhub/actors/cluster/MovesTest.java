@@ -75,6 +75,20 @@ class MovesTest {
         assertThat(moves.place("peer", 1, Optional.empty(), Set.of("a", "the new one"))).isEqualTo("the new one");
     }
 
+    /** The peers' coordinator has not heard yet that it stops. */
+    @Test
+    void nothingMovesToAProcessThatHasJustHandedOverItsChannels() {
+        Map<Integer, String> even = Map.of(1, "stays", 2, "stops");
+        moves.seen("peer", even);
+        moves.seen("channel", even);
+        moves.seen("channel", Map.of(1, "stays"));
+        moves.place("channel", 2, Optional.empty(), Set.of("stays"));
+
+        assertThat(moves.misplaced(Set.of("stays", "stops"))).isEmpty();
+        nanos += Moves.HANDED_OVER_WITHIN.toNanos();
+        assertThat(moves.misplaced(Set.of("stays", "stops"))).as("once it is back").containsValue("stops");
+    }
+
     /** The slower kind would miss the next round, and its peers lose their connections twice. */
     @Test
     void noRoundBeginsWhileOneKindIsStillUnderWay() {

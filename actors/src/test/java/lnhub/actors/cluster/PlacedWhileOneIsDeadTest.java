@@ -54,6 +54,8 @@ class PlacedWhileOneIsDeadTest extends ProcessesFixture {
         List<String> there = IntStream.range(0, SHARDS).filter(shard -> placement.host(shard).equals(dead.toString()))
                 .mapToObj("%04x"::formatted).toList();
         assertThat(begins(stays, new Started(there.getFirst(), dead))).isTrue();
+        // With one each, the next goes to the dead one again.
+        assertThat(begins(stays, new Started(there.get(1), address(stays)))).isTrue();
 
         dies.terminate();
         dies.getWhenTerminated().toCompletableFuture().join();
