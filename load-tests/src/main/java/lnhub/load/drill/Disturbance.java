@@ -42,6 +42,7 @@ final class Disturbance {
                 .flatMap(peer -> peer.channels().stream())
                 .forEach(channel -> elsewhere.merge(channel, longest.get(channel), Longest::or));
         touched.clear();
+        gaps.reunite();
         before = now;
     }
 

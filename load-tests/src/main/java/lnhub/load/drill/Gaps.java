@@ -128,7 +128,6 @@ final class Gaps implements Flood.Onlooker {
             track.settledNanos = nowNanos;
             track.lookedNanos = nowNanos;
             track.stillNanos = 0;
-            track.mayBeCutOff = false;
             track.longest = Longest.NONE;
         });
     }
@@ -140,6 +139,11 @@ final class Gaps implements Flood.Onlooker {
             track.mayBeCutOff = true;
             track.touchedNanos = clock.getAsLong();
         });
+    }
+
+    /** Those that were touched and have stayed up reach all others again. */
+    synchronized void reunite() {
+        tracks.values().forEach(track -> track.mayBeCutOff = false);
     }
 
     /** Whether one was touched, and has neither gone down nor settled a payment since. */

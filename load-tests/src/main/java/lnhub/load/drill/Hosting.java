@@ -51,11 +51,12 @@ final class Hosting {
             complete = open.remove().answer.getNow(false);
         }
         long now = clock.getAsLong();
-        if (now - askedNanos >= PAUSE_NANOS && (!complete || !open.isEmpty() || doubted.getAsBoolean())) {
+        boolean known = complete && (open.isEmpty() || now - open.getFirst().askedNanos < LATE_NANOS);
+        if (now - askedNanos >= PAUSE_NANOS && (!known || doubted.getAsBoolean())) {
             askedNanos = now;
             open.add(new Question(now, members.get().handle((all, unknown) -> unknown == null && haveAll(all))));
         }
-        return complete && (open.isEmpty() || now - open.getFirst().askedNanos < LATE_NANOS);
+        return known;
     }
 
     private boolean haveAll(List<Member> all) {
