@@ -31,6 +31,8 @@ import scala.jdk.javaapi.CollectionConverters;
 final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationStrategy {
     /** A process that is well has settled long before. */
     static final Duration SETTLES_WITHIN = Duration.ofMinutes(1);
+    /** A shard that is still nowhere by then is placed only when somebody speaks to it, perhaps never. */
+    static final Duration ARRIVES_WITHIN = Duration.ofSeconds(30);
 
     private final Cluster cluster;
     private final String kind;
@@ -40,6 +42,7 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
     /** Of the shards that were let go. */
     private final Map<Integer, String> destinations = new HashMap<>();
     private final Map<ActorRef, Long> unsettledSince = new HashMap<>();
+    private long letGoAt;
     private Set<ActorRef> known = Set.of();
     /** Akka offers no shards to a process that hands over its own, but asks where they belong as if it stayed. */
     private Set<ActorRef> handingOver = Set.of();
@@ -73,10 +76,10 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
         return Future.successful(regions.get(moves.place(kind, shard, destination, regions.keySet())));
     }
 
-    /** What has left counts where it will arrive: else more would be sent there. */
+    /** What was let go counts where it will arrive: else more would be sent there. */
     private void seen(Map<Integer, String> hosts) {
-        Map<Integer, String> all = new HashMap<>(destinations);
-        all.putAll(hosts);
+        Map<Integer, String> all = new HashMap<>(hosts);
+        all.putAll(destinations);
         moves.seen(kind, all);
     }
 
@@ -92,12 +95,14 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
     public Future<Set<String>> rebalance(Map<ActorRef, IndexedSeq<String>> current, Set<String> inProgress) {
         known = Set.copyOf(current.keySet());
         Map<Integer, String> hosts = hosts(current);
-        seen(hosts);
         if (inProgress.isEmpty()) {
-            destinations.keySet().removeAll(hosts.keySet()); // their moves have come to nothing
+            // Their moves have come to nothing.
+            boolean late = moves.now() - letGoAt >= ARRIVES_WITHIN.toNanos();
+            destinations.keySet().removeIf(shard -> late || hosts.containsKey(shard));
         } else {
             moves.underWay();
         }
+        seen(hosts);
         Map<String, ActorRef> regions = stayingRegions(without(known, handingOver));
         // A process that has just died never says that it has let a shard go. Akka waits a minute for that, and until
         // then the shard is nowhere. What a dead one has hosted is placed anew without being moved.
@@ -115,6 +120,7 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
         moves.next(moves.misplaced(takers), most).forEach((shard, to) -> {
             if (takers.contains(to) && !hosts.getOrDefault(shard, to).equals(to)) {
                 destinations.put(shard, to);
+                letGoAt = moves.now();
                 leaving.add(String.valueOf(shard));
             }
         });

@@ -67,7 +67,21 @@ class JoinedDuringARoundTest {
         left.removeAll(moves(Map.of(first, shards("1", "2", "3"), second, shards()), Set.of()));
         nanos += Moves.ROUND.toNanos();
 
-        assertThat(moves(Map.of(first, shards(left.toArray(String[]::new)), second, shards()), Set.of())).isEmpty();
+        var underWay = Map.of(first, shards(left.toArray(String[]::new)), second, shards());
+        assertThat(moves(underWay, Set.of())).isEmpty();
+
+        nanos += PlacementStrategy.ARRIVES_WITHIN.toNanos();
+        moves(underWay, Set.of());
+        nanos += Moves.HANDED_OVER_WITHIN.toNanos();
+        assertThat(moves(underWay, Set.of())).as("unless it never does").hasSize(1);
+    }
+
+    @Test
+    void aShardThatIsBeingHandedOverCountsWhereItGoes() {
+        var uneven = Map.of(first, shards("1", "2", "3", "4", "5"), second, shards("6"));
+        assertThat(moves(uneven, Set.of())).hasSize(2);
+
+        assertThat(host("8", Map.of(first, uneven.get(first), second, shards("6", "7")))).isEqualTo(first);
     }
 
     /** With the second process, once the third has settled. */
