@@ -134,7 +134,7 @@ class StartedAgainWithAStuckBitcoindIT {
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofByteArray(call.getRequestBody().readAllBytes())).build(),
                     HttpResponse.BodyHandlers.ofString()).join();
-            byte[] body = (stuck ? real.body().replaceAll("\"headers\"\\s*:\\s*\\d+", "\"headers\":200") : real.body())
+            byte[] body = (stuck ? real.body().replaceAll("\"headers\"\\s*:\\s*\\d+", "\"headers\":999") : real.body())
                     .getBytes(StandardCharsets.UTF_8);
             call.sendResponseHeaders(real.statusCode(), body.length);
             call.getResponseBody().write(body);
