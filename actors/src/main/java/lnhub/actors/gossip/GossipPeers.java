@@ -111,7 +111,7 @@ final class GossipPeers {
     }
 
     /**
-     * A node can announce itself so that others pass on what is invalid, see ops/guide/peers.md: that must not cost
+     * A node can announce itself so that others pass on what is invalid, see ops/guide/interop.md: that must not cost
      * them the connection of their channels.
      */
     void rejected(GossipPeer peer, GossipMessage message, Outcome.Rejected why) {
