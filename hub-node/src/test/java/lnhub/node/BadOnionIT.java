@@ -166,7 +166,7 @@ class BadOnionIT {
 
     /**
      * Back where it came from is a channel like any other; one whose peer is away is not used. The failure is one that
-     * every implementation can read, see ops/decisions/interop.md.
+     * every implementation can read, see ops/guide/interop.md.
      */
     @Test
     void forwardsToPeersThatAreAwayAreRefused() {

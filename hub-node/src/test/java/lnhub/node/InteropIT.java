@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A hub beside a running node that somebody else wrote, on one bitcoind in regtest. What was found with which version
- * is in ops/decisions/interop.md. A normal build leaves these tests out; with a peer they are run by
+ * is in ops/guide/interop.md. A normal build leaves these tests out; with a peer they are run by
  *
  * <pre>
  * mvn -pl hub-node -am verify -Pinterop -Dinterop.peer=NODEID@HOST:PORT ...

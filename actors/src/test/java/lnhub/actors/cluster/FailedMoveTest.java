@@ -79,7 +79,7 @@ class FailedMoveTest extends ProcessesFixture {
     private static final ChannelRef REF = ChannelRef.with(TestStates.PEER.toArray(), TestStates.bytes32(1));
     private static final int SHARDS = 64;
     private static final String SHARD = String.valueOf(Integer.parseInt(REF.toHex().substring(60), 16) % SHARDS);
-    /** On two processes, see ops/guide/when-a-process-dies.md. Only then is the channel asked to stop. */
+    /** On two processes, see ops/guide/cluster.md. Only then is the channel asked to stop. */
     private static final Duration GIVEN_UP_AFTER = Duration.ofSeconds(7);
     private static final Duration BACK_WITHIN = Duration.ofSeconds(30);
     private static final Duration PAID_WITHIN = Duration.ofSeconds(8);

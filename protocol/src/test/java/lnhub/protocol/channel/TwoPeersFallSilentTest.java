@@ -8,7 +8,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import org.junit.jupiter.api.Test;
 
 /**
- * The operator keeps what ops/guide/bitcoind.md asks for against a second peer that falls silent. Both have paid on
+ * The operator keeps what ops/guide/wallet.md asks for against a second peer that falls silent. Both have paid on
  * what is taken, and fill their slots with their last words. Fees stay as they are.
  */
 class TwoPeersFallSilentTest {
