@@ -16,8 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the pages say and point to: the README, the changelog, the guide, the decisions. */
 class PagesTest {
-    /** In bytes. What does not fit answers a question, and belongs into the guide. */
-    private static final int LONGEST_README = 10_000;
     private static final Pattern WORD = Pattern.compile("\\w+");
     /** Written like types of ours: other people's, and what the guide's examples would add. */
     private static final Set<String> STRANGERS = Set.of("BouncyCastle", "ArchUnit", "GetNodeInfo", "RecordSerializer");
@@ -80,23 +78,14 @@ class PagesTest {
                 .containsExactly("page.md: ChannelActor", "page.md: PeerActor");
     }
 
-    @Test
-    void theReadmeIsShort() throws IOException {
-        assertThat(isShort(Repository.ROOT.resolve("README.md"))).isTrue();
-        assertThat(isShort(Files.writeString(folder.resolve("long.md"), "word ".repeat(2_001)))).isFalse();
-    }
-
-    private static boolean isShort(Path readme) throws IOException {
-        return Files.size(readme) <= LONGEST_README;
-    }
-
     private Page page(String text) throws IOException {
         return Page.read(Files.writeString(folder.resolve("page.md"), text));
     }
 
     private static List<Page> pages() throws IOException {
         List<Page> pages = new ArrayList<>(List.of(Page.read(Repository.ROOT.resolve("README.md")),
-                Page.read(Repository.ROOT.resolve("CHANGELOG.md"))));
+                Page.read(Repository.ROOT.resolve("CHANGELOG.md")),
+                Page.read(Repository.ROOT.resolve("load-tests/README.md"))));
         for (String pagesOf : List.of("ops/guide", "ops/decisions")) {
             try (Stream<Path> files = Files.list(Repository.ROOT.resolve(pagesOf))) {
                 for (Path file : files.filter(file -> file.toString().endsWith(".md")).sorted().toList()) {

@@ -3,7 +3,6 @@ package lnhub.house;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * A Java source.
@@ -14,10 +13,6 @@ record SourceFile(String path, String text) {
 
     static SourceFile read(Path root, Path file) throws IOException {
         return new SourceFile(root.relativize(file).toString().replace('\\', '/'), Files.readString(file));
-    }
-
-    List<String> lines() {
-        return text.lines().toList();
     }
 
     String module() {

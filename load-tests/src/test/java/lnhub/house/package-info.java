@@ -1,6 +1,6 @@
 /**
  * The house rules, held over the sources and classes of every module: which way dependencies point, what pure means,
- * how long a file or a method may be, what each package and public type must say about itself. Each rule has a test
- * that plants a fault and demands that it is found. What the hub does is not tested here.
+ * what lies where, what the manual points to. Each rule has a test that plants a fault and demands that it is found.
+ * Rules for single source files are Checkstyle's, in .ci/checkstyle.xml. What the hub does is not tested here.
  */
 package lnhub.house;
