@@ -274,7 +274,7 @@ public final class HubNode implements RunningNode {
 
     private void prepareTables(HikariDataSource tables, Networks network) throws SQLException {
         Identity.claim(tables, nodeId, network.chainHash());
-        Durability.warnings(tables).forEach(LOG::warn);
+        Durability.warnings(tables).forEach(LoggerFactory.getLogger(Durability.class)::warn);
         own(Compaction.start(tables));
     }
 

@@ -1,5 +1,7 @@
 package lnhub.node.sandbox.demo;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,8 @@ import lnhub.node.NodeFile;
 import lnhub.node.RunningNode;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.Folders;
+import lnhub.persistence.tables.Durability;
+import org.slf4j.LoggerFactory;
 
 /** Starts the chain and the nodes, has the story told, reports, and cleans up. */
 public final class Demo {
@@ -47,6 +51,7 @@ public final class Demo {
         Story story = new Story(out, Story.onTerminal());
         story.say("A private chain and four nodes: alice, the hub in the middle" + cluster.map(wanted ->
                 ", on " + wanted.processes() + " processes and PostgreSQL,").orElse(",") + " bob and carol.");
+        explainH2(story);
         boolean held = false;
         try (DemoChain chain = chains.start(folder);
                 DemoNetwork network = DemoNetwork.start(nodes, chain, main, folder, cluster, story::tell)) {
@@ -92,10 +97,21 @@ public final class Demo {
         }
     }
 
+    /** Once, in place of the warning that each node of this process would log. */
+    private static void explainH2(Story story) {
+        story.say("The embedded H2 database is good for trying things out. Real money needs PostgreSQL.");
+        if (LoggerFactory.getLogger(Durability.class) instanceof Logger warnings) {
+            warnings.setLevel(Level.ERROR);
+        }
+    }
+
     private static void conclude(Story story, Report report, DemoOptions options) {
         story.say("");
         report.lines().forEach(story::say);
         report.wrong().forEach(wrong -> story.say("WRONG: " + wrong));
+        story.say("");
+        story.say("This is no benchmark: four nodes that have just started share one machine."
+                + " For the hub's speed run load-tests/bin/flood.");
         if (options.json()) {
             story.say(report.json());
         }

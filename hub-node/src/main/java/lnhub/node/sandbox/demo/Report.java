@@ -73,16 +73,11 @@ record Report(int settled, int failed, int failedAsExpected, int unexpected, int
         return Math.round(value * 1000) / 1000.0;
     }
 
+    /** Without speed and memory, which {@link #json} has: they measure the cold peers more than the hub. */
     List<String> lines() {
         return List.of(
                 text("payments settled      %,d", settled),
                 text("payments failed       %,d, of which %,d were made to", failed, failedAsExpected),
-                text("forwards per second   %.1f (%,d in %.1f s)", forwardsPerSecond(), forwards, elapsedMs / 1000.0),
-                text("latency               p50 %.0f ms, p99 %.0f ms", p50Ms, p99Ms),
-                text("hub's CPU per forward %.2f ms", hubCpuMsPerForward()),
-                text("hub's heap in use     %,d KB after a tenth, %,d KB at the end; %,d KB resident",
-                        memory.heapFirstTenthBytes() >> 10, memory.heapLastTenthBytes() >> 10,
-                        memory.rssBytes() >> 10),
                 text("fees the hub earned   %,d msat, %,d of them in the flood", totalFeesEarnedMsat, feesEarnedMsat),
                 conserved() ? "conservation          holds to the millisatoshi" : "conservation          VIOLATED");
     }
