@@ -45,8 +45,8 @@
     <jazzer>0.30.0</jazzer>
     <!-- H2 runs as in a hub: some of its assertions are wrong (its issue 4048), and one that fails closes the database. -->
     <test.jvm>-Xmx1500m -da:org.h2... -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Dakka.logger-startup-timeout=1m -Dakka.remote.artery.bind.bind-timeout=1m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
-    <!-- How many test classes run at once. -->
-    <test.classes>2</test.classes>
+    <!-- How many test classes run at once: more than two cores, since most of them wait much of their time. -->
+    <test.classes>4</test.classes>
     <test.parameters>
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.classes.default = concurrent
@@ -57,18 +57,82 @@
     <!-- Flags that reach every test JVM: how many seeded schedules, and which one seed to replay. -->
     <simulation.schedules>200</simulation.schedules>
     <simulation.seed/>
-    <!-- Tags of tests that a plain build leaves out: each has a profile below, but for benchmarks, run one by one,
-         and for "found": they fail, and show losses that the guide names as limits. -->
-    <excluded>interop,benchmark,found,proof</excluded>
+    <!-- Tags of tests that a plain build leaves out (ops/guide/testing.md). Each has a profile below, but for
+         benchmarks, run one by one, and for "found": they fail, and show losses that the guide names as risks. -->
+    <excluded>interop,benchmark,found,proof,ci</excluded>
   </properties>
 
   <profiles>
     <profile>
-      <!-- All that a plain build runs, and the long proofs: many seeds, planted faults, processes killed. -->
+      <!-- Only what .ci/run adds to a plain build. Processes are killed a few times, at moments from one seed. -->
+      <id>ci</id>
+      <properties>
+        <groups>ci</groups>
+        <excluded>interop,benchmark,found,proof</excluded>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <proof.seed>1</proof.seed>
+                  <proof.kills>4</proof.kills>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- All three tiers, with more seeds. -->
       <id>proofs</id>
       <properties>
         <excluded>interop,benchmark,found</excluded>
         <simulation.schedules>500</simulation.schedules>
+      </properties>
+    </profile>
+    <!-- The parts of the proofs, as in -Pproofs,actors. Each test is in exactly one. -->
+    <profile>
+      <id>protocol</id>
+      <properties>
+        <test>lnhub/protocol/**/*Test,lnhub/routing/**/*Test</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+    <profile>
+      <id>actors</id>
+      <properties>
+        <test>lnhub/persistence/**/*Test,lnhub/actors/**/*Test</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+    <profile>
+      <id>node</id>
+      <properties>
+        <test>*Test,!lnhub/protocol/**,!lnhub/routing/**,!lnhub/persistence/**,!lnhub/actors/**</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+    <profile>
+      <id>integration</id>
+      <properties>
+        <test>!*</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <excluded>interop,benchmark,found,cluster</excluded>
+      </properties>
+    </profile>
+    <profile>
+      <id>cluster</id>
+      <properties>
+        <test>!*</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <groups>cluster</groups>
       </properties>
     </profile>
     <profile>
@@ -80,7 +144,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- For .ci/run, which tests a copy of what is built: the compiler would take every file for a new one. -->
+      <!-- For .ci/run, which has just built everything: new jars would have the modules above compiled again. -->
       <id>built</id>
       <build>
         <plugins>
@@ -195,12 +259,34 @@
             <release>25</release>
             <parameters>true</parameters>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-requires-automatic,-requires-transitive-automatic,-classfile</arg>
+              <arg>-Xlint:all,-processing,-serial,-try,-requires-automatic,-requires-transitive-automatic,-classfile</arg>
               <!-- A compiler in a process of its own has ended before optimising it would pay. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
           </configuration>
+          <executions>
+            <execution>
+              <!-- Raw types and unchecked casts are among javac's warnings. -->
+              <id>default-compile</id>
+              <configuration><failOnWarning>true</failOnWarning></configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <!-- Run by .ci/checkstyle, which names the files. -->
+          <artifactId>maven-checkstyle-plugin</artifactId>
+          <version>3.6.0</version>
+          <configuration>
+            <configLocation>.ci/checkstyle.xml</configLocation>
+            <sourceDirectories><directory>${project.basedir}</directory></sourceDirectories>
+            <includeResources>false</includeResources>
+            <includeTestResources>false</includeTestResources>
+          </configuration>
+          <dependencies>
+            <!-- The last one that runs on JDK 17, which Maven itself may run on. -->
+            <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>12.3.1</version></dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>

@@ -11,6 +11,11 @@
   <artifactId>protocol</artifactId>
   <description>The BOLTs as pure functions</description>
 
+  <properties>
+    <!-- These tests only compute. -->
+    <test.classes>2</test.classes>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.bitcoinj</groupId><artifactId>bitcoinj-core</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
@@ -43,13 +48,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- For .ci/run, which runs this module's tests beside all others. -->
-      <id>protocol-apart</id>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
     <profile>
       <!-- Without JAZZER_FUZZ in the environment fuzz tests run over their seeds only, and need no instrumentation:
            it would take longer than all of them, and slow down every other test of the module. -->

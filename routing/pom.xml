@@ -18,13 +18,6 @@
 
   <profiles>
     <profile>
-      <!-- For .ci/run, which runs the tests from routing to actors beside those of the modules above. -->
-      <id>actors-apart</id>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
-    <profile>
       <!-- The seed of all properties, of protocol. Where tests are skipped this jar is not made, nor needed. -->
       <id>tests</id>
       <activation>

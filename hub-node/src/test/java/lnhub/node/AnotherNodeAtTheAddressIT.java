@@ -12,6 +12,7 @@ import lnhub.node.sandbox.processes.FreePort;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.MembersRequest;
 import lnhub.persistence.tables.Processes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The row of a process that was killed stays, and a process of another node may listen at its address by now. In one
  * cluster with that, peers, channels and the wallet would be looked for in the wrong database.
  */
+@Tag("proof")
 @Timeout(600)
 class AnotherNodeAtTheAddressIT {
     @Test

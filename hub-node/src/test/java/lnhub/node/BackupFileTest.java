@@ -24,6 +24,7 @@ import lnhub.actors.NodeApi.Updates;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -126,6 +127,7 @@ class BackupFileTest {
     }
 
     /** It may be a link to another machine's disk: then no other file hangs, and warns. */
+    @Tag("proof")
     @Test
     void aFileThatHangsIsToldOf() {
         CompletableFuture<FileSystem> disk = new CompletableFuture<>();

@@ -13,6 +13,7 @@ import lnhub.node.config.NodeConfig;
 import lnhub.persistence.tables.Processes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A database from before the start of a running process lacks its row too, which the heartbeat sees first. A dump also
  * brings the wallet's former owner back, and its keys last.
  */
+@Tag("proof")
 @Timeout(300)
 class BackupFromBeforeTheStartIT {
     private static final String RESTORE = "LOCK hub_epoch; DELETE FROM hub_epoch; "

@@ -30,11 +30,13 @@ import lnhub.protocol.wire.Warning;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A peer that breaks the rules of a channel that it has (BOLT 2, "Normal Operation"). */
+@Tag("ci")
 @Timeout(900)
 class BadHtlcIT {
     private static final Bytes32 HASH = Hashes.sha256(new byte[] {1});

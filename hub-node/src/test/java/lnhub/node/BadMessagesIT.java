@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages that are none, that come at the wrong time, or that nobody knows (BOLT 1, BOLT 8). */
+@Tag("proof")
 @Timeout(900)
 class BadMessagesIT {
     private static final Bytes32 UNKNOWN = Hashes.sha256(new byte[] {1});
@@ -216,7 +217,6 @@ class BadMessagesIT {
     }
 
     /** Another process may have the channel and still be waking up: the answer may take as long as that. */
-    @Tag("proof")
     @Test
     void theFirstWordsOfAnUnknownChannelAreAnsweredOnceAllAreAwake() {
         TestPeer peer = hostile.connected();

@@ -24,11 +24,13 @@ import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** HTLCs that the hub must take into its channel and then fail, each with the code that BOLT 4 gives for it. */
+@Tag("proof")
 @Timeout(900)
 class BadOnionIT {
     private static final long AMOUNT_MSAT = 5_000_000;

@@ -31,11 +31,13 @@ import lnhub.protocol.wire.Warning;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Channels that nobody should agree to (BOLT 2, "The open_channel Message"). */
+@Tag("ci")
 @Timeout(900)
 class BadOpenIT {
     private static final long CAPACITY_SAT = 1_000_000;

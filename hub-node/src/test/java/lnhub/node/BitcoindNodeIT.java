@@ -14,10 +14,12 @@ import lnhub.node.sandbox.demo.RpcChain;
 import lnhub.node.sandbox.processes.BitcoindBinary;
 import lnhub.node.sandbox.processes.BitcoindProcess;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole node on a real bitcoind, with its news over ZMQ and its wallet. */
+@Tag("ci")
 class BitcoindNodeIT {
     private static final String NOBODY = "bcrt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqdku202";
     private static final long REWARD_SAT = 5_000_000_000L;

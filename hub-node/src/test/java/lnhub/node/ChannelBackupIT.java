@@ -20,11 +20,13 @@ import lnhub.ops.lnrpc.RestoreChanBackupRequest;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.transactions.OutPoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A machine is lost with all data of its hub: mnemonic and backup of the channels bring its money back. */
+@Tag("proof")
 @Timeout(900)
 class ChannelBackupIT {
     private static final long CAPACITY_SAT = 2_000_000;

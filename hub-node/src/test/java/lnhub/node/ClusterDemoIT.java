@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The demonstration on several processes, the first of which is killed or stopped in the middle of the payments. */
+@Tag("cluster")
 @Tag("proof")
 @Timeout(1_200)
 @Isolated("a process that starves beside another test is taken for dead")

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  * One hub on three processes and a real PostgreSQL, between nodes that pay each other all the time. Its processes are
  * killed, frozen and woken up again; nothing may be lost, stuck, paid twice or closed.
  */
-@Tag("proof")
+@Tag("cluster")
+@Tag("ci")
 @Timeout(1800)
 @Isolated("a process that starves beside another test is taken for dead")
 class ClusterIT {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** One of a node's processes cannot reach the database any more, though the others can, and can reach it. */
+@Tag("cluster")
 @Tag("proof")
 @Timeout(500)
 @Isolated("a process that starves beside another test is taken for dead")

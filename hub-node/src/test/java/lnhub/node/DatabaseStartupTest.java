@@ -16,11 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.node.sandbox.processes.LoadBalancer;
 import lnhub.persistence.journal.JournalConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A database that is not there yet. */
+@Tag("proof")
 @Timeout(120)
 class DatabaseStartupTest {
     private static final Duration WITHIN = Duration.ofSeconds(60);

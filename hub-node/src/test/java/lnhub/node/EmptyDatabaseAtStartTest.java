@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import lnhub.node.sandbox.processes.LocalPostgres;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The database was made anew for a dump, and a supervisor starts the hub too soon. Into tables that the hub has made
  * there the dump would bring no channel.
  */
+@Tag("proof")
 @Timeout(300)
 class EmptyDatabaseAtStartTest {
     private static final String TABLES = "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = 'public'";

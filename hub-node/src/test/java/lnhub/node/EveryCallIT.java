@@ -28,11 +28,13 @@ import lnhub.ops.peersrpc.PeersGrpc;
 import lnhub.ops.routerrpc.RouterGrpc;
 import lnhub.ops.verrpc.VersionerGrpc;
 import lnhub.ops.walletrpc.WalletKitGrpc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever a client asks, each call of a running hub answers, or says what is wrong with it: never that it failed. */
+@Tag("proof")
 @Timeout(600)
 class EveryCallIT {
     private static final int DEEPEST = 3;

@@ -30,11 +30,13 @@ import lnhub.protocol.wire.UnknownMessage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** More of everything than anybody needs: it costs who sends it, not the honest node. */
+@Tag("proof")
 @Timeout(900)
 class FloodIT {
     /** In bytes of pongs: the pings for them take 600 MB, which nobody holds between two processes. */

@@ -10,9 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The kept backup is read on the two threads that also wake missing channels, and list paid invoices. */
+@Tag("proof")
 class HungBackupFileTest {
     private final CompletableFuture<FileSystem> disk = new CompletableFuture<>();
     /** As hub-asking-dispatcher. */

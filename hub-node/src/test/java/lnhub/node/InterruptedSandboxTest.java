@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalPostgres;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ctrl-C in a drill interrupts its thread, whatever that does just then. */
+@Tag("proof")
 class InterruptedSandboxTest {
     /** In the place of a hub. */
     public static final class Waiting {

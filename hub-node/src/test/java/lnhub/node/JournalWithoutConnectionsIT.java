@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A process gets the database's last connections for its tables and its heartbeat, and none for its journal. */
+@Tag("cluster")
 @Tag("proof")
 @Timeout(500)
 @Isolated("a process that starves beside another test is taken for dead")

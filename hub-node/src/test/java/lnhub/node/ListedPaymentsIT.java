@@ -29,6 +29,7 @@ import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Who has got no answer looks at the wallet's transactions before he pays again. A list that lacks the payment, and
  * does not say so, has him pay twice.
  */
+@Tag("proof")
 @Timeout(900)
 class ListedPaymentsIT {
     private static final String PAYEE = "bcrt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqdku202";

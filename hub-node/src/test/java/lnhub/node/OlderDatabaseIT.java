@@ -11,11 +11,13 @@ import java.util.List;
 import lnhub.protocol.channel.DataLost;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.transactions.OutPoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of the database is put in place of the latest one: nothing that it knows may be published. */
+@Tag("ci")
 @Timeout(900)
 class OlderDatabaseIT {
     private static final long CAPACITY_SAT = 2_000_000;

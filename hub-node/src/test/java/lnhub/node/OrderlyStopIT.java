@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.lnrpc.StopRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever finds a process gone reads in its log why, also where somebody has asked for it. */
+@Tag("proof")
 @Timeout(300)
 class OrderlyStopIT {
     @TempDir

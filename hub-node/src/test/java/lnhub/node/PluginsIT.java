@@ -22,11 +22,13 @@ import lnhub.ops.routerrpc.ForwardHtlcInterceptRequest;
 import lnhub.ops.routerrpc.ForwardHtlcInterceptResponse;
 import lnhub.ops.routerrpc.ResolveHoldForwardAction;
 import lnhub.protocol.crypto.PublicKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program beside a hub decides on real payments, and speaks with the hub's peers. */
+@Tag("proof")
 @Timeout(900)
 class PluginsIT {
     private static final long AMOUNT_MSAT = 10_000_000;

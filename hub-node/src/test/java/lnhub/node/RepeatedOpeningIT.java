@@ -14,6 +14,7 @@ import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.ops.lnrpc.PendingChannelsRequest;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.OpenChannel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * A peer takes its time until the client has stopped waiting. The operator finds nothing among the pending channels and
  * asks again, and the peer agrees to all that it was offered.
  */
+@Tag("proof")
 @Isolated("it reads the log, which all tests share")
 @Timeout(900)
 class RepeatedOpeningIT {

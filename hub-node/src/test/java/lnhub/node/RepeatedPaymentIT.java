@@ -16,6 +16,7 @@ import lnhub.ops.lnrpc.SendManyRequest;
 import lnhub.ops.lnrpc.Transaction;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.bitcoinj.base.SegwitAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * The wallet answers nothing for a while, as when it changes its owner or reads the chain. One of lnd's clients, which
  * name no request, stops waiting, finds no payment among the transactions, and asks again.
  */
+@Tag("ci")
 @Isolated("it reads the log, which all tests share")
 @Timeout(900)
 class RepeatedPaymentIT {

@@ -14,11 +14,13 @@ import java.util.concurrent.CompletionStage;
 import lnhub.node.config.NodeConfig;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process has to end while its start waits for a busy bitcoind. */
+@Tag("ci")
 @Timeout(300)
 class ReplacedWhileItStartsIT {
     @Test

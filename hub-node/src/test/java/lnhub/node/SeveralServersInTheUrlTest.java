@@ -24,10 +24,12 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The URL names both servers, so that nobody has to change an address when the standby takes over. */
+@Tag("proof")
 class SeveralServersInTheUrlTest {
     @TempDir
     private Path folder;

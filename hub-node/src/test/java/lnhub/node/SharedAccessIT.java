@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two processes of one node and a real PostgreSQL: the certificate and the macaroons of either open both. */
+@Tag("cluster")
 @Tag("proof")
 @Timeout(600)
 class SharedAccessIT {

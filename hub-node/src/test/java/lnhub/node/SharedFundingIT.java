@@ -20,11 +20,13 @@ import lnhub.ops.lnrpc.PsbtShim;
 import lnhub.ops.walletrpc.FinalizePsbtRequest;
 import lnhub.ops.walletrpc.FundPsbtRequest;
 import lnhub.protocol.crypto.PublicKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One transaction pays for channels with several peers, made by the hub or by a program as bos does it. */
+@Tag("proof")
 @Timeout(900)
 class SharedFundingIT {
     private static final long CAPACITY_SAT = 2_000_000;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A hub between two nodes that pay each other all the time, killed with SIGKILL again and again, each time at another
  * moment. Nothing may be lost, stuck, paid twice or closed.
  */
-@Tag("proof")
+@Tag("ci")
 @Timeout(1800)
 class SigkillIT {
     private static final long SEED = Long.getLong("proof.seed", System.nanoTime());

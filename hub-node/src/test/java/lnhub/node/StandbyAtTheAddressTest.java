@@ -21,10 +21,12 @@ import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a switchover the old primary is back as a standby, and answers where the hub still looks for its database. */
+@Tag("proof")
 class StandbyAtTheAddressTest {
     private static LocalPostgres postgres;
     private static InetSocketAddress primary;

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * A process has ended since its bitcoind answers and gets no blocks, and its supervisor starts it again. If it takes
  * its channels back they hear of no block for twelve minutes, time after time, and keep no deadline.
  */
+@Tag("cluster")
 @Tag("proof")
 @Timeout(500)
 @Isolated("a process that starves beside another test is taken for dead")

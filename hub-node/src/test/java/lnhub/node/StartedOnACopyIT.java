@@ -13,6 +13,7 @@ import java.time.Instant;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.MembersRequest;
 import lnhub.persistence.tables.Processes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A backup of a running node's database lists its processes. One that is started on the copy, to try a restore out,
  * finds them there. As a member it would host the node's channels as the backup knows them, behind another fence.
  */
+@Tag("proof")
 @Timeout(600)
 class StartedOnACopyIT {
     private static final String IN_USE = "55006";

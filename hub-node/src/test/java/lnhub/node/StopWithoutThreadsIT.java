@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.nio.file.Path;
 import java.time.Duration;
 import lnhub.node.config.NodeConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The machine has no thread left at the moment when a process is to end. Java does not end for that by itself. */
+@Tag("ci")
 @Timeout(300)
 class StopWithoutThreadsIT {
     /** Whoever has set it can make no thread. */

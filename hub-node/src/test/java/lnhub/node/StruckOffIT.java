@@ -8,11 +8,13 @@ import java.time.Duration;
 import lnhub.node.config.NodeConfig;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose place another process has taken, since it was frozen, ends by itself and says why. */
+@Tag("ci")
 @Timeout(300)
 class StruckOffIT {
     @Test

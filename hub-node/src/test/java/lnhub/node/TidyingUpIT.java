@@ -26,6 +26,7 @@ import lnhub.ops.lnrpc.Transaction;
 import lnhub.ops.routerrpc.QueryMissionControlRequest;
 import lnhub.ops.routerrpc.SendPaymentRequest;
 import lnhub.protocol.channel.Closing;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** What an operator does after payments: reads what they have taught, deletes them, and raises a fee on chain. */
+@Tag("proof")
 @Timeout(900)
 class TidyingUpIT {
     private static final long AMOUNT_MSAT = 10_000_000;

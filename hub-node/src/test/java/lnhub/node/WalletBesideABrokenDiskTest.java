@@ -24,10 +24,12 @@ import lnhub.persistence.tables.Schema;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member has gone on without its data folder. Now it is the eldest, and is to open the wallet of the whole node. */
+@Tag("proof")
 class WalletBesideABrokenDiskTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -28,10 +28,12 @@ import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OpenChannel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Programs at one process of a node, and peers at another one. */
+@Tag("proof")
 @Timeout(300)
 class AcceptorsTest {
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -15,10 +15,12 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A channel of ours that is given up can be restored: a row that is later than its end may be lost, or true. */
+@Tag("ci")
 class AbandonedUnderALaterRowTest {
     private static final ChannelState PENDING = TestStates.awaitingPublication(1);
     private static final ChannelState ABANDONED = PENDING.apply(new Event.FundingAbandoned(Closed.GIVEN_UP));

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import lnhub.actors.ChannelBackupApi.Backups;
 import lnhub.actors.peer.TestConnection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The record of funding_signed is committed, and its writer never hears so: the database fails over, or the process
  * dies. The channel is read anew, and publishes its funding.
  */
+@Tag("ci")
 @Timeout(300)
 class BackupAfterAnUnansweredWriteTest {
     @TempDir

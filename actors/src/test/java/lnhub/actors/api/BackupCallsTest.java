@@ -21,10 +21,12 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.DataLost;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 @Timeout(300)
 class BackupCallsTest {
     private static final PeerCommand.Address ADDRESS = new PeerCommand.Address("peer.example", 9735);

@@ -12,9 +12,11 @@ import java.util.function.Consumer;
 import lnhub.actors.ChannelBackupApi.Backups;
 import lnhub.actors.news.ChannelNews;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each try gathers all channels and reads the directory. After a start more wake up meanwhile, and it fails. */
+@Tag("ci")
 class BackupWhileChannelsWakeTest {
     private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
     private Consumer<ChannelNews> feed;

@@ -34,10 +34,12 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Channels 1 and 2, with one peer each. The wallet has one coin that suffices. */
+@Tag("ci")
 class BatchOpeningTest {
     private static final long COIN_SAT = 5_000_000;
     private static final Output FIRST = output(1);

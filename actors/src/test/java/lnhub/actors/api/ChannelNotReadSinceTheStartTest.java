@@ -31,6 +31,7 @@ import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.ForwardLimits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Of a channel that waits for its turn in another process this one has only the row: nobody has told of it, so it has
  * not left anybody either.
  */
+@Tag("proof")
 @Timeout(300)
 class ChannelNotReadSinceTheStartTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);

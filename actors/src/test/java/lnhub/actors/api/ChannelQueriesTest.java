@@ -20,8 +20,10 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class ChannelQueriesTest extends HubFixture {
     private Channel only() throws Exception {
         List<Channel> channels = TestHub.get(hub.api.channels());

@@ -43,11 +43,13 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.ForwardLimits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A channel whose append fails ends, and is in no process until it is read again. Tools would take it for closed. */
+@Tag("proof")
 @Timeout(300)
 class ChannelsInAnOutageTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);

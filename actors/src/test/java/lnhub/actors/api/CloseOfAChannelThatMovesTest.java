@@ -11,9 +11,11 @@ import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The order is recorded, and the channel moves before a fee is agreed. Its next entity knows of nobody who waits. */
+@Tag("proof")
 class CloseOfAChannelThatMovesTest extends HubFixture {
     private static final Bytes TX = Bytes.fromHex("0200000001" + "11".repeat(32) + "0000000000ffffffff01"
             + "e803000000000000160014" + "ab".repeat(20) + "00000000");

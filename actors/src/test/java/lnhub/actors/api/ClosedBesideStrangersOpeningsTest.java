@@ -8,9 +8,11 @@ import java.util.Optional;
 import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.NodeApi.ClosedChannel;
 import lnhub.persistence.tables.ChannelClosings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Strangers may give up a thousand openings a day in each process, for nothing, and each keeps its row for good. */
+@Tag("proof")
 class ClosedBesideStrangersOpeningsTest extends HubFixture {
     @Test
     void aRealChannelIsStillListed() throws Exception {

@@ -28,9 +28,11 @@ import lnhub.protocol.transactions.CommitmentNumber;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class DirectoryLogTest {
     @TempDir
     Path folder;

@@ -18,11 +18,13 @@ import lnhub.actors.directory.AllMembers;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class InterruptedOpeningsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 

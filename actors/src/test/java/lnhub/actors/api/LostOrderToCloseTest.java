@@ -24,12 +24,14 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A channel that cannot write the order to close, or whose process dies with it, comes back open and says nothing. */
+@Tag("ci")
 class LostOrderToCloseTest {
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final Bytes TX = Bytes.fromHex("0200000001" + "11".repeat(32) + "0000000000ffffffff01"

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process has died between the wallet's funding and the channel's first record: the next one frees the coins. */
+@Tag("ci")
 class NodeLooksAfterOpeningsTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final NodeSettings SETTINGS = new NodeSettings("hub", 0, List.of(), TestStates.bytes32(1),
@@ -61,7 +62,6 @@ class NodeLooksAfterOpeningsTest {
     }
 
     /** The planted fault: the wallet never hears that they are free. */
-    @Tag("proof")
     @Test
     void coinsThatStayLockedAreNoticed() {
         assertThatThrownBy(() -> freesTheCoins(wallet -> (Wallet) Proxy.newProxyInstance(getClass().getClassLoader(),

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import lnhub.actors.NodeApi.Refused;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * As {@link SignatureThatIsCommittedLateTest}, before the channel is read again. The standby went away right after its
  * first record, so its row in the directory waits as the signature does.
  */
+@Tag("ci")
 class OpeningWithoutItsRowTest extends HubFixture {
 
     @Test

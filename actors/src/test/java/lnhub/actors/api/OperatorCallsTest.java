@@ -46,9 +46,11 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class OperatorCallsTest {
     /** From BOLT 11's examples, for mainnet; expired long ago. */
     private static final String DONATION = "lnbc1pvjluezsp5zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygspp5"

@@ -38,10 +38,12 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program pays for channel 1 with a coin of its own. */
+@Tag("ci")
 class OutsideFundingTest {
     private static final Bytes32 ID = TestStates.bytes32(80);
     private static final Output CHANNEL = new Output(1_000_000, Bytes.fromHex("0020" + "01".repeat(32)));

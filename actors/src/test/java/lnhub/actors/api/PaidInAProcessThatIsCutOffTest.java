@@ -8,10 +8,12 @@ import java.util.Optional;
 import lnhub.actors.NodeApi.Invoice;
 import lnhub.actors.NodeApi.InvoiceState;
 import lnhub.protocol.wire.Features;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A process that is cut off takes payments for some seconds more. They are in the list, and their news is lost. */
+@Tag("proof")
 @Timeout(120)
 class PaidInAProcessThatIsCutOffTest extends HubFixture {
 

@@ -37,11 +37,13 @@ import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What programs beside the node can do. */
+@Tag("proof")
 @Timeout(120)
 class PluginCallsTest {
     private static final Bytes BUSY = new FailureMessage.TemporaryChannelFailure(Bytes.EMPTY).encode();

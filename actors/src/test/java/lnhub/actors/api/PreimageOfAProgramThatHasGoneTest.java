@@ -12,12 +12,14 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.commitment.Settlement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A program has paid for an HTLC, gives its preimage and is done, just when the process that hosts the channel is
  * killed. Nobody hears what the next host asks, and after two minutes that sends the HTLC on, or back.
  */
+@Tag("ci")
 class PreimageOfAProgramThatHasGoneTest extends HubFixture {
     private static final Command PAID = new Command.EndHeld(0, new Settlement.Fulfilled(TestStates.PREIMAGE));
 
@@ -32,6 +34,7 @@ class PreimageOfAProgramThatHasGoneTest extends HubFixture {
     }
 
     /** No channel asks from auto_fail_height on, nor one that has lost data. Both can still claim the HTLC. */
+    @Tag("proof")
     @Test
     void unaskedAlsoFromOneThatStays() throws Exception {
         givesOneThatIsLost();

@@ -32,10 +32,12 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a process sees and counts by itself. */
+@Tag("ci")
 @Timeout(120)
 class ProcessFiguresTest extends HubFixture {
     private static final Settlement FAILED = new Settlement.Failed(Bytes.EMPTY);

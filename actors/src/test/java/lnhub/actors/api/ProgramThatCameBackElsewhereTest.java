@@ -10,11 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import lnhub.actors.PluginApi.Decider;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.directory.AllMembers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program is started anew, and comes to another process while the first one's note still waits for its turn. */
+@Tag("proof")
 @Timeout(300)
 class ProgramThatCameBackElsewhereTest {
     private static final Duration SOON = Duration.ofSeconds(30);

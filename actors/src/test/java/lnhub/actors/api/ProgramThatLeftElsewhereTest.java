@@ -9,11 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import lnhub.actors.PluginApi.Decider;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.directory.AllMembers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program loses its connection, comes to another process, and later says goodbye while the first one is slow. */
+@Tag("proof")
 @Timeout(300)
 class ProgramThatLeftElsewhereTest {
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -17,6 +17,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.ClaimWeight;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * While the database is away each question keeps one of two threads for five seconds. Clients that ask more often make
  * the queue grow, and the look for missing channels waits in it.
  */
+@Tag("ci")
 @Timeout(120)
 class ReserveBehindWaitingCallsTest {
     private static final int FAILURES_A_MINUTE = 24;

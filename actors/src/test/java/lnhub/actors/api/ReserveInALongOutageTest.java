@@ -17,6 +17,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.ClaimWeight;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A channel that could not write has no host for as long as the database is away, and cannot end meanwhile. The wallet
  * pays again as soon as that is back, seconds before the channel is: it must still keep the reserve.
  */
+@Tag("ci")
 @Timeout(120)
 class ReserveInALongOutageTest {
     private static final ChannelRef REF = TestStates.ref(1);

@@ -21,9 +21,11 @@ import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reserve for fees counts the channels that have shown themselves: right after a start there is none. */
+@Tag("ci")
 class ReserveWhileWakingTest extends HubFixture {
     private static final String PAYEE = "bcrt10014" + "c1".repeat(20);
 

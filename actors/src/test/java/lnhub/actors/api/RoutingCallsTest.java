@@ -40,6 +40,7 @@ import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.UpdateBudget;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,6 +201,7 @@ class RoutingCallsTest {
                 Map.of(8L, Bytes.EMPTY)))).hasMessageContaining("types of custom records begin with 65536");
     }
 
+    @Tag("ci")
     @Test
     void howTheGraphChangesIsTold() throws Exception {
         RecordedUpdates<GraphChange> changes = new RecordedUpdates<>();
@@ -227,6 +229,7 @@ class RoutingCallsTest {
     }
 
     /** Tools read the graph right after the answer. Here no gossip ever brings the new fee into it. */
+    @Tag("ci")
     @Test
     void theAnswerToANewPolicyWaitsForTheGraphButNotForEver() throws Exception {
         long began = System.nanoTime();

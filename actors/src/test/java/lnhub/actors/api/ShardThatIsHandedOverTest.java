@@ -38,6 +38,7 @@ import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,7 @@ import scala.collection.immutable.IndexedSeq;
 import scala.concurrent.Future;
 
 /** A shard does not say what it has while its entities end. What is shown then is right, or said to be unknown. */
+@Tag("proof")
 @Timeout(120)
 class ShardThatIsHandedOverTest {
     private static final int SHARDS = 64;

@@ -8,12 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import lnhub.actors.NodeApi.PendingChannel;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.messages.ChannelCommand;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The peer has signed, and a slow database has not confirmed that yet. The channel shows its state of before, hears
  * nothing meanwhile, and publishes its funding right afterwards. Who has stopped waiting and finds none opens another.
  */
+@Tag("ci")
 class SignatureThatIsBeingWrittenTest extends HubFixture {
 
     @Test

@@ -28,11 +28,13 @@ import lnhub.protocol.channel.ChannelPolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.routing.forward.ForwardLimits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A machine boots with its clock in local time, say, and NTP sets it right when the process runs already. */
+@Tag("ci")
 class StartWithAClockThatIsAheadTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -27,8 +27,10 @@ import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class StreamsTest extends HubFixture {
     private static final OpenUpdate PENDING = new OpenUpdate.Pending(TestStates.funding(1));
     private static final OpenUpdate OPENED = new OpenUpdate.Opened(TestStates.funding(1));
@@ -113,6 +115,7 @@ class StreamsTest extends HubFixture {
         opening.expectRefused(Code.FAILED_PRECONDITION, "peer " + TestStates.PEER + " is not online");
     }
 
+    @Tag("proof")
     @Test
     void anOpeningWhoseFirstQuestionIsLostInAMoveMayBeRepeated() throws Exception {
         hub.api.openChannel(open(1_000_000, 0), opening);

@@ -35,10 +35,12 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.core.Transaction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** About a transaction in no block that pays the wallet 100,000 sat, and a fee of 100. */
+@Tag("ci")
 class TransactionCallsTest {
     private static final Bytes RAW = Bytes.fromHex("02000000" + "0001" + "01" + "cc".repeat(32) + "01000000" + "00"
             + "ffffffff" + "01" + "a086010000000000" + "16" + TestStates.CLOSE_SCRIPT.toHex() + "010276a9"

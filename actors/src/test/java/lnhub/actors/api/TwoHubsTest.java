@@ -55,11 +55,13 @@ import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The API of one process, with a channel that another one hosts. */
+@Tag("proof")
 @Timeout(300)
 class TwoHubsTest {
     private static final DirectoryTiming FAST = new DirectoryTiming(Duration.ofMillis(20), Duration.ofMillis(200),

@@ -17,11 +17,13 @@ import lnhub.actors.directory.AllMembers;
 import lnhub.actors.forward.NodeChannels;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What waits for a channel that has no host, while the database is away for a quarter of an hour. */
+@Tag("ci")
 @Timeout(120)
 class WaitingOutAnOutageTest {
     private static final int MINUTES = 15;

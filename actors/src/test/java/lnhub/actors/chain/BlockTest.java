@@ -7,11 +7,13 @@ import java.util.stream.Stream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Miners may put into a block what no mempool takes. One that cannot be read would end all watching of the chain. */
+@Tag("ci")
 class BlockTest {
     private static final String HEADER = "ff".repeat(80);
     private static final String INPUT = "11".repeat(32) + "ffffffff" + "00" + "ffffffff";

@@ -10,9 +10,11 @@ import java.util.concurrent.TimeUnit;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.ChainTransaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a channel is told of its end, whenever that was. */
+@Tag("ci")
 class SpentOutputsTest extends ChainWatcherHarness {
 
     @Test

@@ -22,6 +22,7 @@ import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
  * After an outage of bitcoind the watcher tells of preimages first, and that this was all when it has read the mempool.
  * A channel that fails with an exception in between starts again, and has forgotten what it had not recorded.
  */
+@Tag("ci")
 @Timeout(120)
 class CaughtUpBeforeARestartTest extends ChannelEntityFixture {
     private ActorRef<ChannelCommand> channel;

@@ -33,10 +33,12 @@ import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.UpdateFee;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A channel that comes back out of the journal, and what it does before the chain has been caught up with. */
+@Tag("ci")
 @Timeout(60)
 class ChannelEntityTest extends ChannelEntityFixture {
     private static final Bytes32 CHANNEL_ID = TestStates.params(1).channelId();

@@ -32,6 +32,7 @@ import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A primary that has started again shows a close by force whose commit was still waiting for the synchronous standby.
  * Until that is back no write ends: here a lock stands for it.
  */
+@Tag("ci")
 @Timeout(300)
 class CloseThatTheStandbyLacksTest extends ChannelEntityFixture {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -20,6 +20,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * Core Lightning ends each connection right after init while it has an error for one of its channels, and discards
  * what it is told meanwhile, pings too. Nothing was signed since the channel woke up.
  */
+@Tag("ci")
 @Timeout(120)
 class HungUpBeforeThePongTest extends ChannelEntityFixture {
     private static final ChannelCommand ERROR =

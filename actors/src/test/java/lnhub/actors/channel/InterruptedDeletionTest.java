@@ -21,6 +21,7 @@ import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.Command;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A channel fails by a mistake while its old events are being deleted, and the journal's answer comes while it waits to
  * be started again.
  */
+@Tag("proof")
 @Timeout(300)
 class InterruptedDeletionTest extends ChannelEntityFixture {
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -34,10 +34,12 @@ import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All records behind a snapshot are in the heap at once when a channel is read, also of HTLCs that are long gone. */
+@Tag("ci")
 class LongRecordsBehindASnapshotTest extends ChannelEntityFixture {
     private static final KryoCodec CODEC = new KryoCodec(KryoRegistry.builder().with(Registrations::protocol).build());
     private static final Duration PATIENCE = Duration.ofMinutes(1);

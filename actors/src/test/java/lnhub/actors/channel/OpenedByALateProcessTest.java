@@ -20,6 +20,7 @@ import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A process froze before a channel's first record. The successor found nothing, and had sharding forget it. The frozen
  * one wakes up with the peer's connection, opens the channel, and ends before its row is written.
  */
+@Tag("proof")
 @Timeout(300)
 class OpenedByALateProcessTest extends ChannelEntityFixture {
     @TempDir

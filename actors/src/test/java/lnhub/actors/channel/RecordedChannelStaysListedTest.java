@@ -26,11 +26,13 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A channel without a row is not woken at a start: what the entity itself has written must keep that row. */
+@Tag("ci")
 @Timeout(300)
 class RecordedChannelStaysListedTest extends ChannelEntityFixture {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

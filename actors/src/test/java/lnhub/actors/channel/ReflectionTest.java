@@ -27,9 +27,11 @@ import lnhub.protocol.wire.FundingSigned;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.OpenChannel;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The peer hands all that a channel of ours says to another one, which takes it for his. */
+@Tag("ci")
 class ReflectionTest extends ChannelEntityFixture {
     private static final ChannelRef FUNDER = new ChannelRef(TestStates.bytes32(78));
     private static final ChannelRef FUNDEE = new ChannelRef(TestStates.bytes32(80));

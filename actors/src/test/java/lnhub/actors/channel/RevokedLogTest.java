@@ -27,9 +27,11 @@ import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class RevokedLogTest {
     private static final ActorTestKit KIT = ActorTestKit.create("revoked", ConfigFactory.parseString(
             "akka.actor.provider = local, akka.log-dead-letters = off").withFallback(ConfigFactory.load()));

@@ -17,6 +17,7 @@ import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -69,6 +70,7 @@ class StalledConnectionTest extends ChannelEntityFixture {
         assertThat(snapshot().connected()).isFalse();
     }
 
+    @Tag("ci")
     @Test
     void aQuestionThatWasLostIsRepeated() {
         connection.expectMessage(SOON, new ConnectionCommand.AskPeer(channel));

@@ -20,11 +20,13 @@ import lnhub.actors.directory.SharedDirectory;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process is started again, and the others hear of its actors before they have let it in. */
+@Tag("proof")
 @Timeout(120)
 class BackAtItsAddressTest extends ProcessesFixture {
     private static final ServiceKey<Object> DIRECTORIES = ServiceKeys.named("channel-directory");

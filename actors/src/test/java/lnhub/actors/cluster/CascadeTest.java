@@ -11,12 +11,14 @@ import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Processes die one after another: with the settings of production. */
+@Tag("proof")
 @Timeout(120)
 class CascadeTest extends ProcessesFixture {
     @TempDir

@@ -17,11 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three processes cannot talk to each other, though both talk to the third: with the settings of production. */
+@Tag("proof")
 @Timeout(120)
 class CutLinkTest extends ProcessesFixture {
     private static final String WAITING = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted";

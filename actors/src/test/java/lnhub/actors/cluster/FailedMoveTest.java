@@ -74,6 +74,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A channel is let go for a move that comes to nothing. Its peer stays away, so nobody speaks to it: it has to come
  * back by itself, or nobody watches its funding.
  */
+@Tag("proof")
 @Timeout(120)
 class FailedMoveTest extends ProcessesFixture {
     private static final ChannelRef REF = ChannelRef.with(TestStates.PEER.toArray(), TestStates.bytes32(1));

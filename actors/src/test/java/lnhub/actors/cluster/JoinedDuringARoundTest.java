@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import scala.collection.immutable.IndexedSeq;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Shards move to a second process when a third one joins. Each move ends the connections of the shard's peers. */
+@Tag("ci")
 @Timeout(120)
 class JoinedDuringARoundTest {
     private static final Duration ASKED_EVERY = Duration.ofMillis(200);

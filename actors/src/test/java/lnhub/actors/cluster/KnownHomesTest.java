@@ -22,10 +22,12 @@ import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The process with sharding's coordinator dies, and is never given up. */
+@Tag("ci")
 @Timeout(180)
 class KnownHomesTest extends ProcessesFixture {
     private static final EntityTypeKey<String> KIND = EntityTypeKey.create(String.class, "known");

@@ -22,11 +22,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where a shard lives is written to all members, also to one that was killed and is not given up yet. */
+@Tag("proof")
 @Timeout(120)
 class PlacedWhileOneIsDeadTest extends ProcessesFixture {
     private static final EntityTypeKey<String> KIND = EntityTypeKey.create(String.class, "placed");

@@ -45,6 +45,7 @@ import scala.collection.immutable.IndexedSeq;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Real cluster sharding over several actor systems: where entities are is asked of the entities themselves. */
+@Tag("ci")
 @Timeout(300)
 class PlacementStrategyTest {
     record Where(ActorRef<Here> replyTo) {
@@ -143,6 +144,7 @@ class PlacementStrategyTest {
         });
     }
 
+    @Tag("proof")
     @Test
     void aProcessIsMissedUntilAnotherHasSettled() throws Exception {
         Settled settled = Settled.in(start());

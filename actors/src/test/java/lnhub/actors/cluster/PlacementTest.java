@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,7 @@ class PlacementTest {
     }
 
     /** The number of shards is the seed. */
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"1", "3", "12", "64"})
     void nothingMovesBetweenTheOthersWhoeverComesAndGoes(int shards) {

@@ -23,10 +23,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A process that is stopped waits three seconds to be asked for its shards. On a busy machine that may be too few. */
+@Tag("proof")
 @Timeout(120)
 class SlowHandOverTest extends ProcessesFixture {
     private static final EntityTypeKey<String> KIND = EntityTypeKey.create(String.class, "moved");

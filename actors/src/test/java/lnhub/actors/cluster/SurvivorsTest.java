@@ -31,6 +31,7 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Stage;
 import lnhub.persistence.tables.Schema;
 import org.h2.tools.Server;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Processes of a node die, and those that are left must go on: with the settings of production. */
+@Tag("proof")
 @Timeout(120)
 class SurvivorsTest extends ProcessesFixture {
     private static final int PROCESSES = 3;

@@ -22,11 +22,13 @@ import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Of three processes no more end than must: with the settings of production. */
+@Tag("proof")
 @Timeout(120)
 class WhoEndsTest extends ProcessesFixture {
     private static final String SLEEPING = "SELECT count(*) FROM pg_stat_activity WHERE state = 'active' "

@@ -26,10 +26,12 @@ import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.units.Bytes;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The words between processes; the other one is played. */
+@Tag("ci")
 @Timeout(300)
 class SharedDirectoryTest {
     private static final RelayPolicy DEFAULTS = new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE);

@@ -43,10 +43,12 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two real processes, but for their being in one JVM. */
+@Tag("proof")
 @Timeout(300)
 class TwoMembersTest {
     private static final Duration SOON = Duration.ofSeconds(60);

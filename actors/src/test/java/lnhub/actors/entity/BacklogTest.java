@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What arrives while an entity recovers or writes is neither lost nor reordered, however much it is. */
+@Tag("ci")
 class BacklogTest {
     /** More than Akka's stash holds, and many times what its recursion survives. */
     private static final int MANY = 200_000;

@@ -9,10 +9,12 @@ import lnhub.actors.api.TestStates;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A channel that is told of a new policy reads it from the picture, and tells the network what it finds, once. */
+@Tag("ci")
 class PolicyOfABusyChannelTest {
     private static final ChannelState OPEN = TestStates.normal(1);
     private static final int UPDATES = 300_000;

@@ -19,12 +19,14 @@ import lnhub.routing.gossip.NetworkView;
 import lnhub.routing.gossip.SyncState;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Graph;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A peer answers each query at once, and its answer waits to be judged among the updates of strangers. Each of those
  * costs a signature and is no wrong, so they can go on for ever: at 3 MB a second, and the actor keeps up with sorting.
  */
+@Tag("ci")
 class AnswerAmidAFloodTest extends GossipFixture {
     private static final int STRANGERS = 2_000;
     private static final Duration SIGNATURE = Duration.ofNanos(50_000);

@@ -7,11 +7,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelAnnouncement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer whose bitcoind is ahead tells of a channel once. For updates of one that we know nobody is ever asked. */
+@Tag("ci")
 class BeforeItsBlocksTest extends GossipFixture {
     private static final ShortChannelId NEXT = ShortChannelId.of(TestChain.HEIGHT + 1, 3, 0);
 

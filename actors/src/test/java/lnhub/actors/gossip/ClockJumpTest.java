@@ -10,6 +10,7 @@ import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.QueryChannelRange;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The clock was ahead for a minute. What is signed with a time to come nobody takes (Core Lightning and LDK beyond a
  * day, lnd beyond two weeks), and channels whose last update is two weeks old are forgotten.
  */
+@Tag("proof")
 class ClockJumpTest extends GossipFixture {
     private static final RelayPolicy DEARER = new RelayPolicy(2_000, 200, 80, 1_000, 900_000_000);
     private static final long DAY = 86_400;

@@ -8,10 +8,12 @@ import java.util.Optional;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.gossip.LocalGossip;
 import lnhub.routing.graph.Direction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a start of all processes, peers tell the host our last update, and another member the one before it. */
+@Tag("ci")
 class CrossedEchoesTest extends GossipFixture {
     private static final ChannelUpdate ENABLED = US.updates(ID, A, NOW - 7_200);
     private static final ChannelUpdate DISABLED =

@@ -11,6 +11,7 @@ import lnhub.routing.gossip.LocalGossip;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Node;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The clock was two hours ahead and was put right: since then each word of ours is one second after the last. After a
  * start a peer that lags tells the last but one, and our answer has the timestamp of the last.
  */
+@Tag("ci")
 class EchoOfTheSameSecondTest extends GossipFixture {
     private static final long AHEAD = NOW + 7_200;
 

@@ -9,9 +9,11 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.NodeAnnouncement;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the node says of itself after a start does not keep a time to come. */
+@Tag("proof")
 class FirstNodeAnnouncementTest extends GossipFixture {
     private static final RelayPolicy DEARER = new RelayPolicy(2_000, 200, 80, 1_000, 900_000_000);
 

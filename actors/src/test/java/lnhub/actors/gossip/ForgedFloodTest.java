@@ -19,6 +19,7 @@ import lnhub.protocol.wire.TlvStream;
 import lnhub.routing.gossip.GossipRules;
 import lnhub.routing.gossip.SyncState;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Anybody can announce channels under keys of his own, the same ones again and again, and much faster than a bitcoind
  * reads the blocks that they name.
  */
+@Tag("proof")
 class ForgedFloodTest extends GossipFixture {
     private static final ShortChannelId OURS = ShortChannelId.of(ID.blockHeight(), 9, 1);
     private static final ShortChannelId OURS_WITH_B = ShortChannelId.of(ID.blockHeight(), 10, 1);

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.wire.ChannelUpdate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A stranger announces our private channel with keys of his own, to its other end. That is honest but asks no chain,
  * as LDK without a UtxoLookup, and passes it on to us.
  */
+@Tag("ci")
 class ForgeryThatOurPeerPassesOnTest extends GossipFixture {
     private static final Party FORGER = Party.of(5);
     private static final Party ACCOMPLICE = Party.of(6);

@@ -12,9 +12,11 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.NodeAnnouncement;
 import lnhub.protocol.wire.QueryChannelRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No channel is believed in before the chain has shown its funding output, nor after that is spent. */
+@Tag("ci")
 class FundingLookupTest extends GossipFixture {
     private static final ShortChannelId OTHER = ShortChannelId.of(ID.blockHeight(), 8, 1);
 

@@ -12,6 +12,7 @@ import lnhub.protocol.wire.QueryChannelRange;
 import lnhub.protocol.wire.ReplyChannelRange;
 import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * What a node says of itself is kept while a channel of it waits for the chain, and anybody can make up one such
  * after the other. The channels that its sender named when he was asked must not be kept with it.
  */
+@Tag("ci")
 @Isolated("it measures the heap, which all tests share")
 class GoneStrangerTest extends GossipFixture {
     private static final int STRANGERS = 8;

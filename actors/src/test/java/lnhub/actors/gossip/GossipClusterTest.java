@@ -36,9 +36,11 @@ import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Message;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Processes of one node, each with an actor system of its own, in a cluster. */
+@Tag("proof")
 class GossipClusterTest {
     private static final Party US = Party.of(1);
     private static final Party A = Party.of(2);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
  * seeds 4 and 12 did before updates that had waited were told on, and before those that stay compared what they know
  * when a process had left. {@code -Dgossip.seed=S -Dgossip.schedules=1} replays one.
  */
+@Tag("ci")
 class GossipConvergenceTest extends GossipFixture {
     private static final int FIRST = Integer.getInteger("gossip.seed", 1);
     private static final int SCHEDULES = Integer.getInteger("gossip.schedules", 12);

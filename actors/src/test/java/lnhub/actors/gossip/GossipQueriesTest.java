@@ -14,9 +14,11 @@ import lnhub.protocol.wire.ReplyChannelRange;
 import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.Warning;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What peers are asked for, and what they may ask for: BOLT 7, "Query Messages". */
+@Tag("ci")
 class GossipQueriesTest extends GossipFixture {
     @Test
     void aLateJoinerFindsThroughQueriesWhatItsFilterLeavesOut() {

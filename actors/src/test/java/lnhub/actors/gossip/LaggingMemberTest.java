@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.graph.Direction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Another process of the node has a bitcoind of its own, which answers but lacks the last block. */
+@Tag("proof")
 class LaggingMemberTest extends GossipFixture {
     private static final ShortChannelId OTHER = ShortChannelId.of(20, 1, 0);
 

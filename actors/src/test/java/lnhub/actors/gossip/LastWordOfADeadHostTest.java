@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The other members hear an update twice: when it is signed, and when it is in the graph. */
+@Tag("ci")
 class LastWordOfADeadHostTest extends GossipFixture {
     private final AtomicBoolean judges = new AtomicBoolean(true);
 

@@ -9,9 +9,11 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.Message;
 import lnhub.routing.graph.Direction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the processes of one node tell each other of the network. */
+@Tag("ci")
 class MemberSyncsTest extends GossipFixture {
 
     @Test

@@ -14,9 +14,11 @@ import lnhub.routing.gossip.LocalGossip;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Node;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two processes of one node speak of its channels and of itself as one. */
+@Tag("proof")
 class OneVoiceTest extends GossipFixture {
     private static final RelayPolicy DEARER = new RelayPolicy(2_000, 200, 80, 1_000, 900_000_000);
 

@@ -13,10 +13,12 @@ import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.gossip.GossipRules;
 import lnhub.routing.graph.Direction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What we have said of a public channel before a graph had it need not be published, nor be our last word. */
+@Tag("ci")
 class SaidBeforeTheGraphHadItTest extends GossipFixture {
     private static final RelayPolicy DEARER = new RelayPolicy(2_000, 200, 80, 1_000, 900_000_000);
     private static final ShortChannelId OURS = ShortChannelId.of(TestChain.HEIGHT - 20, 8, 1);
@@ -70,6 +72,7 @@ class SaidBeforeTheGraphHadItTest extends GossipFixture {
     }
 
     /** @param lags whether the former host lacks a block, so that its graph is not taken over */
+    @Tag("proof")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNewHostEnablesWhatWasDisabledSince(boolean lags) {

@@ -7,12 +7,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import lnhub.routing.graph.Graph;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A stranger who reads a few kilobytes every few minutes is never parted from, and never has room for what waits for
  * him. That must not hold the graph as it was then: with one more of them every few minutes, all that was ever said.
  */
+@Tag("proof")
 class SlowReaderTest extends GossipFixture {
     private static final Duration STEP = TestNode.LIMITS.syncTimeout().dividedBy(2);
     private static final int CHANGES = 4;

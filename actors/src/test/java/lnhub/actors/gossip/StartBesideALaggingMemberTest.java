@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A process starts beside one whose bitcoind answers, but lacks the last block. Both are real gossip actors. */
+@Tag("proof")
 class StartBesideALaggingMemberTest extends GossipFixture {
     private static final ShortChannelId PRIVATE = ShortChannelId.of(20, 1, 0);
 

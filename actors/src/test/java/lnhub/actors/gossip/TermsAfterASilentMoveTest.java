@@ -11,10 +11,12 @@ import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.gossip.GossipRules;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A private channel's terms change while its peer is away. It moves, and she is back before its host may speak. */
+@Tag("ci")
 class TermsAfterASilentMoveTest extends GossipFixture {
     private static final RelayPolicy DEARER = new RelayPolicy(2_000, 200, 80, 1_000, 900_000_000);
     private static final int MINUTES = 10;

@@ -11,10 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer is connected to one process, another hosts its channel, and one message between the two is lost. */
+@Tag("ci")
 class TermsLostBetweenProcessesTest extends GossipFixture {
     private static final RelayPolicy DEARER = new RelayPolicy(2_000, 200, 80, 1_000, 900_000_000);
     /** For so long payers may go by the former terms. */

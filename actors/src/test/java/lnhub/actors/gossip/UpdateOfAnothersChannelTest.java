@@ -3,10 +3,12 @@ package lnhub.actors.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a peer has signed itself waits for its channel. If that is known, and of no use to it, nothing is to come. */
+@Tag("ci")
 class UpdateOfAnothersChannelTest extends GossipFixture {
     private final AtomicInteger turns = new AtomicInteger();
     private final TestNode node = new TestNode(kit, US, chain, clock, TestNode.LIMITS, turn -> {

@@ -37,10 +37,12 @@ import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A payer can make an invoice's record 100 KB, by a hundred parts. Each is delivered again until that is listed. */
+@Tag("ci")
 @Timeout(120)
 class CopiesOfAnInvoiceBeforeItsRowTest {
     private static final int HEIGHT = 800_000;

@@ -38,6 +38,7 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ class GoldenFilesTest extends GoldenFilesContract {
                 PaymentOrder.Limits.class, RoutingHint.Hop.class, Event.Recorded.class, Event.FundingSpent.class);
     }
 
+    @Tag("proof")
     @Test
     void aStoredClassWithoutItsFileIsNoticed(@TempDir Path folder) throws Exception {
         GoldenFiles golden = golden(folder);

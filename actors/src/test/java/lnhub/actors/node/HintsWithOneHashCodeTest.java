@@ -19,6 +19,7 @@ import lnhub.persistence.tables.Schema;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.routing.path.Avoid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A payee chooses the node ids of his hints and needs no keys for them: a garbled failure blames all pairs of a route.
  * Each later search, for whomever, collects their penalties in a thread of the channels.
  */
+@Tag("ci")
 @Timeout(300)
 class HintsWithOneHashCodeTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_700_000_000);

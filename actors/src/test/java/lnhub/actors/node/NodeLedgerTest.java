@@ -49,10 +49,12 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Payments and invoices as an operator finds them again, from a real table. */
+@Tag("ci")
 class NodeLedgerTest {
     private static final long NOW = 1_700_000_000;
     private static final PrivateKey KEY = PrivateKey.wrap(TestStates.bytes32(1).toArray());

@@ -40,11 +40,13 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Payers and payees say how large a record is. Fewer are made here than a slice has: those would fill the heap. */
+@Tag("proof")
 @Timeout(120)
 class PageOfLargeRecordsTest {
     /** What a page may have, and one record more. */

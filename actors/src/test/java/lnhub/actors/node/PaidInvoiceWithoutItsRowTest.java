@@ -33,11 +33,13 @@ import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.HopPayload;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The journal says that an invoice is paid, and its row in the list does not. */
+@Tag("proof")
 @Timeout(300)
 class PaidInvoiceWithoutItsRowTest {
     private static final int HEIGHT = 800_000;

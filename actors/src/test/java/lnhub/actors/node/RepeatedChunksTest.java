@@ -21,11 +21,13 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.RevokedQueue;
 import lnhub.protocol.claims.RevokedHtlc;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The table of revoked HTLCs stalls, and a channel repeats with each look what was not confirmed. */
+@Tag("ci")
 @Timeout(120)
 class RepeatedChunksTest {
     private static final int LOOKS_IN_AN_HOUR = 720;

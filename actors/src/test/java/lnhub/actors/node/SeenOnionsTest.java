@@ -10,8 +10,10 @@ import java.util.stream.IntStream;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("proof")
 class SeenOnionsTest {
     private static final ChannelRef CHANNEL = new ChannelRef(secret(-1));
     private static final ChannelRef OTHER = new ChannelRef(secret(-2));

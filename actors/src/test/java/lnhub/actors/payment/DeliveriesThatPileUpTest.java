@@ -25,6 +25,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
  * A channel delivers an HTLC again every five seconds, and with each connection. Each copy has its own payload, which
  * the sender can make 17 KB. Its invoice may wait for long: behind thousands, and beside those of a dead process.
  */
+@Tag("proof")
 @Timeout(120)
 class DeliveriesThatPileUpTest {
     /** Some have their turn and wait for the journal, the others wait for their turn. */

@@ -18,6 +18,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * A payer chooses the name of an invoice's entity, and with it the shard and the hash code. Channels deliver again
  * every five seconds, and what the shard has not passed on by then piles up in its mailbox.
  */
+@Tag("proof")
 @Isolated("it compares times, and starts tens of thousands of entities")
 @Timeout(300)
 class HashesWithOneHashCodeTest {

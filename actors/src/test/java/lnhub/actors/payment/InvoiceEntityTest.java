@@ -24,6 +24,7 @@ import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Features;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a final node answers (BOLT 4, "Failure Messages"), and that it answers the same after a crash. */
@@ -38,6 +39,7 @@ class InvoiceEntityTest extends InvoiceHarness {
         assertThat(news).extracting(InvoiceView::paidMsat).as("made, then paid").containsExactly(0L, AMOUNT);
     }
 
+    @Tag("ci")
     @Test
     void whatWasPaidIsListedThoughTheListFailedAtFirst() {
         BlockingQueue<InvoiceView> listed = new LinkedBlockingQueue<>();

@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The database is away, so that no payment can begin. Whoever asked for one that has a minute has paid otherwise when
  * it is back. What had left already is not begun either, see PaymentEntityTest.whatWasAskedTooLongAgoIsNotBegun.
  */
+@Tag("ci")
 class OrderThatCameTooLateTest {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 

@@ -22,6 +22,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
  * An order is lost with its payment's host, and the process that was asked will repeat it. Who asks that process
  * meanwhile must not hear that there is no such payment: he would refund it, or pay otherwise.
  */
+@Tag("proof")
 @Timeout(300)
 class OrderThatIsStillRepeatedTest {
     private static final long AMOUNT = 100_000;

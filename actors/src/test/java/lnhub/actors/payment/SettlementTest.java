@@ -46,6 +46,7 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.Timeout;
  * back to the payer, over a channel that has the promises of a real one (it knows an offer made twice, and repeats an
  * outcome until it is acknowledged) and loses a share of everything else.
  */
+@Tag("ci")
 class SettlementTest {
     private static final int PAYMENTS = 200;
     private static final long AMOUNT = 50_000;

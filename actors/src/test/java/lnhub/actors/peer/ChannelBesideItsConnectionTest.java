@@ -18,12 +18,14 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A channel that its peer's entity knows wakes up without the connection, which has counted nothing for it. The peer
  * has said its numbers, and waits for ours.
  */
+@Tag("proof")
 class ChannelBesideItsConnectionTest extends PeerFixture {
 
     /** Without records it has left the connection. Then it is restored, or read with those of a late process. */

@@ -12,9 +12,11 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A process has ended right after funding_signed, and the peer's entity that goes on lacks the channel. */
+@Tag("ci")
 class ChannelThatItsPeerMissedTest extends PeerFixture {
 
     /** Its funding has confirmed while the node was off: lnd begins with channel_ready then. */

@@ -48,10 +48,12 @@ import lnhub.protocol.wire.Warning;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One connection between a socket, which is a fake here, and a peer's entity and channels, which are probes. */
+@Tag("ci")
 @Timeout(300)
 class ConnectionActorTest {
     private static final Bytes32 CHAIN = Hashes.sha256(new byte[] {1});

@@ -22,9 +22,11 @@ import lnhub.actors.node.NodeRegistry;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.wire.Features;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A peer connects to a process that is back at its address, before the entity's process has heard that it is in. */
+@Tag("proof")
 class ConnectionTakenForDeadTest extends PeerFixture {
 
     /** Else it stays open and answers pings, while the entity hears nothing that comes over it. */

@@ -46,6 +46,7 @@ import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.UnknownMessage;
 import lnhub.protocol.wire.UpdateFee;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.Timeout;
  * All that goes from one process to another shares one queue, which drops what finds it full. A message that a channel
  * misses ends the connection of its peer, for all of his channels.
  */
+@Tag("proof")
 @Timeout(300)
 class CrowdBetweenProcessesTest {
     private static final Duration SOON = Duration.ofSeconds(45);

@@ -29,9 +29,11 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Peers that were away and never dial: how long after they are back they may wait for us. */
+@Tag("proof")
 class DiallerTest {
     private static final Bytes32 ANY = Hashes.sha256(new byte[] {1});
     private static final PublicKey PEER = PrivateKey.wrap(ANY.toArray()).publicKey();

@@ -41,12 +41,14 @@ import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.Warning;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** A peer that says much while nobody listens: its entity has its turn later, or its channel sleeps. */
+@Tag("ci")
 @Timeout(300)
 @Isolated("it measures the heap and counts lines of the log, which all tests share")
 class LongMessagesTest {

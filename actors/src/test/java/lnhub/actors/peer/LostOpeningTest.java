@@ -10,12 +10,14 @@ import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What a new channel is told first is gone when the journal takes too long to read it, or to remember it, or when its
  * shard moves just then. The entity that comes next knows of no opening, and of nobody who waits for one.
  */
+@Tag("ci")
 class LostOpeningTest extends PeerFixture {
 
     @Test

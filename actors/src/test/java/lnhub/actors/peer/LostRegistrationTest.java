@@ -11,10 +11,12 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new channel's word to its peer's entity is lost between processes. It repeats that only at its next look. */
+@Tag("ci")
 class LostRegistrationTest extends PeerFixture {
 
     /** @param millis that a channel may take to wake up: a stalled link is borne for longer */

@@ -26,6 +26,7 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.OpenChannel;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Strangers who open channels and never fund them. */
@@ -158,6 +159,7 @@ class OpeningsTest {
         channels.stateChanges().tell(ref, Optional.of(accepted), closed, 2);
     }
 
+    @Tag("ci")
     @Test
     void onlySoManyChannelsWaitForAFundingThatMayNeverCome() {
         for (int i = 0; i < Openings.MAX_UNCONFIRMED; i++) {

@@ -10,9 +10,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.PeerCommand;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A peer comes and goes: who is told of it, when it is dialled, and where. */
+@Tag("proof")
 class PeerDiallingTest extends PeerFixture {
     @Test
     void itIsToldWhenAPeerComesAndGoes() {

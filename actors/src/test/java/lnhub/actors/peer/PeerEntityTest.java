@@ -26,9 +26,11 @@ import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.OpenChannel;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A peer that asks for its channel the moment we are back, before the channel has woken up; and new channels. */
+@Tag("ci")
 class PeerEntityTest extends PeerFixture {
     private static ChannelReestablish reestablish(Bytes32 channelId) {
         return new ChannelReestablish(channelId, 2, 0, Bytes32.ZEROES, PEER, TlvStream.EMPTY);

@@ -24,12 +24,14 @@ import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What reaches a channel by way of its peer's entity is under no connection's credit. A channel that is told more than
  * it can work off hears of blocks and preimages later and later.
  */
+@Tag("ci")
 class RestlessPeerTest extends PeerFixture {
     @BeforeEach
     void hasAChannel() {

@@ -33,6 +33,7 @@ import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A shard that cannot remember a new channel ends, and stays away as long as the database does. Sharding keeps 100,000
  * messages for it, of any length and for any time. The peer's entity needs no database to take connections.
  */
+@Tag("proof")
 class SaidToAnAbsentShardTest extends PeerFixture {
     private static final int LONGEST = 65_000;
 

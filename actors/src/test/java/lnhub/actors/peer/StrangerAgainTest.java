@@ -26,6 +26,7 @@ import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -140,6 +141,7 @@ class StrangerAgainTest extends PeerFixture {
         assertThat(comes(51, Map.of()).pings()).as("what a newcomer hears").isEqualTo(new Pong(1));
     }
 
+    @Tag("ci")
     @Test
     void whoHadUsDialHimForAChannelThatCameToNothingIsWithinTheBoundForStrangersMemory() throws Exception {
         isDialledAndGivesUp();

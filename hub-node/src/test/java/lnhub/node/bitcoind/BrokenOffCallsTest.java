@@ -20,10 +20,12 @@ import lnhub.node.sandbox.chain.RegtestServer;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** One call to bitcoind goes wrong, and all is well afterwards. Without the next blocks nobody sees a cheater. */
+@Tag("ci")
 @Isolated("its calls have three seconds")
 class BrokenOffCallsTest {
     private static final Duration SHORT = Duration.ofMillis(100);

@@ -7,8 +7,10 @@ import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.chain.RegtestServer;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 
 /** The contract, held by the embedded chain behind its server. */
+@Tag("ci")
 public class EmbeddedChainTest extends ChainContract {
     private RegtestServer server;
 

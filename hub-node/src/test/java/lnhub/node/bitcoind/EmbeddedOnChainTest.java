@@ -3,8 +3,10 @@ package lnhub.node.bitcoind;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** On the embedded chain. */
+@Tag("ci")
 class EmbeddedOnChainTest extends OnChainContract {
     private static EmbeddedLedger ledger;
 

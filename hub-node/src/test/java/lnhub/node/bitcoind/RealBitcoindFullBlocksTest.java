@@ -8,9 +8,11 @@ import java.io.IOException;
 import lnhub.actors.chain.FeeRates;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fees rise at once, and bitcoind's estimates have not heard of it: here it has none, and 10 sat/vB are guessed. */
+@Tag("ci")
 class RealBitcoindFullBlocksTest {
     private static final int GUESS_PER_KW = 2_500;
     private static final int FULL_VBYTES = 990_000;

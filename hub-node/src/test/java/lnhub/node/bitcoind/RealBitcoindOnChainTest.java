@@ -3,8 +3,10 @@ package lnhub.node.bitcoind;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** On a real bitcoind, which is killed, reorganised and filled. */
+@Tag("proof")
 class RealBitcoindOnChainTest extends OnChainContract {
     private static RealLedger ledger;
 

@@ -36,9 +36,11 @@ import lnhub.routing.forward.ForwardLimits;
 import lnhub.routing.forward.ForwardRequest;
 import lnhub.routing.forward.RelayPolicy;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A real bitcoind that goes away, comes back, or has thrown blocks away. */
+@Tag("proof")
 class RealBitcoindOutageTest {
 
     private static Bytes32 mine(RealBitcoind bitcoind, int blocks, String address) throws InterruptedException {

@@ -10,8 +10,10 @@ import lnhub.actors.chain.Published;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** The contract of packages, held by a real bitcoind whose mempool is as small as it may be, and full. */
+@Tag("proof")
 class RealBitcoindPackageTest extends PackageContract {
     private static final int COINS = 150;
     /** A transaction of nearly 100,000 virtual bytes. */

@@ -3,8 +3,10 @@ package lnhub.node.bitcoind;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** The contract, held by a real bitcoind: what passes there and here is the same. */
+@Tag("ci")
 class RealBitcoindTest extends ChainContract {
     private static RealBitcoind bitcoind;
 

@@ -17,9 +17,11 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract with a real bitcoind that publishes over ZMQ, and that its news are heard. */
+@Tag("proof")
 class RealBitcoindZmqTest extends ChainContract {
     private static RealBitcoind bitcoind;
 

@@ -27,9 +27,11 @@ import lnhub.protocol.claims.ChainTransaction;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** bitcoind names a transaction of its mempool, which may show a preimage, and has it no more when it is asked for. */
+@Tag("ci")
 class ReplacedBetweenTwoCallsTest {
     private static final byte[] GONE = "{\"error\":{\"code\":-5,\"message\":\"No such mempool transaction\"}}"
             .getBytes(StandardCharsets.US_ASCII);

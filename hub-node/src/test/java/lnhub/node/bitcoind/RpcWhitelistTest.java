@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Collectors;
 import lnhub.actors.chain.Chain;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real bitcoind that is started with other permissions under a running hub. */
+@Tag("ci")
 class RpcWhitelistTest {
     /** As ops/guide/bitcoind.md lists them. */
     private static final List<String> ALL = List.of("getblockchaininfo", "getnetworkinfo", "getblockhash",

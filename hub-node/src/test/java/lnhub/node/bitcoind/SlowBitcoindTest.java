@@ -27,9 +27,11 @@ import lnhub.protocol.units.Bytes;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** bitcoind answers every call, each in its time. Some things take many calls in a row. */
+@Tag("ci")
 class SlowBitcoindTest {
     private static final long CALL_MS = 200;
     /** Of 5,000 that may be there. */
@@ -83,6 +85,7 @@ class SlowBitcoindTest {
         }
     }
 
+    @Tag("proof")
     @Test
     void aBlockDoesNotWaitUntilTheMempoolIsRead() throws Exception {
         int tip = IN_MEMPOOL + 110;

@@ -29,6 +29,7 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -222,6 +223,7 @@ class ZmqTest {
     }
 
     /** Whatever is wrong with what the other side sends, the connection ends and another one is made. */
+    @Tag("ci")
     @Test
     void nonsenseEndsTheConnectionAndNothingElse() throws Exception {
         follow(SHORT, LONG, true);

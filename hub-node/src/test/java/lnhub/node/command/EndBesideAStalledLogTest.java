@@ -19,10 +19,12 @@ import lnhub.node.HubNode;
 import lnhub.node.RunningNode;
 import lnhub.protocol.crypto.PublicKey;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Standard output and standard error are one pipe, as under most supervisors, and the process ends by itself. */
+@Tag("proof")
 class EndBesideAStalledLogTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String WHY = "the database is an older one";

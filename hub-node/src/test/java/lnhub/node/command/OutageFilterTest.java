@@ -16,6 +16,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import lnhub.node.sandbox.processes.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.duration.Duration;
 
@@ -77,6 +78,7 @@ class OutageFilterTest {
     }
 
     /** By what the pool really says: its words may change with its version. */
+    @Tag("ci")
     @Test
     void onlyADatabaseThatIsAwayIsLeftToWhoTellsOfItOnce() throws SQLException {
         try (HikariDataSource away = pool("jdbc:h2:tcp://127.0.0.1:1/none", false);

@@ -19,11 +19,13 @@ import lnhub.actors.chain.shared.SharedWallet;
 import lnhub.actors.chain.shared.WalletTimes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** A wallet that is opened again and again says nothing of a database that is away. */
+@Tag("ci")
 @Isolated("it counts lines of the log, which all tests share")
 class WalletInAnOutageTest {
     private static final int TRIES = 5;

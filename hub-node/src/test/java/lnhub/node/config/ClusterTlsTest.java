@@ -12,10 +12,12 @@ import java.time.Instant;
 import lnhub.node.membership.ClusterTransport;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("proof")
 @Timeout(300)
 class ClusterTlsTest {
     @TempDir

@@ -10,9 +10,11 @@ import java.util.List;
 import lnhub.node.Await;
 import lnhub.persistence.tables.Processes;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two that the database lists as members, and that are not in one cluster. */
+@Tag("ci")
 class AbsenteesTest extends MembershipFixture {
     private static final int MANY = 20;
 

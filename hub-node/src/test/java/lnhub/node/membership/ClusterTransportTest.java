@@ -63,6 +63,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who is let into the cluster of a node's processes, each of which is an actor system here. */
+@Tag("proof")
 @Timeout(300)
 class ClusterTransportTest {
     private static final String NODE = "hub";

@@ -19,6 +19,7 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class CrashLoopTest {
         tables.close();
     }
 
+    @Tag("proof")
     @Test
     void theTableStopsGrowingAndWhoWasOffMeanwhileStarts() throws Exception {
         run("off", 0);

@@ -16,6 +16,7 @@ import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An older database is recognised, also one that takes the place of the latest under a running node. */
+@Tag("ci")
 class DatabaseEpochTest {
     @TempDir
     private Path folder;

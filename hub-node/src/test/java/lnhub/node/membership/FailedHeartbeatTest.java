@@ -22,6 +22,7 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,7 @@ class FailedHeartbeatTest {
         return Stream.of(new SQLException("away"), new OutOfMemoryError("Java heap space"));
     }
 
+    @Tag("proof")
     @ParameterizedTest
     @MethodSource("failures")
     void itStillNoticesASuccessor(Throwable failure) throws Exception {

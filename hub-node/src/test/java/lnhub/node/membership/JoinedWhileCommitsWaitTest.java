@@ -31,6 +31,7 @@ import lnhub.protocol.units.ChannelRef;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * As {@link JoinedWithRecoverTest}, while the synchronous standby is away: the database answers every question, and
  * shows nobody's heartbeat.
  */
+@Tag("proof")
 @Timeout(300)
 class JoinedWhileCommitsWaitTest {
     private static final ChannelRef CHANNEL = new ChannelRef(Bytes32.fromHex("ab".repeat(32)));

@@ -28,6 +28,7 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One of a node's two machines is replaced, and the new one has {@code hub.journal.older-database = recover}, as a new
  * data folder wants it where a backup was restored. Here none was: the other process has run all the while.
  */
+@Tag("ci")
 class JoinedWithRecoverTest {
     private static final ChannelRef CHANNEL = new ChannelRef(Bytes32.fromHex("ab".repeat(32)));
 
@@ -66,6 +68,7 @@ class JoinedWithRecoverTest {
     }
 
     /** Its machine swaps, or is paused, between two looks at the other one, whose heartbeats go on. */
+    @Tag("proof")
     @Test
     void norDoesOneThatIsFrozenWhileItListens() throws Exception {
         assertNoneIsLost(0, JoinedWithRecoverTest::frozenAtItsSecondLook);

@@ -21,11 +21,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.StreamSupport;
 import lnhub.node.Await;
 import lnhub.persistence.tables.Processes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
+@Tag("proof")
 class MembershipTest extends MembershipFixture {
     @Test
     void aNodeThatIsAloneIsNotStartedTwice() throws Exception {

@@ -16,6 +16,7 @@ import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * A restore is rehearsed with a copy of the database and one of the data folder, while the node goes on with its own.
  * Later the node is started on that copy, and is told to refuse an older database.
  */
+@Tag("proof")
 class OnceTrustedCopyTest {
     private static final String DATABASE = "hub.mv.db";
     private static final int HOUR = 360;

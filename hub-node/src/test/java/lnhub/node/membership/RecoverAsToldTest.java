@@ -25,6 +25,7 @@ import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The operator restores last night's backup and says so: {@code hub.journal.older-database = recover} is to mean that
  * nothing is signed or published for the channels it knows.
  */
+@Tag("proof")
 class RecoverAsToldTest {
     private static final ChannelRef CHANNEL = new ChannelRef(Bytes32.fromHex("ab".repeat(32)));
 

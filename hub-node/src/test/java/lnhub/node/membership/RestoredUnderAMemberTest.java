@@ -20,6 +20,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A new data folder is told to recover while a member runs. That one's epoch does not advance any more, as if it were
  * killed before it is due; its heartbeats go on, here for longer than the ten seconds that they could.
  */
+@Tag("proof")
 @Timeout(300)
 class RestoredUnderAMemberTest {
     private static final ChannelRef CHANNEL = new ChannelRef(Bytes32.fromHex("ab".repeat(32)));

@@ -35,6 +35,7 @@ import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** After a stall of the database everybody looks dead for a moment, until the heartbeats that have waited are in. */
+@Tag("proof")
 @Timeout(300)
 class SecondClusterTest {
     @TempDir

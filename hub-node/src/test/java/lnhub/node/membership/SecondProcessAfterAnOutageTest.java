@@ -15,12 +15,14 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Processes.Stage;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process that is meant to be alone has been refused again and again. It is the first to find the database back. */
+@Tag("proof")
 @Timeout(120)
 class SecondProcessAfterAnOutageTest {
     @TempDir

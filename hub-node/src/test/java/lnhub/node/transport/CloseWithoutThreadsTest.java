@@ -6,6 +6,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Netty tells of the end of its threads on one more, which it starts for that. If the machine has none, it never tries
  * again. Here that thread is only held, since other tests need it afterwards.
  */
+@Tag("ci")
 @Isolated
 class CloseWithoutThreadsTest {
     @Test

@@ -61,6 +61,7 @@ import lnhub.routing.gossip.GossipRules;
 import lnhub.routing.gossip.LocalGossip;
 import lnhub.routing.graph.Channel;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -68,6 +69,7 @@ import org.junit.jupiter.api.Timeout;
  * Each stranger tells one piece of true gossip, and leaves. Who has told it is remembered of 200,000 messages: his
  * connection takes 9 KB also when it has ended, and must not be kept by that.
  */
+@Tag("proof")
 @Timeout(300)
 class GoneGossipersTest {
     private static final int STRANGERS = 30;

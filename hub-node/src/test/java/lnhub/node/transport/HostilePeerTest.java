@@ -17,6 +17,7 @@ import lnhub.protocol.crypto.NoiseHandshake;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -121,6 +122,7 @@ class HostilePeerTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void whoDoesNotFinishTheHandshakeInTimeIsCutOff() throws Exception {
         InetSocketAddress address = listen(with(Duration.ofSeconds(2), 256, 256));
@@ -132,6 +134,7 @@ class HostilePeerTest {
         assertThat(bob.opened).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void theTimeLimitEndsWithTheHandshake() throws Exception {
         InetSocketAddress address = listen(with(Duration.ofSeconds(2), 256, 256));

@@ -22,6 +22,7 @@ import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.Warning;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -191,6 +192,7 @@ class LightningTransportTest {
     }
 
     /** What has left this process is ahead of all that is said next: through Tor, megabytes take most of a minute. */
+    @Tag("proof")
     @Test
     void littleWaitsOutsideForAPeerThatReadsSlowly() throws Exception {
         alice.pauseAtOnce = true;
@@ -291,6 +293,7 @@ class LightningTransportTest {
     }
 
     /** Those who have lost their connection want it back at once, and the node still runs. */
+    @Tag("ci")
     @Test
     void whileOnePeerDoesNotReadTheLastWordsTheOthersAreNotDialledAgain() throws Exception {
         bob.pauseAtOnce = true;

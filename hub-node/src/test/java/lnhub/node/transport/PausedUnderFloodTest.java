@@ -13,10 +13,12 @@ import lnhub.actors.peer.Transport;
 import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.Ping;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Who is paused while his bytes stream in, as whoever floods us is. */
+@Tag("ci")
 @Timeout(300)
 class PausedUnderFloodTest {
     /** Far more than the sockets of both ends hold. */

@@ -18,6 +18,7 @@ import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.Pong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
  * A channel answers as often as its peer asks: announcement_signatures with a wrong short channel id each get a
  * warning. The smallest channel under each of many keys makes none of them a stranger.
  */
+@Tag("ci")
 @Timeout(120)
 class PeersThatDoNotReadTest {
     private static final int OF_ONE = 32 << 20;

@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 import lnhub.protocol.crypto.PublicKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Whoever has begun a channel is dialled by the names that he announces, and his name server need not answer. A lookup
  * keeps one of the 256 threads that carry all virtual ones: those that follow the chain and write the journal too.
  */
+@Tag("ci")
 class SlowNamesTest {
     private static final int NAMES = 300;
     private static final int WITHIN_SECONDS = 20;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * While the database is away no channel asks for its coins, so that the wallet takes them back; and that cannot be
  * stored either. They must not stay locked in bitcoind.
  */
+@Tag("proof")
 class AbandonedCoinsUnstoredTest extends RealBitcoindFixture {
     private static final long COIN_SAT = 500_000;
 

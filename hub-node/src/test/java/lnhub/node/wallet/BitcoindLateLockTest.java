@@ -6,12 +6,14 @@ import java.util.List;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * bitcoind carries out a call that the hub has given up. lockunspent waits for its wallet to have read all blocks and
  * listlockunspent does not: so the locks may have been compared before.
  */
+@Tag("ci")
 class BitcoindLateLockTest extends RealBitcoindFixture {
     @Test
     void theCoinPaysForAClaimAfterTheNextBlock() throws Exception {

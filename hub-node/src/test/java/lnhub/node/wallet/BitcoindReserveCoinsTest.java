@@ -7,12 +7,14 @@ import java.util.List;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.TestMoney;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The reserve is in a hundred coins, beside one that pays for the channel alone. Left to itself bitcoind draws
  * coins at random, the more the lower the fee rate is.
  */
+@Tag("proof")
 class BitcoindReserveCoinsTest extends RealBitcoindFixture {
     private static final long RESERVE_SAT = 5_000_000;
     private static final long LARGE_SAT = 10_000_000;

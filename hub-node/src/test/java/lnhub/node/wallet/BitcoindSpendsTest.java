@@ -15,9 +15,11 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** bitcoind takes the coin of a lost claim for spent for ever, unless the wallet remembers that it has signed that. */
+@Tag("proof")
 class BitcoindSpendsTest extends RealBitcoindFixture {
     private static final long COIN_SAT = 500_000;
 

@@ -8,11 +8,13 @@ import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.node.bitcoind.TestMoney;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of bitcoind's wallet looks past 1,000 addresses that were never paid, and most channels stay open. */
+@Tag("proof")
 class BitcoindWalletBackupTest extends RealBitcoindFixture {
     private static final int KEYPOOL = 1_000;
 

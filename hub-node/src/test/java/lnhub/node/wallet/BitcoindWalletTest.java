@@ -33,9 +33,11 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A wallet of a real bitcoind. */
+@Tag("proof")
 class BitcoindWalletTest extends WalletLeasesContract {
     private static final String NAME = "hub";
 

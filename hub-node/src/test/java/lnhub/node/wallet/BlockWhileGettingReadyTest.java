@@ -9,9 +9,11 @@ import java.util.concurrent.Executor;
 import lnhub.actors.chain.Block;
 import lnhub.node.bitcoind.TestMoney;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The wallet is declared ready in another thread, and that one is late: the next block comes first. */
+@Tag("proof")
 class BlockWhileGettingReadyTest extends SeedWalletFixture {
     private static final long COIN_SAT = 1_000_000;
     private static final int ADDRESSES = 300;

@@ -9,9 +9,11 @@ import java.util.Collections;
 import java.util.List;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.TestMoney;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A hub whose channels were closed opens as many again. Fees rise, and what it has made last confirms first. */
+@Tag("proof")
 class ChangeOutOfOrderTest extends SeedWalletFixture {
     private static final int CHANNELS = WalletKeys.GAP + 1;
     private static final long CLOSED_SAT = 1_000_000;

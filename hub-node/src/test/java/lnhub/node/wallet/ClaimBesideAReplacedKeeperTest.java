@@ -13,12 +13,14 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A claim has given its coin back, and gets it again from the next keeper of the wallet. The keeper before does not
  * know that it was replaced, and the channels of its process go on asking it. None of that needs a write.
  */
+@Tag("proof")
 class ClaimBesideAReplacedKeeperTest extends SeedWalletFixture {
     private static final long HTLC_SAT = 73_000;
     private static final long FEE_SAT = 400;

@@ -23,6 +23,7 @@ import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * sat/vB that leaves the fee reserve as its change. Somebody who has kept the child publishes it in the place of
  * that, at 5 sat/vB. Blocks ask for 10 from then on, and a claim asks for coins.
  */
+@Tag("proof")
 class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
     private static final int BLOCKS = 18;
     private static final int BLOCKS_PER_KW = 2_500;

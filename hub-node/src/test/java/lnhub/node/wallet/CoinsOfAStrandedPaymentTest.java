@@ -15,6 +15,7 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A payment leaves the fee reserve as its change. One of its coins has a single confirmation, and the block that takes
  * the place of that one has a rival. No block can have the payment, and its other coin is all that the wallet has.
  */
+@Tag("proof")
 class CoinsOfAStrandedPaymentTest extends RealBitcoindFixture {
     /** The default {@code cltv-expiry-delta}: a forward that was under way has expired upstream by then. */
     private static final int BLOCKS = 80;

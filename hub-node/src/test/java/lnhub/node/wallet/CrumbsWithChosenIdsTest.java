@@ -17,12 +17,14 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whoever pays the wallet chooses the ids of his transactions, and with them the hash codes of its coins. Claims ask
  * for coins every few seconds, and are served one after the other.
  */
+@Tag("proof")
 class CrumbsWithChosenIdsTest extends SeedWalletFixture {
     private static final long COIN_SAT = 500_000;
     private static final long DUST_SAT = 294;

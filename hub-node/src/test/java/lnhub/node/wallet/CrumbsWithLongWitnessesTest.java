@@ -11,6 +11,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * A stranger pays the wallet crumbs by transactions of standard size, whose tapscripts drop a thousand items of one
  * byte each. Whoever keeps the wallet next reads the same ones again.
  */
+@Tag("proof")
 @Isolated
 class CrumbsWithLongWitnessesTest {
     private static final int CRUMBS = 400;

@@ -7,9 +7,11 @@ import java.time.Instant;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.transactions.OutPoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** bitcoind's wallet publishes by itself what its mempool has dropped: whenever it is loaded, and once a day or so. */
+@Tag("ci")
 class DroppedFundingTest extends RealBitcoindFixture {
     /** Its channel has lost its data, and the peer was told to end it: nobody could take back what it pays. */
     @Test

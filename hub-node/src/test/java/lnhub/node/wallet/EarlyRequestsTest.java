@@ -15,12 +15,14 @@ import lnhub.actors.chain.Tip;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What a wallet is asked for while it still reads the chain, as after a start, or when the process that kept it has
  * died.
  */
+@Tag("proof")
 class EarlyRequestsTest extends SeedWalletFixture {
     private static final Bytes32 PURPOSE = Bytes32.fromHex("a1".repeat(32));
     private static final Bytes32 OTHER_PURPOSE = Bytes32.fromHex("a2".repeat(32));

@@ -11,9 +11,11 @@ import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A wallet of bitcoind's with a passphrase signs nothing after bitcoind's next start: no HTLC may count on it. */
+@Tag("proof")
 class EncryptedWalletTest extends RealBitcoindFixture {
     private static final String PASSPHRASE = "secret";
 

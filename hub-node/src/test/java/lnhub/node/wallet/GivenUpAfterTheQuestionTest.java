@@ -24,12 +24,14 @@ import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * In a storm the child of a commitment that can wait has fallen behind, and its channel says so with each look. After a
  * block the channel whose HTLC is due may be the first to look.
  */
+@Tag("ci")
 class GivenUpAfterTheQuestionTest {
     private static final OutPoint ANCHOR = new OutPoint(Bytes32.fromHex("a1".repeat(32)), 0);
     private static final OutPoint COIN = new OutPoint(Bytes32.fromHex("c1".repeat(32)), 0);

@@ -23,6 +23,7 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Who does not know whether a payment was made is told to look at the wallet's transactions, and pays again when it is
  * not among them. So all is there that the wallet will publish, whether or not a mempool has ever had it.
  */
+@Tag("proof")
 class KeptPaymentsAreListedTest extends SeedWalletFixture {
     @TempDir
     private Path folder;

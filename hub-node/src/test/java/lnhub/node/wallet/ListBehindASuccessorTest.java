@@ -17,6 +17,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * An owner of the wallet that was frozen hears first what the mempool has got meanwhile, and may end before it has read
  * the blocks. Its successor has listed those, and does not do so again.
  */
+@Tag("proof")
 class ListBehindASuccessorTest extends SeedWalletFixture {
     @TempDir
     private Path folder;

@@ -12,9 +12,11 @@ import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After an outage blocks come faster than bitcoind's wallet is looked at, and claims wait behind every look. */
+@Tag("ci")
 class ManyBlocksAtOnceTest extends RealBitcoindFixture {
     private static final Block BLOCK = new Block(1, Bytes32.ZEROES, Bytes32.ZEROES, 0, List.of());
 

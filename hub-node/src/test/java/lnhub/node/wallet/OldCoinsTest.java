@@ -21,10 +21,12 @@ import lnhub.protocol.claims.ChainTransaction;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The block of an old coin is never read again: a wallet that once takes it for unconfirmed has lost it for good. */
+@Tag("proof")
 class OldCoinsTest extends SeedWalletFixture {
     private static final long COIN_SAT = 50_000_000;
 

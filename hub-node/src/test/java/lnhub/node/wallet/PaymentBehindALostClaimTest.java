@@ -16,12 +16,14 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A payment spends what a claim has brought in a block that is undone, and the mempool loses both. bitcoind abandons
  * the payment with the claim. To keep its other coins for it would keep them from claims for a day.
  */
+@Tag("proof")
 class PaymentBehindALostClaimTest extends RealBitcoindFixture {
     private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
 

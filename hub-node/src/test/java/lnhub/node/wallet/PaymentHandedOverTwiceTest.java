@@ -21,6 +21,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * bitcoind takes a payment and relays it, but its answer breaks off. When it is asked again its mempool has no room for
  * that any more, while those of miners have: the second answer says nothing of the first.
  */
+@Tag("ci")
 class PaymentHandedOverTwiceTest extends SeedWalletFixture {
     private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
     private static final long COIN_SAT = 1_000_000;

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests of the wallet that hold by themselves fail for the mistake that each is there to notice. */
-@Tag("proof")
+@Tag("ci")
 class PlantedWalletFaultTest {
 
     private static void isNoticed(ThrowingCallable test, String by, ThrowingCallable end) throws Throwable {

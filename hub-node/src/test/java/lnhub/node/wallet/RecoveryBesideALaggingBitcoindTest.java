@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * A bitcoind that lacks less than a day is not waited for. The wallet is ready at its tip, and takes the blocks that
  * follow for new ones: it does not read them a second time.
  */
+@Tag("ci")
 class RecoveryBesideALaggingBitcoindTest extends SeedWalletFixture {
     private static final long PAID_SAT = 100_000;
     /** More than a start reads again. */

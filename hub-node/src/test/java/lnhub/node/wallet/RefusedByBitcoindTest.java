@@ -10,9 +10,11 @@ import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The mempool refuses a payment of bitcoind's wallet, which forgets it: nobody may be told that it was made. */
+@Tag("ci")
 class RefusedByBitcoindTest extends RealBitcoindFixture {
     private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
 

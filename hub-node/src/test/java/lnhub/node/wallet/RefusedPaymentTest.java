@@ -9,9 +9,11 @@ import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A full mempool refuses a payment, and has room for it with the next block. Its payer asks again after a start. */
+@Tag("ci")
 class RefusedPaymentTest extends SeedWalletFixture {
     private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
     private static final long COIN_SAT = 1_000_000;

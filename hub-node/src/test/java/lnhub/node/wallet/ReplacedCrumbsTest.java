@@ -14,12 +14,14 @@ import lnhub.actors.chain.Wallet.Balance;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A stranger pays the wallet a crumb, and replaces that again and again. ZMQ tells of each version, and each is gone
  * when the wallet asks for it. With 500 other crumbs to ask for, a few replacements in a second are enough for that.
  */
+@Tag("ci")
 class ReplacedCrumbsTest extends SeedWalletFixture {
     private static final long COIN_SAT = 500_000;
     private static final long DUST_SAT = 294;

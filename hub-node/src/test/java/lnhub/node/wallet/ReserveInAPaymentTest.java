@@ -24,6 +24,7 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The operator pays out nearly all that he may, at 2 sat/vB. The reserve is the change of that payment. Then fees rise,
  * and a claim lacks coins.
  */
+@Tag("proof")
 class ReserveInAPaymentTest extends RealBitcoindFixture {
     private static final long LEAST_RESERVE_SAT = 300_000;
     /** A commitment with one HTLC, and its child. */

@@ -16,9 +16,11 @@ import lnhub.node.sandbox.chain.RegtestServer;
 import lnhub.protocol.transactions.OutPoint;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The wallet of our own seed on the embedded chain. */
+@Tag("proof")
 class SeedWalletContractTest extends WalletLeasesContract {
     private RegtestServer server;
 

@@ -35,9 +35,11 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of payments that the wallet has signed: each is made, and once only. */
+@Tag("ci")
 class SeedWalletPaymentsTest extends SeedWalletFixture {
     private final CompletableFuture<Void> asked = new CompletableFuture<>();
     private final CompletableFuture<Void> mayAnswer = new CompletableFuture<>();

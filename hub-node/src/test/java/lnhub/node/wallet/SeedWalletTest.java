@@ -21,9 +21,11 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How the wallet counts its coins, and funds channels with them. */
+@Tag("proof")
 class SeedWalletTest extends SeedWalletFixture {
     private static final long REWARD_SAT = 5_000_000_000L;
 

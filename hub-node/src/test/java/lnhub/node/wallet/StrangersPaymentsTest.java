@@ -13,12 +13,14 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whoever begins to open a channel learns an address of the wallet. bitcoind lists all that he has ever offered to
  * that, also what no block will have: he chooses how long its answers are.
  */
+@Tag("proof")
 class StrangersPaymentsTest extends RealBitcoindFixture {
     private static final long COIN_SAT = 500_000;
     private static final long DUST_SAT = 294;

@@ -10,9 +10,11 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A block that the wallet has read and could not store may be gone from the chain before it is told again. */
+@Tag("ci")
 class UnstoredBlockTest extends SeedWalletFixture {
     private static final long COIN_SAT = 50_000_000;
     private static final long HTLC_SAT = 100_000;

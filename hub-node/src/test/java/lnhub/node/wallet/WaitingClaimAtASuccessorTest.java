@@ -17,12 +17,14 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A claim has fallen behind and given its coin back, but stays in the mempool. It asks again while the next keeper
  * reads the chain. With another coin than its own it would be taken for gone, and not be outbid.
  */
+@Tag("ci")
 class WaitingClaimAtASuccessorTest extends SeedWalletFixture {
     private static final long HTLC_SAT = 73_000;
     private static final long FEE_SAT = 400;

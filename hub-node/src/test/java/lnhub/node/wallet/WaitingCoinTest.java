@@ -28,12 +28,14 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A block is undone, and what it paid to the wallet finds no room in the mempool for a day. It is valid still. */
+@Tag("proof")
 class WaitingCoinTest extends SeedWalletFixture {
     private static final Bytes32 PURPOSE = Bytes32.fromHex("a1".repeat(32));
     private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));

@@ -15,11 +15,13 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** bitcoind begins with the chain of its last flush, up to a day ago: further back than the wallet reads again. */
+@Tag("proof")
 class WalletAfterAPowerCutTest extends SeedWalletFixture {
     @TempDir
     private Path folder;

@@ -23,11 +23,13 @@ import lnhub.node.sandbox.chain.RegtestServer;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a lost database and a lost answer once cost the wallet of our own seed. */
+@Tag("proof")
 class WalletLossTest extends WalletFixture {
     private static final int CHANNELS = 2_500;
     private static final long CLOSED_SAT = 100_000;

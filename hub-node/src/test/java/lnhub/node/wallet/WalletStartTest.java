@@ -31,6 +31,7 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How much of the chain a wallet of our own seed reads before it answers: claims wait for it. */
@@ -99,6 +100,7 @@ class WalletStartTest {
         regtest.generate(1, TestMoney.SCRIPT);
     }
 
+    @Tag("proof")
     @Test
     void itBeginsHoursBeforeTheLastBlockAndHasTheSameCoins() throws Exception {
         open();
@@ -116,6 +118,7 @@ class WalletStartTest {
     }
 
     /** What was spent in a block that is abandoned while the wallet is closed is there again. */
+    @Tag("proof")
     @Test
     void whatHappensToTheLastBlocksMeanwhileIsSeen() throws Exception {
         open();

@@ -37,11 +37,13 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two processes with one seed and one database, of which one is killed, or frozen, while it owns the wallet. */
+@Tag("proof")
 @Timeout(300)
 class WalletTakeoverTest {
     private static final Bytes32 PURPOSE = Bytes32.fromHex("a1".repeat(32));

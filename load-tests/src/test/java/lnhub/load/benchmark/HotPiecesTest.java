@@ -6,6 +6,7 @@ import java.util.Collection;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.routing.path.PathFinder;
 import lnhub.routing.path.RouteResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -18,6 +19,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * Runs every benchmark for a moment, so that none rots. For figures: {@code -Dbenchmark.ms=1000}, on an idle machine
  * and with {@code -Dtest.jvm=--enable-native-access=ALL-UNNAMED}, since tests run without the optimising compiler.
  */
+@Tag("proof")
 class HotPiecesTest {
     private static final int ROUNDS = 3;
 

@@ -21,9 +21,11 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each count of a drill, with a fault planted for it. The hub's API says that all is well, unless a test says else. */
+@Tag("proof")
 class AccountsTest {
     private static final long HALF_MSAT = TwoEnds.CAPACITY_SAT * 500;
     private static final ChannelBalanceMsat HALVES =

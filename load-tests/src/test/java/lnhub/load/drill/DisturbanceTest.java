@@ -12,9 +12,11 @@ import lnhub.load.flood.Flood.Wish;
 import lnhub.load.peer.AbsentHub;
 import lnhub.load.report.DrillReport.Spread;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Four channels and a clock that the test moves. Processes are 1, 2 and 3; something happens to the first. */
+@Tag("proof")
 class DisturbanceTest {
     private static final long NANOS_PER_MS = 1_000_000;
     private static final int HOSTED = 0;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A short drill with each action once. */
+@Tag("cluster")
 @Tag("proof")
 @Timeout(1_800)
 @Isolated("a process that starves beside another test is taken for dead")

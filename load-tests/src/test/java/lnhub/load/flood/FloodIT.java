@@ -16,11 +16,13 @@ import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.lnrpc.ListChannelsRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Short floods through hubs in processes of their own. */
+@Tag("proof")
 @Timeout(900)
 class FloodIT {
     @TempDir

@@ -25,12 +25,14 @@ import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two synthetic channels play hub for each other. All that happens does so on one thread. */
+@Tag("ci")
 @Timeout(60)
 class SyntheticChannelTest {
     private static final int PAYMENTS = 60;

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import lnhub.load.sweep.Sweep;
 import lnhub.load.sweep.SweepPage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.xml.sax.InputSource;
 
 /** The pages of floods and sweeps. */
+@Tag("proof")
 class ReportPageTest {
     /** Of all texts in drawings the smallest, and whether anything is wider than the screen or outside its drawing. */
     private static final String LOOK = """

@@ -24,6 +24,7 @@ import lnhub.ops.routerrpc.HtlcEvent.EventType;
 import lnhub.ops.routerrpc.HtlcInfo;
 import lnhub.ops.routerrpc.SubscribeHtlcEventsRequest;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -109,6 +110,7 @@ class MoneyStreamsTest extends ApiFixture {
     }
 
     /** More than may wait unread: whoever tells of them waits until there is room. */
+    @Tag("ci")
     @Test
     void invoicesThatWereMissedReachAClientThatReadsSlowly() throws Exception {
         Iterator<Invoice> invoices = lightning.subscribeInvoices(

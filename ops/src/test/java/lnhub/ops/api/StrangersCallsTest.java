@@ -32,10 +32,12 @@ import lnhub.ops.lnrpc.StateGrpc;
 import lnhub.ops.lnrpc.SubscribeStateRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The state is told without a macaroon: anybody who reaches the port can keep such calls open. */
+@Tag("proof")
 @Timeout(200)
 class StrangersCallsTest extends ApiFixture {
     private static final int CALLS = 200;

@@ -21,11 +21,13 @@ import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import lnhub.ops.TestAccess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What a stranger can say in HTTP/2 that no library would. */
+@Tag("ci")
 @Isolated("it reads the log and the allocations of threads, which all tests share")
 @Timeout(200)
 class StrangersFramesTest extends ApiFixture {

@@ -23,11 +23,13 @@ import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
 import lnhub.protocol.transactions.OutPoint;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
 
 /** A node with three channels: 0 and 1 are in use, and the peer of 2 is not there. */
+@Tag("ci")
 @Timeout(60)
 class CloseAllChannelsTest extends VerbsFixture {
     private final List<CloseChannel> asked = Collections.synchronizedList(new ArrayList<>());

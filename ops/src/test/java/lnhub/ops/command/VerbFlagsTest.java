@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.actors.NodeApi;
 import lnhub.ops.FakeNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What flags and values of lncli's ask for, and which ones are refused. */
+@Tag("ci")
 class VerbFlagsTest extends VerbsFixture {
     /** As over the API, whoever wants one gets what the wallet has; but is told. */
     @Test

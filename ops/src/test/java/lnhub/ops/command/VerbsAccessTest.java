@@ -11,11 +11,13 @@ import java.util.Objects;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.api.ApiServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which node the verbs speak to, and with which files it lets them in. */
+@Tag("proof")
 class VerbsAccessTest extends VerbsFixture {
     @Test
     void aMacaroonThatWasBakedOpensWhatItIsFor() throws Exception {

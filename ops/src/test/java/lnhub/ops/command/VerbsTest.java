@@ -17,10 +17,12 @@ import lnhub.actors.TransactionApi;
 import lnhub.ops.FakeBackups;
 import lnhub.ops.FakeNode;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** What each verb asks of the node, and shows. */
+@Tag("ci")
 class VerbsTest extends VerbsFixture {
     @Test
     void aRouteThatWasPrintedCanBeSentOver() throws Exception {

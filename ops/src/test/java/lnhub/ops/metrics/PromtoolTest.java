@@ -13,10 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.ops.FakeNode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prometheus' own word on what it is given, where its promtool is: on the PATH, or where CI unpacks it. */
+@Tag("ci")
 class PromtoolTest {
     private static final int SECONDS = 60;
     private static final Optional<Path> PROMTOOL = Stream.concat(Stream.of("../.promtool"),

@@ -24,11 +24,13 @@ import lnhub.ops.TestAccess;
 import lnhub.ops.api.ApiServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page in a Chromium without a window, whose clock runs ahead whenever it waits for nothing but time. */
+@Tag("ci")
 @Timeout(300)
 class PageInBrowserTest {
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");

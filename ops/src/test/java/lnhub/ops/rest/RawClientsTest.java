@@ -20,6 +20,7 @@ import lnhub.ops.access.ClientAccess;
 import lnhub.ops.api.ApiServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What clients of the REST API can send that no library would. */
+@Tag("proof")
 @Timeout(100)
 class RawClientsTest {
     @TempDir

@@ -18,12 +18,14 @@ import lnhub.ops.TestAccess;
 import lnhub.ops.api.ApiServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What a stranger can make the REST port keep without ending any request. */
+@Tag("proof")
 @Isolated("it measures the heap")
 @Timeout(200)
 class StrangersBelowTheDoormanTest {

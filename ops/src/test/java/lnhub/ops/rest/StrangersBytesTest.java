@@ -12,11 +12,13 @@ import java.util.concurrent.Semaphore;
 import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
 import lnhub.ops.api.ApiServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What fits into the bytes that a stranger may say. */
+@Tag("proof")
 @Timeout(200)
 class StrangersBytesTest {
     private static final int RECORDS = 16;

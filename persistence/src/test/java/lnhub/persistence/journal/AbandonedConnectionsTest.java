@@ -16,11 +16,13 @@ import lnhub.persistence.tables.RevokedHtlcs;
 import lnhub.persistence.tables.RevokedTraffic;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody keeps one table locked, as VACUUM FULL or REINDEX do. The hub gives up waiting, and connects anew. */
+@Tag("proof")
 @Timeout(120)
 class AbandonedConnectionsTest {
     private static final Duration NOTICED_WITHIN = Duration.ofSeconds(5);

@@ -25,6 +25,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import lnhub.persistence.tables.Dialect;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The driver speaks TLS wherever PostgreSQL offers it, and to close TLS is to speak and to listen once more. Here TLS
  * ends in front of the database; our side is as in a node.
  */
+@Tag("proof")
 class DeadDatabaseOverTlsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(4);
     private static final String PASSWORD = "postgres";

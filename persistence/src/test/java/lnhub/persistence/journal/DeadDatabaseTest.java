@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The database's machine dies while an event is written: it closes nothing and answers nothing. At once another one has
  * taken its place, has every commit, and takes connections. The journal must find it.
  */
+@Tag("proof")
 @ResourceLock(Tallies.COUNTS)
 class DeadDatabaseTest {
     private static final int APPENDS = 8;

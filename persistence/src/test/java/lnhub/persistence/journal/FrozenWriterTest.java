@@ -35,6 +35,7 @@ import org.postgresql.PGConnection;
  * A process that is frozen while it writes an event keeps its successor, which writes the same key, waiting for seconds
  * and not for as long as it is frozen. An append that takes ten seconds fails, and its tally never answers.
  */
+@Tag("proof")
 @ResourceLock(Tallies.COUNTS)
 class FrozenWriterTest {
     private static final String APPEND = "INSERT INTO event_journal (persistence_id, sequence_number, writer, "

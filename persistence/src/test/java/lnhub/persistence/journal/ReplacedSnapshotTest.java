@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A process is frozen between an event and its snapshot, and a standby that lacks the event takes over. Its successor
  * uses the number again, and so has a snapshot with the same key.
  */
+@Tag("ci")
 @ResourceLock(Tallies.COUNTS)
 class ReplacedSnapshotTest {
     private static final int KNOWN = Tally.SNAPSHOT_EVERY - 1;

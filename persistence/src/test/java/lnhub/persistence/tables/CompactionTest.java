@@ -17,10 +17,12 @@ import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.journal.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class CompactionTest {
     private static final int ROWS = 4_000;
 

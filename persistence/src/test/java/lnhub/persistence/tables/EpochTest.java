@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Epoch.Seen;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("ci")
 class EpochTest {
     private static final long RUN = 7;
 

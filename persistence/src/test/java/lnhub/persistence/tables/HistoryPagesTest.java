@@ -16,12 +16,14 @@ import java.util.concurrent.locks.LockSupport;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.ForwardingHistory.Forward;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Who reads the forwarding history by pages, or by days, counts each forward once, in whatever order they come. */
+@Tag("ci")
 class HistoryPagesTest {
     private static final long FAR = Long.MAX_VALUE;
 

@@ -19,6 +19,7 @@ import javax.sql.DataSource;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.journal.OneWriterH2;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * H2 commits after each change of a table, and several times within one: it alters a table by making a copy, dropping
  * the table and renaming the copy. Here the file is kept as it is after each write, and each is started from.
  */
+@Tag("ci")
 @ResourceLock(KilledBetweenWritesTest.WRITES)
 class KilledAmidMigrationTest {
     private static final String FILE = "hub.mv.db";

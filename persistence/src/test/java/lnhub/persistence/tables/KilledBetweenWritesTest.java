@@ -22,6 +22,7 @@ import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * A killed process leaves the embedded database's file as its last write has left it. Real kills hardly ever hit the
  * moment between two writes of one commit, so here the file is read after each of them, as the next start would.
  */
+@Tag("ci")
 @ResourceLock(KilledBetweenWritesTest.WRITES)
 class KilledBetweenWritesTest {
     /** One test at a time hears of writes. */

@@ -15,11 +15,13 @@ import lnhub.persistence.tables.NodePairs.News;
 import lnhub.persistence.tables.NodePairs.Row;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What payments have taught of pairs of nodes, and the labels of transactions. */
+@Tag("ci")
 class LearnedTablesTest {
     private static final PublicKey A = node(1);
     private static final Bytes32 TXID = Bytes32.fromHex("ab".repeat(32));

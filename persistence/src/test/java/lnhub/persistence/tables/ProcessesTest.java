@@ -21,11 +21,13 @@ import java.util.stream.Stream;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Processes.Row;
 import lnhub.persistence.tables.Processes.Stage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("proof")
 class ProcessesTest {
     private static final Duration DEAD = Duration.ofSeconds(60);
 

@@ -19,11 +19,13 @@ import lnhub.persistence.journal.TestDatabase;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("ci")
 class RevokedHtlcsTest {
     private static final Bytes32 CHANNEL = Bytes32.fromHex("aa".repeat(32));
     private static final Bytes32 OTHER = Bytes32.fromHex("bb".repeat(32));

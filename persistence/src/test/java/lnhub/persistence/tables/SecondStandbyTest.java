@@ -11,10 +11,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import lnhub.persistence.journal.JournalConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Of two standbys one may lack commits although the other has all. The hub's user is seldom a superuser. */
+@Tag("proof")
 class SecondStandbyTest {
     private static Connection standby(String url, String name) throws SQLException {
         return DriverManager.getConnection(url + "?replication=database&preferQueryMode=simple"

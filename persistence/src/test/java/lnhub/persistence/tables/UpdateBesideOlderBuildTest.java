@@ -18,11 +18,13 @@ import lnhub.persistence.journal.HalfSent;
 import lnhub.persistence.journal.HalfSentSnapshot;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Processes.Stage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An older build could not start again on newer tables, nor read the channels that a newer one has written. */
+@Tag("proof")
 class UpdateBesideOlderBuildTest {
     private static final Duration DEAD = Duration.ofSeconds(10);
     private static final int BEFORE_A_TRIGGER = 20;

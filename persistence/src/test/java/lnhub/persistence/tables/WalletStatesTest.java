@@ -17,12 +17,14 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The row of a wallet has one writer, in both databases. */
+@Tag("proof")
 class WalletStatesTest {
     private static final Bytes ONE = Bytes.fromHex("01");
     private static final Bytes TWO = Bytes.fromHex("02");

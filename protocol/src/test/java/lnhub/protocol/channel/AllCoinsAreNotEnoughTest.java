@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Estimates lag behind what blocks ask for, and the wallet pays that for most HTLCs but not for all. Their one
  * transaction offers all coins, and block after block passes it over: it must not be left so until all have expired.
  */
+@Tag("proof")
 class AllCoinsAreNotEnoughTest {
     private static final int EXPIRY = TestNode.HEIGHT + ChannelPolicy.DEFAULT.fulfillSafetyBlocks();
     private static final long RESERVE_SAT = 300_000;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * that he has paid on; the reserve pays its commitment and claim twice over. Fees rise to 150 satoshi per virtual byte
  * and stay there, and the estimates are right. The other five end with nothing but balances, which nobody can take.
  */
+@Tag("proof")
 class BalancesSpendTheReserveTest {
     private static final long RESERVE_SAT = 300_000;
     private static final int BLOCKS_ASK = 37_500;

@@ -11,6 +11,7 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * It fills its slots with its last words, and tells the preimages of its HTLCs when those of the hub have expired. Fees
  * stay as they are. The hub is Bob, with the settings and the least reserve of reference.conf.
  */
+@Tag("proof")
 class BothDirectionsShareTheWalletTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 140;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A peer has no more HTLCs paid on than the least reserve pays for, and falls silent. Estimates stay, and are right; a
  * few blocks are too full for the child of our commitment, as they allow for. The hub is Bob.
  */
+@Tag("proof")
 class ChildLeavesWhatWasPromisedTest {
     private static final int HEIGHT = 1_000;
     /** hub.channel.max-accepted-htlcs and the fee reserves of reference.conf. */

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The first child of a heavy commitment spends most of the wallet's largest coin, and then fees rise by half and stay.
  * The other coins would pay for that many times over, but a mempool wants more for the child's own weight too.
  */
+@Tag("proof")
 class ChildThatSmallCoinsDoNotReplaceTest {
     private static final int FORWARDS = 55;
     private static final int CALM_PER_KW = 3_000;

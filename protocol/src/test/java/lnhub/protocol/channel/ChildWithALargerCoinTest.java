@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The child of a heavy commitment outgrows its coin, and gets a large one. With the rest of that in two outputs it
  * would pay less for its own weight than the child before it, and no mempool would take it.
  */
+@Tag("proof")
 class ChildWithALargerCoinTest {
     private static final int EXPIRY = TestNode.HEIGHT + ChannelPolicy.DEFAULT.fulfillSafetyBlocks();
     private static final int SMALL_HTLCS = 40;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Queue;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The wallet keeps its reserve as coins of 50,000 sat, and at 500 sat/vB each costs 34,000 to spend. Half of an HTLC
  * may pay for a claim with one large coin, and not for one with several of these. The hub is Bob.
  */
+@Tag("proof")
 class ClaimOfManySmallCoinsTest {
     private static final long SMALL_SAT = 50_000;
     private static final long LARGE_SAT = 1_000_000;

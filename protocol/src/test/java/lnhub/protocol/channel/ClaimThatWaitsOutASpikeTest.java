@@ -10,6 +10,7 @@ import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ReturnTransaction;
 import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * hour, so the claim gives its coin back. Any other claim that lacks one then has the wallet outbid it, whatever that
  * other one is worth. Then fees are as before.
  */
+@Tag("proof")
 class ClaimThatWaitsOutASpikeTest {
     private static final int HTLCS = 50;
     private static final long HTLC_SAT = 40_000;

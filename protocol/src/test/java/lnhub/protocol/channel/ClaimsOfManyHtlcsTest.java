@@ -13,12 +13,14 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One transaction takes hundreds of HTLCs, and a channel is told of each by itself. After each it claimed the rest
  * again: signed, written to the journal and published in vain, and with coins that other channels needed.
  */
+@Tag("ci")
 class ClaimsOfManyHtlcsTest {
     private static final int HEIGHT = 1_000;
     private static final int HTLCS = 30;

@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Blocks ask for 25 satoshi per virtual byte, every 18th takes half of that, and the estimates say so. The wallet has
  * one coin, of many times what all costs.
  */
+@Tag("proof")
 class CoinBehindASmallHtlcTest {
     private static final long HTLC_SAT = 2_000_000;
     private static final int PER_KW = 6_250;

@@ -13,6 +13,7 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * coin of its wallet pays for that commitment, though too little for any block. With another channel the same peer then
  * keeps an HTLC until there is no time left upstream. The hub is Bob.
  */
+@Tag("proof")
 class CoinHeldByAWorthlessChannelTest {
     private static final long COIN_SAT = 150_000;
     private static final long HTLC_SAT = 4_000_000;

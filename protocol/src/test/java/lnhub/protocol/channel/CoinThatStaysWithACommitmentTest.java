@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A commitment that has time holds the one large coin of a wallet that pays for all. Blocks ask for 25 satoshi per
  * virtual byte, every 24th takes less, and the estimates say so.
  */
+@Tag("proof")
 class CoinThatStaysWithACommitmentTest {
     private static final long HTLC_SAT = 2_000_000;
     private static final int PER_KW = 6_250;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * estimate for 18 blocks, and a few are too full for it, as that estimate allows for. Its steps must not take what the
  * HTLCs were promised. The hub is Bob.
  */
+@Tag("proof")
 class CommitmentLeavesWhatHtlcsCostTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 25;

@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * bring it back in, so nothing is made for it that could be refused. If it asked first each time, it would have all
  * coins in the moment in which ours asks, which is light and cheap to pay for. The hub is Bob.
  */
+@Tag("proof")
 class CommitmentTooHeavyToPayForTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 30;

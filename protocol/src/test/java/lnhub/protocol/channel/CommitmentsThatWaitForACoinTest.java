@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * says nothing against the estimate, which they have never offered: if they paid for those blocks, the first would take
  * the coins of the last.
  */
+@Tag("proof")
 class CommitmentsThatWaitForACoinTest {
     private static final int EXPIRY = TestNode.HEIGHT + ChannelPolicy.DEFAULT.fulfillSafetyBlocks() + 1;
     private static final long HTLC_SAT = 2_000_000;

@@ -12,6 +12,7 @@ import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.UpdateFee;
 import lnhub.protocol.wire.UpdateFulfillHtlc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * called by ReceiveNewCommitment; link.go: LinkFailureForceClose), all versions; Core Lightning's channeld aborts, and
  * again at each connection (channeld.c, handle_peer_commit_sig: assert(can_opener_afford_feerate(...))).
  */
+@Tag("ci")
 class CrossingHtlcsTest {
     private final Pair pair = new Pair();
 

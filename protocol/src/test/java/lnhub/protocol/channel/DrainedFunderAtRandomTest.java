@@ -13,12 +13,14 @@ import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.UpdateFee;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The funder spends all it can and changes its rate, bursts cross that, and connections break. A hub is lenient with
  * what comes of it; here each message is judged when it arrives, as other implementations do, which close for it.
  */
+@Tag("proof")
 class DrainedFunderAtRandomTest {
     private static final int SCHEDULES = Integer.getInteger("drained.schedules", 200);
     private static final int STEPS = 42;

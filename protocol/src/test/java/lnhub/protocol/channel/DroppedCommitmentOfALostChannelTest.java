@@ -9,12 +9,14 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The hub, Bob, has an older database, and the peer closes by force. He sees her commitment, with both signatures.
  * Then mempools drop it, and she is gone for good: nothing else could ever end the channel.
  */
+@Tag("proof")
 class DroppedCommitmentOfALostChannelTest {
     private static final int FULL_MEMPOOL_PER_KW = 50_000;
 

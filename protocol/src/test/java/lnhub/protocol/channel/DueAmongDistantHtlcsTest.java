@@ -9,6 +9,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The hub, Bob, has paid on HTLCs of which one is due and the others have most of a day. Blocks ask for more than the
  * estimate. His wallet has plenty, and the one that is due could pay for itself several times.
  */
+@Tag("proof")
 class DueAmongDistantHtlcsTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
 

@@ -11,6 +11,7 @@ import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The peer has closed, and the hub, Bob, takes many HTLCs together with their preimages. For some hours blocks ask for
  * more than half of what they are worth, and one of them expires meanwhile. The others have most of a day.
  */
+@Tag("proof")
 class DueOnThePeersCommitmentTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int LATER = 100;

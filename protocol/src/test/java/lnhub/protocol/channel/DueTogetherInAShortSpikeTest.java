@@ -6,6 +6,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * he chooses the expiries, when he closes, and when the preimage of that one is shown.
  * The next five blocks are too dear for any of them alone, the later ones calm, and the estimates say so.
  */
+@Tag("proof")
 class DueTogetherInAShortSpikeTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int LATER = 13;

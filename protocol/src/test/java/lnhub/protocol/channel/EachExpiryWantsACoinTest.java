@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.function.IntSupplier;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * <p>This holds as long as the wallet can pay at all, and HTLCs are promised at the fees of their day. When blocks ask
  * for two and a half times as much once sixty expire in each channel, the wallet is empty after a third of them.
  */
+@Tag("proof")
 class EachExpiryWantsACoinTest {
     private static final int CHANNELS = 5;
     private static final int EXPIRIES = 20;

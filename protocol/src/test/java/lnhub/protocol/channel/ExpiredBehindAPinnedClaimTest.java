@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * nobody pins those. The wallet has free coins for them; unless they are taken back before those upstream expire, the
  * peer takes them with the preimages then.
  */
+@Tag("proof")
 class ExpiredBehindAPinnedClaimTest extends PinnedHtlcsFixture {
     private static final int LATER = FIRST_EXPIRY + 30;
     private static final int UPSTREAM_LEFT = 80;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The wallet has the least reserve, and mempools ask for 50 sat/vB. A peer has made one commitment so heavy that all
  * coins bring it into no mempool: they stay free. They pay for the HTLCs of the hub's that expire in another channel.
  */
+@Tag("proof")
 class ExpiredBehindAnUnpayableCommitmentTest {
     private static final int EXPIRY = TestNode.HEIGHT + 20;
     private static final int UPSTREAM_LEFT = 80;

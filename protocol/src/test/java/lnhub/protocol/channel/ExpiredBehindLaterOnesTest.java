@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * ask for 9 sat/vB, and every hour or two one has room. Each coin that comes back finds a larger HTLC that has hours
  * left, while the time of the smaller ones runs out upstream.
  */
+@Tag("proof")
 class ExpiredBehindLaterOnesTest {
     private static final int EXPIRY = TestNode.HEIGHT + 20;
     private static final int EXPIRIES = 93;

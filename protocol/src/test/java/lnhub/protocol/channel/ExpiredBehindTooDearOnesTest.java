@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The wallet has the least reserve, and fees have risen. Many HTLCs of the hub's have expired together that are worth
  * a transaction with one coin, but not one with all: they get all, and give them back. Larger ones expire after them.
  */
+@Tag("proof")
 class ExpiredBehindTooDearOnesTest extends PinnedHtlcsFixture {
     private static final int SMALL = 45;
     private static final long SMALL_SAT = 25_000;

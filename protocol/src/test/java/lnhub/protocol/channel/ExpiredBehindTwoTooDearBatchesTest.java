@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * coin, but not one with all. With each look one of the batches gets all coins and gives them back, and the other,
  * which asks in between, gets none. Larger HTLCs expire after them, and every coin is free when those ask.
  */
+@Tag("proof")
 class ExpiredBehindTwoTooDearBatchesTest extends PinnedHtlcsFixture {
     private static final long SMALL_SAT = 25_000;
     private static final int SMALL = 45;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * each with a transaction and a coin of its own. In the other a large HTLC is due that the hub has paid on. Estimates
  * are right: every so many blocks one takes what pays the rate for 18.
  */
+@Tag("proof")
 class ExpiredOfAnotherChannelTest {
     private static final int EXPIRY = TestNode.HEIGHT + 80;
     private static final int FIRST_EXPIRED = EXPIRY - 24;

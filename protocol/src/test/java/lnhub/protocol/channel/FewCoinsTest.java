@@ -12,6 +12,7 @@ import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Claims that a wallet cannot pay for in full are not made at all: with few coins the hub loses HTLCs whose preimages
  * it knows to a peer that waits for them to expire.
  */
+@Tag("proof")
 class FewCoinsTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 60;

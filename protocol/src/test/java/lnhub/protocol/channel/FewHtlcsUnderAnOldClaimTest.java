@@ -25,6 +25,7 @@ import lnhub.protocol.transactions.Interpreter;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * peer is seen to take those one by one, so the hub's claims part. Then he publishes the old one again: all its HTLCs
  * together could outbid it, but none of the parts.
  */
+@Tag("proof")
 class FewHtlcsUnderAnOldClaimTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int LATER = 24;

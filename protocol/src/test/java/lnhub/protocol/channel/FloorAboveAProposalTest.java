@@ -6,12 +6,14 @@ import java.util.List;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two offers have waited for an absent peer while thousands of HTLCs passed, so neither holds the floor any more. When
  * it is back the first is proposed and the second refused. Then a failover loses the record that signs the first.
  */
+@Tag("ci")
 class FloorAboveAProposalTest extends ForwardFixture {
     private static final long EXPIRY = TestNode.HEIGHT + 200;
     private static final int AT_ONCE = 25;

@@ -11,12 +11,14 @@ import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One offer stays without an answer: the hub was restarted when the HTLC was proposed to a peer and not signed, and
  * that peer stays away. What else comes over the same channel must not pile up in the channels that it goes to.
  */
+@Tag("proof")
 class FloorBehindASleeperTest {
     private static final long AMOUNT = 1_000_000;
     private static final long EXPIRY = TestNode.HEIGHT + 2_000;

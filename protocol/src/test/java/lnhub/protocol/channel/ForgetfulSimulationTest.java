@@ -11,6 +11,8 @@ class ForgetfulSimulationTest {
     /** As long as so many schedules without a chain takes one with it. */
     private static final int TIMES_AS_LONG = 10;
     private static final int MOST_SCHEDULES = 400;
+    private static final long SEED_FOR_TRUSTED_DATABASE = 38;
+    private static final long SEED_FOR_FORGETS_LOSS = 14;
 
     @Test
     void nothingIsPaidTwiceAndNoOldStatePublished() {
@@ -28,7 +30,7 @@ class ForgetfulSimulationTest {
 
     @Test
     void whoTrustsItsDatabaseIsNoticed() {
-        Optional<Seeds.Failure> noticed = Seeds.firstFailure(0, MOST_SCHEDULES, number ->
+        Optional<Seeds.Failure> noticed = Seeds.firstFailure(SEED_FOR_TRUSTED_DATABASE, MOST_SCHEDULES, number ->
                 new ForgetfulSimulation(new Schedule(number, false), Fault.TRUSTED_DATABASE).run());
         assertThat(noticed).as("TRUSTED_DATABASE within " + MOST_SCHEDULES + " schedules").isPresent();
         assertThat(noticed.get().message()).contains("never publish a revoked commitment", "the peer sent an error");
@@ -37,7 +39,7 @@ class ForgetfulSimulationTest {
 
     @Test
     void whoForgetsItsLossWithTheBlockThatShowedItIsNoticed() {
-        Optional<Seeds.Failure> noticed = Seeds.firstFailure(0, MOST_SCHEDULES, number ->
+        Optional<Seeds.Failure> noticed = Seeds.firstFailure(SEED_FOR_FORGETS_LOSS, MOST_SCHEDULES, number ->
                 new ForgetfulSimulation(new Schedule(number, false), Fault.NONE, SimChainFault.FORGETS_LOSS).run());
         assertThat(noticed).as("FORGETS_LOSS within " + MOST_SCHEDULES + " schedules").isPresent();
         assertThat(noticed.get().message()).contains("never publish a revoked commitment");

@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.protocol.claims.ChainTransaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A peer has filled a commitment with HTLCs that have days, and keeps that of another channel out of the mempool.
  * Blocks ask for 20 satoshi per virtual byte; the estimate for six hours is half of that.
  */
+@Tag("proof")
 class GivingWayInVainTest {
     private static final long WALLET_SAT = 3_000_000;
     /** The heavy commitment at the rate of the next block, and one child in vain. */

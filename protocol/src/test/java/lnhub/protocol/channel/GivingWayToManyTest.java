@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * channels end with small HTLCs that are due. Blocks ask for 50 satoshi per virtual byte, every 18th takes 20, and the
  * estimates say so.
  */
+@Tag("proof")
 class GivingWayToManyTest {
     private static final long LARGE_SAT = 4_000_000;
     private static final int PER_KW = 12_500;

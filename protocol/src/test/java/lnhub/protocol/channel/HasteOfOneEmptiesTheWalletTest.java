@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The hub, Bob, has paid on HTLCs of which one is due and the others have most of a day. His wallet has what they were
  * taken on with, and fees do not rise: only the next few blocks are estimated to be dearer than later ones.
  */
+@Tag("proof")
 class HasteOfOneEmptiesTheWalletTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int LATER = 100;

@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the revoked commitment into the mempools with two children, so that no other takes its place. Half of the HTLC does
  * not bring it into a block; but the wallet does, and the penalty is worth many times that. The hub is Bob.
  */
+@Tag("proof")
 class HeavyRevokedCommitmentTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 30;

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alice gives her HTLC six weeks, and closes. Bob's operator, or his program, has the preimage in the fifth. */
+@Tag("proof")
 class HeldLongAfterTheCloseTest {
     private static final int HEIGHT = 1_000;
     private static final int WEEK = 1_008;

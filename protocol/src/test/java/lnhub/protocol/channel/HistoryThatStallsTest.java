@@ -9,12 +9,14 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The forwarding history confirms nothing, while the journal and all other tables work. What it has not confirmed is
  * part of the channel's state, which has to fit into a snapshot, and into a frame between processes. The hub is Bob.
  */
+@Tag("proof")
 class HistoryThatStallsTest {
     private static final long AMOUNT = 10_000;
     private static final long EXPIRY = TestNode.HEIGHT + 200;

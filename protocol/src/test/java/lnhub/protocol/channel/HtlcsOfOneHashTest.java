@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** HTLCs of one payment hash and one amount, as parts of a payment may be, are claimed and told of one by one. */
+@Tag("proof")
 class HtlcsOfOneHashTest {
     private static final int HEIGHT = 1_000;
 

@@ -3,9 +3,11 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alice wants room in Bob's process, and to lock up little for it. */
+@Tag("proof")
 class HtlcsThatCostLessThanTheirSlotsTest {
     private static final int HEIGHT = 1_000;
     private static final long NEVER = 499_999_999;

@@ -10,6 +10,7 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * HTLCs that are worth their claims only where many share a coin and its change. Whoever sends them chooses when they
  * expire, and so that they do not. Fees stay as they are, and the wallet lacks nothing. The hub is Alice.
  */
+@Tag("proof")
 class HtlcsThatExpireApartTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 40;

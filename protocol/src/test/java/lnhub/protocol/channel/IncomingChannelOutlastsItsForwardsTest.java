@@ -7,6 +7,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A sender closes by force while his HTLC is forwarded, and goes away. The hub has its balance of that channel already
  * when it stops for longer than the HTLC has. Nobody takes that back: it is still there for who has the preimage.
  */
+@Tag("proof")
 class IncomingChannelOutlastsItsForwardsTest {
 
     private static final int EXPIRY = TestNode.HEIGHT + 60;

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * preimage of a smaller one comes that is due. Every 18th block takes 10 satoshi per virtual byte, the others ask for
  * far more, and the estimates say so.
  */
+@Tag("ci")
 class LargeClaimThatGaveWayTest {
     private static final int CHEAP_PER_KW = 2_500;
     private static final int CHEAP_EVERY = 18;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A large HTLC of the hub, Bob, expires on his commitment, and smaller ones after it. The peer pins all where only the
  * miners see it. The large one has a coin that can outbid its pin, and needs only to keep that while its fee rises.
  */
+@Tag("proof")
 class LargeClaimWithdrawnForSmallOnesTest extends PinnedHtlcsFixture {
     private static final int EXPIRY = FIRST_EXPIRY;
     private static final int UPSTREAM_EXPIRY = EXPIRY + 80;

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * due. Blocks ask for 50 satoshi per virtual byte, every 18th takes 20, and the estimates say so. A commitment and its
  * claim cost some 33,000 satoshi in the next block.
  */
+@Tag("ci")
 class LargeCommitmentThatGaveWayTest {
     private static final int PER_KW = 12_500;
     private static final int CHEAP_PER_KW = 5_000;

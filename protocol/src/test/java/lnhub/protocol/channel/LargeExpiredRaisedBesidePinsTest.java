@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Small HTLCs of the hub's, which the peer has pinned where only the miners see it, hold a coin each. Large ones, which
  * nobody pins, expire together and get one coin. Blocks pass over their transaction, and it needs a second.
  */
+@Tag("proof")
 class LargeExpiredRaisedBesidePinsTest extends PinnedHtlcsFixture {
     private static final int LATER = FIRST_EXPIRY + 30;
     private static final int UPSTREAM_LEFT = 80;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * 18 percent more than was estimated before it, up to 500 sat/vB. The large one must stay able to outbid the fee of
  * all, which includes what their coins weigh.
  */
+@Tag("proof")
 class LargeHtlcUnderTheFeeOfManyCoinsTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int SMALL = 8;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * commitment is in a block; then the hub is away, and fees rise to 100 sat/vB. When it is back all have expired, none
  * is failed upstream, and the oldest small ones should be back by now. The wallet pays for all large ones.
  */
+@Tag("proof")
 class LargerBehindOverdueOnesTest {
     private static final int EXPIRY = TestNode.HEIGHT + 20;
     private static final int SMALL = 35;

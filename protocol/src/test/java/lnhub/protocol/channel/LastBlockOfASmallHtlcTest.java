@@ -6,6 +6,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * now. Right after the commitment fees triple, and stay there. Estimates are right, and the wallet has plenty. The
  * large one must not be in a transaction that it cannot outbid.
  */
+@Tag("proof")
 class LastBlockOfASmallHtlcTest {
     private static final int EARLY = TestNode.HEIGHT + 30;
     private static final int EXPIRY = EARLY + 30;

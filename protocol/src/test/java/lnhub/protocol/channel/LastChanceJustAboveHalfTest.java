@@ -6,6 +6,7 @@ import java.util.Collections;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * peer pays for his shortly before they are failed upstream. Half of them pays a little less than blocks ask for: her
  * first claim is too close to that to be worth a replacement, and its race has longer than the HTLCs upstream.
  */
+@Tag("proof")
 class LastChanceJustAboveHalfTest {
     private static final int EXPIRY = TestNode.HEIGHT + 10;
     private static final int FAILED_UPSTREAM =

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The hub has the preimages of HTLCs that it took on in calm, its peers are silent, and blocks ask for 500 sat/vB. */
+@Tag("proof")
 class LastChanceTakesTooMuchTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int SPIKE_PER_KW = 125_000;

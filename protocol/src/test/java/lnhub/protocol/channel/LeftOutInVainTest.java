@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * leave out the others would help nobody: the large one could not pay more then. Right after the
  * commitment fees rise; estimates are right, and the wallet has plenty.
  */
+@Tag("proof")
 class LeftOutInVainTest {
     private static final int EARLY = TestNode.HEIGHT + 30;
     private static final int ESTIMATE_PER_KW = 12_500;

@@ -9,12 +9,14 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.UpdateAddHtlc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * lnd closes alone without a word: it sends no error, keeps the connection, and drops whatever is said of the channel.
  * At a new connection it sends a channel_reestablish with numbers that fit, and nothing else.
  */
+@Tag("ci")
 class LndSilentCloseTest {
     private static final int TICK_MS = 10_000;
     private static final int TICKS_A_MINUTE = 6;

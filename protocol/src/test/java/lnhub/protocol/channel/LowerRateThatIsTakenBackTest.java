@@ -6,6 +6,7 @@ import java.util.List;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Alice, the hub, has opened a channel without anchors, and lowers its rate after a spike. Bob keeps her from signing
  * while she forwards to him, and sends so much dust that she takes the lower rate back: her HTLCs get the old one.
  */
+@Tag("proof")
 class LowerRateThatIsTakenBackTest {
     /** What a node has unless its operator says otherwise. */
     private static final long MOST_DUST_SAT = 500_000;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * At 1 satoshi per virtual byte the hub, Bob, has paid on 100 HTLCs of 3,400 sat: each is worth its claim then, so none
  * counts as dust. Their sender falls silent, and blocks ask for 7. The wallet pays for all.
  */
+@Tag("proof")
 class ManySmallHtlcsAreNoBalanceTest {
     private static final long WALLET_SAT = 300_000;
     private static final long SHARE_SAT = WALLET_SAT / 6;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Strangers open channels that they never fund, and bring them to an end at once: that costs them nothing, nor us. */
+@Tag("proof")
 class NeverFundedTest {
     private static final int TWO_WEEKS = 2016;
     private static final int MATURITY = 100;

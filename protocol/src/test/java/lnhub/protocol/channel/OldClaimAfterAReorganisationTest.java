@@ -11,6 +11,7 @@ import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * them together. A reorganisation moves the commitment to a later block, and he begins anew: those that have expired
  * by then go apart from the others. The peer publishes the old claim again, which neither half can outbid.
  */
+@Tag("proof")
 class OldClaimAfterAReorganisationTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int LATER = 15;

@@ -11,6 +11,7 @@ import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * most in the mempool, drops his claim, and publishes the hub's again before the wallet has answered. The others wait
  * in it until they are failed upstream, unless it is raised as it would have been without him.
  */
+@Tag("proof")
 class OldClaimOfFulfilledHtlcsTest {
     private static final int EXPIRY = TestNode.HEIGHT + 30;
     private static final int HTLCS = 30;

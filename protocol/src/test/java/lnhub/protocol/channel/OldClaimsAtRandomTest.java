@@ -21,6 +21,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the peer pins what has expired, drops his pins, and publishes claims of the hub again, as he likes and while the hub
  * restarts. He stops some blocks before the last expire: who goes on to the end keeps any node's claim out.
  */
+@Tag("proof")
 class OldClaimsAtRandomTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int QUIET_BLOCKS = 8;

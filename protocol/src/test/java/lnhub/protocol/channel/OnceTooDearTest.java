@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and is too dear with them. Then it gets a small coin, and is not any more. When it is due, blocks ask for more than
  * that coin pays.
  */
+@Tag("proof")
 class OnceTooDearTest extends PinnedHtlcsFixture {
     private static final int EXPIRY = FIRST_EXPIRY + 60;
     private static final long PINNED_SAT = 30_000;

@@ -12,6 +12,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * left of it goes from claim to claim. The peers take what they can once it has expired. A seed that fails is replayed
  * with {@code -Dsimulation.seed=S}.
  */
+@Tag("proof")
 class OneCoinForAllTest {
     private static final int DEFAULT_SCHEDULES = 200;
     /** As long as so many schedules of other simulations takes one of these. */

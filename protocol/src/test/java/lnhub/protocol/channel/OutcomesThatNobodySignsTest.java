@@ -10,12 +10,14 @@ import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * An outcome is owed until the incoming channel has signed it, and that signs nothing while its peer owes a revocation.
  * So a sender with many channels leaves an outgoing one more debts than it has slots. The hub is Bob.
  */
+@Tag("proof")
 class OutcomesThatNobodySignsTest {
     private static final int CHANNELS = 3;
     private static final int HTLCS = 386;

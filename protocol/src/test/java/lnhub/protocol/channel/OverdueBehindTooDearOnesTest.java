@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Fees rise as HTLCs of the hub's expire, and the estimate follows late: their first transactions become overdue. Many
  * small ones are too dear for the wallet then. A larger one has a coin that pays for it, and nobody pins anything.
  */
+@Tag("proof")
 class OverdueBehindTooDearOnesTest extends PinnedHtlcsFixture {
     private static final int SMALL = 45;
     private static final long SMALL_SAT = 25_000;

@@ -15,6 +15,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.UpdateFulfillHtlc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * can tell her the preimages when he likes: once his own have expired on her commitment, and he has pinned them. If she
  * outbid that, no coin would take back a far larger HTLC, which is his once it has been failed upstream.
  */
+@Tag("proof")
 class OverpaidForwardTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 40;

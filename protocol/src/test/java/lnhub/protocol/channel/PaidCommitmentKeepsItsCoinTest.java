@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Twelve channels of the hub end with nothing but balances, and no HTLC is anywhere. The next block costs 120 satoshi
  * per virtual byte, every twelfth takes 100, and the estimates say so. Nobody attacks.
  */
+@Tag("proof")
 class PaidCommitmentKeepsItsCoinTest {
     private static final int CHANNELS = 12;
     private static final long WALLET_SAT = 600_000;

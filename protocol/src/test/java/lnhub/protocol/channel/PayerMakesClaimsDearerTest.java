@@ -7,6 +7,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * sees to it that this costs more than was planned. Fees stay as they are. The hub is Bob, with the settings and the
  * least reserve of reference.conf.
  */
+@Tag("proof")
 class PayerMakesClaimsDearerTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 140;

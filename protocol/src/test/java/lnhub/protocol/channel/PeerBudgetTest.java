@@ -11,11 +11,13 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.UpdateAddHtlc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Peers whose HTLCs nobody settles, and what they leave of a channel to others. */
+@Tag("ci")
 class PeerBudgetTest {
     private static final Bytes ONION = Bytes.wrap(new byte[UpdateAddHtlc.ONION_SIZE]);
     private static final long CAPACITY_SAT = 10_000_000;

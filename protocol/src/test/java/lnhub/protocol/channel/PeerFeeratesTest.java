@@ -12,11 +12,13 @@ import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.UpdateFee;
 import lnhub.protocol.wire.Warning;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How other implementations set and bound the fee rates of commitments: no healthy channel ends for it. */
+@Tag("proof")
 class PeerFeeratesTest {
     private final Pair pair = Pair.open();
 

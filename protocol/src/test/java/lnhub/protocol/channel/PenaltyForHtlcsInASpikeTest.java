@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The hub, Alice, has paid HTLCs on, and the peer publishes a revoked commitment with them. Twenty blocks ask for
  * 500 sat/vB, the later ones for 10, as the estimates say. Nothing is urgent: what he takes is taken from him again.
  */
+@Tag("proof")
 class PenaltyForHtlcsInASpikeTest {
     private static final int EXPIRY = TestNode.HEIGHT + 500;
     private static final int HTLCS = 20;

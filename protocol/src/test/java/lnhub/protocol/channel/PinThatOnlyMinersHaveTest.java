@@ -12,6 +12,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * and the peer pins it where the miners are; the hub's bitcoind may not show that, and take every claim. Nobody else
  * can touch the other HTLCs for most of a day.
  */
+@Tag("proof")
 class PinThatOnlyMinersHaveTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int LATER = 100;

@@ -12,6 +12,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * no block takes, and that pays more than the wallet has. What is to take the HTLC back never enters a mempool; if it
  * kept its coins, and more of them with each block, nothing else could be claimed, here or upstream. The hub is Alice.
  */
+@Tag("proof")
 class PinnedHtlcKeepsNoCoinsTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 30;

@@ -11,6 +11,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * peer that knows all preimages shows one of them, in a transaction that no block takes and nobody wants to outbid, and
  * keeps the others until they have expired upstream: then it had them all.
  */
+@Tag("proof")
 class PinnedHtlcTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 60;

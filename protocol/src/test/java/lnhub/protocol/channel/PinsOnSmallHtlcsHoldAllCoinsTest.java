@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * and no block does. Then the preimage of a large HTLC of the peer's comes, with forty blocks to go. Nobody pins that,
  * fees are calm, estimates are right, and the wallet has far more than all fees come to.
  */
+@Tag("proof")
 class PinsOnSmallHtlcsHoldAllCoinsTest extends PinnedHtlcsFixture {
     private static final int PREIMAGE = FIRST_EXPIRY + 30;
     private static final int EXPIRY = PREIMAGE + 40;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * the miners see it. Then a large one of the hub's expires. The pin pays far too little to hold that one; unless it is
  * taken back before the one upstream expires, the peer takes it with the preimage then.
  */
+@Tag("proof")
 class PinsOnSmallHtlcsKeepALargeOneOutTest extends PinnedHtlcsFixture {
     private static final int EXPIRY = FIRST_EXPIRY + 20;
     private static final int UPSTREAM_EXPIRY = EXPIRY + 80;

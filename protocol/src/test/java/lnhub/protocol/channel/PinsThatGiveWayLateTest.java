@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Pinned HTLCs of the hub's hold a coin each. Others expire together, get the last coin and need a second. Only when
  * the estimate has fallen a little do the pinned ones pay four times as much, and count for no more than their fee.
  */
+@Tag("proof")
 class PinsThatGiveWayLateTest extends PinnedHtlcsFixture {
     private static final int LATER = FIRST_EXPIRY + 20;
     private static final int UPSTREAM_LEFT = 80;

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rows of {@link CommitmentTable} fail when a node does not do what it must on chain. */
+@Tag("ci")
 class PlantedChainFaultTest {
     private static List<Row> rows(CommitmentFormat format, Then then) {
         List<Row> rows = new ArrayList<>(CommitmentTable.everyCommitment(format, then));
@@ -43,7 +44,6 @@ class PlantedChainFaultTest {
         assertThat(noticed(ChainFault.NONE, rows(format, Then.GRABS))).isZero();
     }
 
-    @Tag("proof")
     @ParameterizedTest
     @EnumSource
     void secondStagesThatGoUnpunished(CommitmentFormat format) {
@@ -56,7 +56,6 @@ class PlantedChainFaultTest {
         assertThat(noticed(ChainFault.LATE, rows(format, Then.GRABS))).isPositive();
     }
 
-    @Tag("proof")
     @ParameterizedTest
     @EnumSource
     void preimagesThatAreNotUsed(CommitmentFormat format) {
@@ -64,7 +63,6 @@ class PlantedChainFaultTest {
         assertThat(noticed(ChainFault.NO_PREIMAGES, rows)).isPositive();
     }
 
-    @Tag("proof")
     @Test
     void coinsThatStayLocked() {
         List<Row> rows = CommitmentTable.everyStep(CommitmentFormat.ANCHORS, 60, 20, 0, Then.ENFORCED);

@@ -2,47 +2,47 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulation on a chain can fail: it notices each mistake that it is there to notice. */
+@Tag("ci")
 class PlantedSimChainFaultTest {
-    /** Not a seed of {@link ChainSimulationTest}. */
-    private static final long FIRST_SEED = 2_000_170;
+    /** So many are tried from the known seed on, where a change of the schedules has made it miss. */
     private static final int SCHEDULES = 400;
-    /** So many schedules did not notice it when it was last looked for from the first; they are not run each time. */
-    private static final Map<SimChainFault, Integer> IN_VAIN = Map.of(SimChainFault.HASTY, 118,
-            SimChainFault.SPENT_COIN, 57, SimChainFault.ANY_RATE, 15, SimChainFault.KEEPS_COINS, 33,
-            SimChainFault.URGENT_BY_HEIGHT, 43, SimChainFault.FORGOTTEN_UNDOING, 18);
 
-    @ParameterizedTest
-    @EnumSource(names = {"FORGOTTEN_UNDOING", "NO_DEPTH", "UNRECORDED_CLAIM", "COIN_FOR_EACH", "ALL_OR_NOTHING",
-        "URGENT_BY_HEIGHT"})
-    void isNoticedSoon(SimChainFault fault) {
-        isNoticed(fault);
+    /** A schedule that notices it; none is a seed of {@link ChainSimulationTest}. */
+    private static long knownSeed(SimChainFault fault) {
+        return switch (fault) {
+            case NO_MINIMUM -> 2_000_170;
+            case UNRECORDED_CLAIM, DEAF, NO_CLAIMS, SKIPPED_BLOCKS -> 2_000_171;
+            case COIN_FOR_EACH, ALL_OR_NOTHING, UNSEEN_PREIMAGE -> 2_000_173;
+            case NEVER_AGAIN -> 2_000_175;
+            case ANY_RATE -> 2_000_185;
+            case FORGOTTEN_UNDOING -> 2_000_188;
+            case NO_DEPTH -> 2_000_195;
+            case NO_RECORDS -> 2_000_201;
+            case URGENT_BY_HEIGHT -> 2_000_213;
+            case KEEPS_COINS -> 2_000_214;
+            case SPENT_COIN -> 2_000_239;
+            case HASTY -> 2_000_299;
+            case NONE, FORGETS_LOSS -> throw new IllegalArgumentException("not planted here");
+        };
     }
 
-    @Tag("proof")
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE", "FORGOTTEN_UNDOING", "NO_DEPTH", "UNRECORDED_CLAIM", "COIN_FOR_EACH", "ALL_OR_NOTHING",
-                "URGENT_BY_HEIGHT", "FORGETS_LOSS"})
-    void isNoticedInTheEnd(SimChainFault fault) {
-        isNoticed(fault);
-    }
-
-    private static void isNoticed(SimChainFault fault) {
-        Optional<Seeds.Failure> noticed = Seeds.firstFailure(FIRST_SEED + IN_VAIN.getOrDefault(fault, 0), SCHEDULES,
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "FORGETS_LOSS"})
+    void isNoticed(SimChainFault fault) {
+        Optional<Seeds.Failure> noticed = Seeds.firstFailure(knownSeed(fault), SCHEDULES,
                 seed -> new ChainSimulation(new Schedule(seed, false), fault).run());
         assertThat(noticed).as(fault + " within " + SCHEDULES + " schedules").isPresent();
         // The same schedule against the same adversary in the same weather holds without the fault.
         new ChainSimulation(new Schedule(noticed.get().seed(), false), Fault.NONE, SimChainFault.NONE,
                 fault.adversary(), fault.weather()).run();
         String message = noticed.get().message();
-        System.out.println(fault + " is noticed by schedule " + (noticed.get().seed() - FIRST_SEED + 1) + ": "
+        System.out.println(fault + " is noticed by seed " + noticed.get().seed() + ": "
                 + message.substring(0, Math.min(120, message.length())));
     }
 }

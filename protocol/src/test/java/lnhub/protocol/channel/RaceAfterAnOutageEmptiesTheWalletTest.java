@@ -6,6 +6,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The hub, Bob, has the least reserve and the preimages of a silent peer's HTLCs, and has paid others on to her
  * that expire later. He is away for some hours. Fees never move, and each block takes what pays the estimate.
  */
+@Tag("proof")
 class RaceAfterAnOutageEmptiesTheWalletTest {
     private static final int EXPIRY = TestNode.HEIGHT + 40;
     private static final int AWAY_FROM = EXPIRY - 20;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The hub has the least reserve, and in each of several channels the preimages of a silent peer's HTLCs, and forwards
  * that expire later. It is away for some hours. Fees never move, and each block takes what pays the estimate.
  */
+@Tag("proof")
 class RacesOfSeveralChannelsEmptyTheWalletTest {
     private static final int PER_KW = 1_250;
     private static final int HTLCS = 12;

@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The hub has the least reserve for its channels. In all but one it has the preimage of one large HTLC of a silent
  * peer; into the last it has paid on as many as it takes. It is away for some hours. Fees never move.
  */
+@Tag("proof")
 class RacesTakeWhatABusyChannelWasPromisedTest {
     private static final long RESERVE_SAT = 50_000;
     private static final long HTLC_SAT = 2_000_000;

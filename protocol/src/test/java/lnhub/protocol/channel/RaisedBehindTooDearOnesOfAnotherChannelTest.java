@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Fees rise as HTLCs of the hub's expire, and their first transactions pay too little. Once the estimate has followed,
  * many small ones expire in another channel. They are too dear with the wallet's coins, and never get a transaction.
  */
+@Tag("proof")
 class RaisedBehindTooDearOnesOfAnotherChannelTest {
     private static final int EXPIRY = TestNode.HEIGHT + 20;
     private static final int UPSTREAM_LEFT = 80;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Fees rise as a large HTLC of the hub's expires, and its first transaction pays too little. In one channel after the
  * other many small ones of peers come due, which are too dear with the wallet's coins. They leave all of them unspent.
  */
+@Tag("proof")
 class RaisedBehindTooDearOnesThatAreDueTest {
     private static final int EXPIRY = TestNode.HEIGHT + 20;
     private static final int UPSTREAM_LEFT = 80;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Without anchors the funder, Alice, raises the rate while there is no HTLC that it could harm. What the hub, Bob,
  * takes on afterwards it has paid for elsewhere.
  */
+@Tag("proof")
 class RateThatComesBeforeHtlcsTest {
     /** What a node has unless its operator says otherwise. */
     private static final long MOST_DUST_SAT = 500_000;

@@ -16,12 +16,14 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Without anchors nothing can be added to what the hub's commitment and its HTLC transactions pay. Blocks ask for ten
  * satoshi per virtual byte, mempools for one, and the funder, Alice, chooses that.
  */
+@Tag("proof")
 class RateThatNoBlockTakesTest {
     /** What a node has unless its operator says otherwise. */
     private static final long MOST_DUST_SAT = 500_000;

@@ -13,12 +13,14 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A peer has many of the smallest channels with the hub, Bob, and is below its reserve in each by a fee rate of its
  * own. They look as if they had room, and refuse every HTLC.
  */
+@Tag("ci")
 class RefusedByManyChannelsTest {
     private static final int CHANNELS = 140;
     private static final int HTLCS = 10;

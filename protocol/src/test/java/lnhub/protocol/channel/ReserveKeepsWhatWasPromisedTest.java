@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A full wallet takes on large HTLCs and many small ones. While the peer holds them the operator spends all but the
  * reserve; then it goes as in {@link SmallClaimsComeFirstTest}. Fees stay at 16 satoshi per virtual byte.
  */
+@Tag("proof")
 class ReserveKeepsWhatWasPromisedTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 140;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * wallet brings our commitment into a block; claiming them all weighs four times as much, and what we do not claim goes
  * back to the peer. As {@link SmallHtlcsTest}, with the wallet that reference.conf keeps. The hub is Bob.
  */
+@Tag("proof")
 class ReservePaysForAllHtlcsTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 60;

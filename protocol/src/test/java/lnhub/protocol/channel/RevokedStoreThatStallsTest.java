@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The store of revoked HTLCs confirms nothing, while the journal works. An HTLC that is failed back for that was in
  * the peer's commitments like any other, and waits for the same store. The hub is Bob.
  */
+@Tag("proof")
 class RevokedStoreThatStallsTest {
     /** No dust. */
     private static final long AMOUNT = 1_000_000;

@@ -14,6 +14,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The peer has closed, and the hub, Bob, takes many HTLCs together with their preimages. No block has that when the
  * first expire, and the peer is seen to take those back. The others have time.
  */
+@Tag("proof")
 class RivalForAnEarlyHtlcTest {
 
     private static final int EXPIRY = TestNode.HEIGHT + 60;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.transactions.OutPoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * his own mempool, where he has a whole block to answer it. Beside the reserve his wallet has one more coin, and her
  * other HTLCs are crumbs that expire much later. Fees are calm.
  */
+@Tag("proof")
 class RivalOfALateClaimTest {
     private static final long HTLC_SAT = 4_000_000;
     private static final long COIN_SAT = 500_000;

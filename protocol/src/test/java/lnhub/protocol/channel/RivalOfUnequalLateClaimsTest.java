@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * one claim of the peer's for all is in his own mempool. It pays far less than half of them, but more than half of
  * those of any one size. He has a large coin for each HTLC.
  */
+@Tag("proof")
 class RivalOfUnequalLateClaimsTest {
     private static final List<Long> HTLCS_SAT = Stream.of(List.of(400_000L), Collections.nCopies(2, 190_000L),
                     Collections.nCopies(4, 90_000L), Collections.nCopies(9, 42_000L), Collections.nCopies(19, 20_000L))

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * One claim of the peer's for all is in his own mempool. A claim of his for all is too heavy to pay her rate
  * (BIP 125, rule 6); one for the most valuable is not.
  */
+@Tag("proof")
 class RivalThatOnlyAPartOutbidsTest {
     private static final long HER_COIN_SAT = 1_000_000;
     private static final int LOOKS_IN_TWO_MINUTES = 24;

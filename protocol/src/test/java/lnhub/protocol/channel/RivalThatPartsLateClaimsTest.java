@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * every claim of the peer's in his own mempool, and has the last word before the block. She chooses which HTLCs her
  * claims take, and so how he parts his.
  */
+@Tag("proof")
 class RivalThatPartsLateClaimsTest {
     private static final int HTLCS = 20;
     private static final long HTLC_SAT = 200_000;

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * peer's claims are in his own mempool, at the estimate, and he has a whole block to answer them. Fees are calm, and
  * each of his coins would pay for all many times over.
  */
+@Tag("proof")
 class RivalsOfManyLateClaimsTest {
     private static final int HTLCS = 20;
     private static final long HTLC_SAT = 200_000;

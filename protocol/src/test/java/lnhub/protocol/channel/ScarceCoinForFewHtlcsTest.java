@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * channels, 1,000,000 for a hundred). Fewer of them take the place of all each time, and must pay more than all did: in
  * the end a single HTLC costs the whole reserve, and the others are given up for it.
  */
+@Tag("proof")
 class ScarceCoinForFewHtlcsTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 60;

@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The hub, Bob, takes back 20 forwards that have expired. His coin pays a little less for all than blocks ask for. At
  * the end of their race blocks ask for some percent more each, and then stay there: the coin still pays for most.
  */
+@Tag("proof")
 class SlowRiseUsesUpTheReplacementsTest {
     private static final int EXPIRY = TestNode.HEIGHT + 10;
     private static final int FAILED_UPSTREAM =

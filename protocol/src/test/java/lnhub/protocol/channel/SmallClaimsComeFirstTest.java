@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * has the channel closed, and tells the preimages of the large ones when the wallet has paid for the small ones. Fees
  * do not rise. The hub is Bob, with the settings and the least reserve of reference.conf.
  */
+@Tag("proof")
 class SmallClaimsComeFirstTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 140;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.Settlement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * asks after it, a large HTLC needs one. Nothing is pinned, and every block takes what pays the estimate. Somebody may
  * have sent the wallet a crumb: it pays for no claim, so it stays there and is given to whatever lacks coins.
  */
+@Tag("proof")
 class SmallExpiriesTakeEveryCoinTest {
     private static final int EXPIRY = TestNode.HEIGHT + 80;
     private static final int EXPIRIES = 24;

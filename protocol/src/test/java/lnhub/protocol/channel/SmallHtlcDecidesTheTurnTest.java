@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A small HTLC changes what a commitment asks for coins as. The wallet has many times what all cost. Blocks ask for 50
  * satoshi per virtual byte, every 18th takes 20, and the estimates say so.
  */
+@Tag("ci")
 class SmallHtlcDecidesTheTurnTest {
     private static final long WALLET_SAT = 3_000_000;
     private static final long HTLC_SAT = 2_000_000;

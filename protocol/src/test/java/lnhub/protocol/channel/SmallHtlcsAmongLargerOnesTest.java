@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * HTLCs that are worth their claims only together, since one coin pays for all of them. With as many smaller ones as we
  * risk, the peer brings all of them just below what a day's estimate asks for: then nothing is claimed at all.
  */
+@Tag("proof")
 class SmallHtlcsAmongLargerOnesTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 60;

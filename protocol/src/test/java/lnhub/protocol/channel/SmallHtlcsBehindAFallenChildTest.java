@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * when fees rise from 3 to 7 satoshi per virtual byte. Then another ends with 14 HTLCs of 3,400 sat that he has paid
  * on. Five coins are free, and its commitment costs a small part of what is spare.
  */
+@Tag("proof")
 class SmallHtlcsBehindAFallenChildTest {
     private static final long WALLET_SAT = 300_000;
     private static final long LEFT_SAT = 100_000;

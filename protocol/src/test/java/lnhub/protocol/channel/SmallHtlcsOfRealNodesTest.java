@@ -9,9 +9,11 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** As {@link SmallHtlcsTest}, with what reference.conf allows in dust; and the other way round. */
+@Tag("proof")
 class SmallHtlcsOfRealNodesTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 60;

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Before the delay of that channel is over another ends in a spike, in which each of these costs much to spend.
  * Estimates are right.
  */
+@Tag("proof")
 class SpikeAfterSplitChangeTest {
     private static final int EXPIRY = TestNode.HEIGHT + 20;
     private static final int EXPIRIES = 36;

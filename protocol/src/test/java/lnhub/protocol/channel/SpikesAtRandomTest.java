@@ -18,6 +18,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * blocks begin to ask for several times as much, whether or not the estimates know it. The peer pins what has expired.
  * Where the wallet pays the spike for all of them, none is lost that is worth it.
  */
+@Tag("proof")
 class SpikesAtRandomTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final List<Long> AMOUNTS_SAT = List.of(5_000L, 20_000L, 60_000L, 200_000L, 400_000L, 3_000_000L);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * HTLCs were taken on in calm, the hub has coins enough, and the peer is silent. Blocks ask for 500 sat/vB from before
  * the first claim until it is too late, as estimates say.
  */
+@Tag("proof")
 class TooDearApartOrWithoutABalanceTest {
     private static final int EXPIRY = TestNode.HEIGHT + 60;
     private static final int SPIKE_PER_KW = 125_000;

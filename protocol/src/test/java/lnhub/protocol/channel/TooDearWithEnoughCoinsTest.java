@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.Claim;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A small pinned HTLC holds the hub's large coin. The peer sends crumbs that bring what the claim of a due one asks
  * for, and weigh more than its budget pays for. It lacks a coin as much as with fewer of them.
  */
+@Tag("proof")
 class TooDearWithEnoughCoinsTest extends PinnedHtlcsFixture {
     private static final int EXPIRY = FIRST_EXPIRY + 60;
     private static final long PINNED_SAT = 30_000;

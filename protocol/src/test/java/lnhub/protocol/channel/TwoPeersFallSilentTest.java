@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The operator keeps what ops/guide/wallet.md asks for against a second peer that falls silent. Both have paid on
  * what is taken, and fill their slots with their last words. Fees stay as they are.
  */
+@Tag("proof")
 class TwoPeersFallSilentTest {
     private static final int SAT_PER_VBYTE = 25;
     private static final int ESTIMATE_PER_KW = SAT_PER_VBYTE * 250;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Blocks ask for half as much again as the estimate. Where nearly all of it is in one coin, they take turns with that
  * and its change, and there is no time for each to find out anew that the estimate is too low: the blocks say so.
  */
+@Tag("proof")
 class UnevenCoinsForManyChannelsTest {
     private static final int EXPIRY = TestNode.HEIGHT + 19;
     private static final long HTLC_SAT = 1_000_000;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * <p>To judge his when it is signed could close the channel of an honest peer. So she keeps what pays for all his slots
  * while much is in flight, and takes on little when she has less.
  */
+@Tag("proof")
 class UnpaidRivalTest {
     private static final long MOST_DUST_SAT = 500_000;
     private static final long HTLC_SAT = 4_000_000;

@@ -15,6 +15,7 @@ import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A block has the peer's commitment, and is reorganised away. He may have signed it with a high s, which blocks take
  * and mempools do not: then it is in vain to publish that one again, and the HTLCs have their deadlines as before.
  */
+@Tag("proof")
 class UnrelayedAfterAReorganisationTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 40;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ReturnTransaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Expired HTLCs of the hub, Bob, are pinned where only the miners see it. Its own mempool has their claims, which have
  * risen to half of their worth: the wallet gets a coin back only by outbidding one, and that is really paid.
  */
+@Tag("proof")
 class WayBackFromUnseenPinsTest extends PinnedHtlcsFixture {
     private static final int PREIMAGE = FIRST_EXPIRY + 30;
     private static final int EXPIRY = PREIMAGE + 40;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Commitments that have time hold the coins of a wallet that has many times what all of them cost. Blocks ask for 20
  * satoshi per virtual byte, every 24th takes half of that, and the estimates say so.
  */
+@Tag("proof")
 class WhoGivesWayTest {
     private static final long WALLET_SAT = 3_000_000;
     private static final long HTLC_SAT = 2_000_000;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.transactions.CommitmentFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * HTLCs of very different value on a commitment of the hub's, whose preimages are known: what is worth little decided
  * for all of them, and the peer, who can send as many as it likes, took the large one when that had expired.
  */
+@Tag("proof")
 class WorthOfClaimsTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 60;

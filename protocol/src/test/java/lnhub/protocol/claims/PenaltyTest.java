@@ -22,6 +22,7 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -209,6 +210,7 @@ class PenaltyTest {
     }
 
     /** 483 each way: what can be raced for in one transaction, what cannot yet in another, the balances in two more. */
+    @Tag("proof")
     @ParameterizedTest
     @EnumSource
     void aFullCommitmentIsTaken(CommitmentFormat format) {
@@ -229,6 +231,7 @@ class PenaltyTest {
     }
 
     /** And the same from our own commitment: with anchors in batches, without one by one. */
+    @Tag("proof")
     @ParameterizedTest
     @EnumSource
     void aFullCommitmentOfOursIsClaimed(CommitmentFormat format) {

@@ -11,10 +11,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** An invoice keeps the payload of each part that waits. HtlcMemory reckons with 9 KB for an HTLC, its onion too. */
+@Tag("ci")
 @Isolated("it measures the heap, which all tests share")
 class TinyCustomRecordsTest {
     private static final int HTLCS = 3_000;

@@ -30,6 +30,7 @@ import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.path.CurrentPathFinder;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * A stranger announces each of his smallest outputs as a channel between two new nodes, with all fields as long as they
  * may be. The graph keeps to its bound, here a small one, and it is his channels that give way.
  */
+@Tag("proof")
 @Isolated("it measures the heap, which all tests share")
 class DustChannelsTest {
     private static final long DUST_SAT = 330;

@@ -21,10 +21,12 @@ import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
 import lnhub.routing.graph.RandomNetwork;
 import lnhub.routing.graph.UpdateBudget;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A stranger asks for channels that lead to most nodes of the network, and stops reading just before the end. */
+@Tag("ci")
 @Isolated("it measures the heap, which all tests share")
 class HalfReadAnswersTest {
     private static final int STRANGERS = 100;

@@ -7,8 +7,10 @@ import java.lang.management.ManagementFactory;
 import java.util.SplittableRandom;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.gossip.GossipRules;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class GraphTest {
     @Test
     void theNetworkOf2026FitsThreeTimes() {

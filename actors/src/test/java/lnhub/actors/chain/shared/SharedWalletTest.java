@@ -29,10 +29,12 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What processes and the one owner of the wallet tell each other. */
+@Tag("proof")
 @Timeout(300)
 class SharedWalletTest {
     private static final Bytes SCRIPT = Bytes.fromHex("0014" + "11".repeat(20));

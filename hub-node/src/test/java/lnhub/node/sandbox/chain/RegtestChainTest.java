@@ -32,6 +32,7 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -331,6 +332,7 @@ class RegtestChainTest {
         assertThatThrownBy(() -> RegtestChain.open(file, Instant::now)).isInstanceOf(UncheckedIOException.class);
     }
 
+    @Tag("ci")
     @Test
     void takesTheBestPayingFirstWhenABlockIsFull() {
         List<Transaction> paying = new ArrayList<>();

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The whole story over real gRPC, told of nodes that are mere books; and of books that somebody has cooked. */
+@Tag("ci")
 class DemoStepsTest {
     @TempDir
     private Path folder;
@@ -137,7 +138,6 @@ class DemoStepsTest {
         assertThatThrownBy(() -> tell(Fault.HUB_REFUSES_TO_OPEN, 0)).hasMessageContaining("no answer");
     }
 
-    @Tag("proof")
     @Test
     void aPaymentThatSettlesThoughItMustNotIsCaught() throws Exception {
         Report report = tell(Fault.PAYS_WITHOUT_INVOICE, 100);

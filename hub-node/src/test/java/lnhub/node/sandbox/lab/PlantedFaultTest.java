@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A construction built wrongly is told from one that holds: the script engine decides, not the story. */
+@Tag("ci")
 class PlantedFaultTest {
     private final StringWriter out = new StringWriter();
 
