@@ -4,7 +4,7 @@ import picocli.CommandLine.Option;
 
 /** How large the flood of the demonstration is. */
 final class FloodOptions {
-    @Option(names = "--payments", defaultValue = "400", paramLabel = "N",
+    @Option(names = "--payments", defaultValue = "200", paramLabel = "N",
             description = "payments in the flood (default: ${DEFAULT-VALUE})")
     private int payments;
     @Option(names = "--in-flight", defaultValue = "200", paramLabel = "N",

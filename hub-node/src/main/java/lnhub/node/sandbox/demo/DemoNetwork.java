@@ -27,7 +27,8 @@ final class DemoNetwork implements AutoCloseable {
     private static final long STOP_SECONDS = 15;
     /** A process loses its connections before anybody is told of its end; one that hands over, long before. */
     static final long END_KNOWN_SECONDS = 20;
-    private static final List<String> HUB_OPTIONS = List.of("-Xmx1g");
+    /** The story is over before the optimising compiler would have paid for the core that it takes. */
+    private static final List<String> HUB_OPTIONS = List.of("-Xmx1g", "-XX:TieredStopAtLevel=1");
 
     private final List<RunningNode> here = new ArrayList<>();
     private final List<DemoNode> nodes = new ArrayList<>();
@@ -66,11 +67,14 @@ final class DemoNetwork implements AutoCloseable {
                 Path file = HubProcess.configure(alias, folder.resolve(alias), chain.settings());
                 starting.add(starter.start(NodeConfig.read(file), new CompletableFuture<>()).toCompletableFuture());
             }
-            network.addHere("alice", starting.get(0));
             if (processes.isPresent()) {
+                network.addHere("alice", starting.get(0));
                 network.addCluster(processes.get(), chain, main, folder);
             } else {
-                network.addHub(chain, main, folder.resolve("hub"));
+                // Before alice is waited for, so that they start at the same time.
+                HubProcess process = network.startHub(chain, main, folder.resolve("hub"));
+                network.addHere("alice", starting.get(0));
+                network.addHub(process);
             }
             network.addHere("bob", starting.get(1));
             network.addHere("carol", starting.get(2));
@@ -81,10 +85,14 @@ final class DemoNetwork implements AutoCloseable {
         }
     }
 
-    private void addHub(DemoChain chain, Class<?> main, Path folder) throws IOException, InterruptedException {
+    private HubProcess startHub(DemoChain chain, Class<?> main, Path folder) throws IOException {
         Path config = HubProcess.configure("hub", folder, chain.settings());
         HubProcess process = HubProcess.start(main, config, folder, HUB_OPTIONS);
         hub = process;
+        return process;
+    }
+
+    private void addHub(HubProcess process) throws IOException, InterruptedException {
         page = process.await().rest();
         hubProcesses(process.await().lightning(), List.of(process.await()));
         nodes.add(hubProcesses.getFirst());
