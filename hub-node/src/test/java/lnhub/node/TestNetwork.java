@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -245,6 +246,10 @@ final class TestNetwork implements AutoCloseable {
 
     void awaitUsable(HubNode node, int channels) {
         Await.until(channels + " usable channels", () -> usableChannels(node) == channels);
+        if (channels > 0) {
+            // After a start a node refuses every HTLC until the chain has said that it has no newer block.
+            Await.until("the chain to be heard", () -> node.assembly().view().heard().isAfter(Instant.EPOCH));
+        }
     }
 
     @Override
