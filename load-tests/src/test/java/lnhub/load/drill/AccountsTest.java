@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each count of a drill, with a fault planted for it. The hub's API says that all is well, unless a test says else. */
-@Tag("proof")
+@Tag("ci")
 class AccountsTest {
     private static final long HALF_MSAT = TwoEnds.CAPACITY_SAT * 500;
     private static final ChannelBalanceMsat HALVES =

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * no block takes, and that pays more than the wallet has. What is to take the HTLC back never enters a mempool; if it
  * kept its coins, and more of them with each block, nothing else could be claimed, here or upstream. The hub is Alice.
  */
-@Tag("proof")
+@Tag("ci")
 class PinnedHtlcKeepsNoCoinsTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 30;
