@@ -111,15 +111,16 @@ public final class HubUnderTest implements AutoCloseable {
     private void start(FloodSettings.Hub settings, DemoChain chain) throws IOException, InterruptedException {
         List<NodeFile> processes;
         InetSocketAddress reached;
+        // The hub's wallet is empty, and on regtest it counts as having this. With less it refuses large HTLCs.
+        String hub = chain.settings() + "\nchain.fee-reserve-least-sat = 5000000";
         if (settings.journal() == FloodSettings.Journal.H2) {
             Path data = folder.resolve("hub");
             HubProcess process = own(HubProcess.start(Hub.class,
-                    HubProcess.configure("hub", data, chain.settings()), data, settings.jvm()));
+                    HubProcess.configure("hub", data, hub), data, settings.jvm()));
             processes = List.of(process.await());
             reached = processes.getFirst().lightning();
         } else {
-            LocalCluster.Settings each =
-                    new LocalCluster.Settings(chain.settings(), "", settings.jvm(), settings.wired());
+            LocalCluster.Settings each = new LocalCluster.Settings(hub, "", settings.jvm(), settings.wired());
             LocalCluster started = own(LocalCluster.start(Hub.class, settings.processes(), folder, each,
                     Optional.empty()));
             cluster = Optional.of(started);
