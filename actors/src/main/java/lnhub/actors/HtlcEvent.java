@@ -20,6 +20,9 @@ public record HtlcEvent(Optional<Htlc> incoming, Optional<Htlc> outgoing, What w
     public record Htlc(ShortChannelId channel, long id, long amountMsat, long cltvExpiry) {
     }
 
+    /** Why the outgoing channel could not take it, where the sender is told only temporary_channel_failure. */
+    public enum Cause { OTHER, PEER_OFFLINE, ABOVE_MAXIMUM, NO_SLOT, INSUFFICIENT_BALANCE }
+
     /** What has happened. */
     public sealed interface What {
 
@@ -39,7 +42,10 @@ public record HtlcEvent(Optional<Htlc> incoming, Optional<Htlc> outgoing, What w
         }
 
         /** This node has refused it. @param failureCode as the sender is told (BOLT 4) */
-        record Refused(int failureCode) implements What {
+        record Refused(int failureCode, Cause cause) implements What {
+            public Refused(int failureCode) {
+                this(failureCode, Cause.OTHER);
+            }
         }
 
         /** The incoming one is gone for good. @param onChain whether its channel had ended by then */

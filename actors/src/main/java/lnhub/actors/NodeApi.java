@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.crypto.PublicKey;
@@ -190,12 +191,20 @@ public interface NodeApi extends NodeParts {
         }
     }
 
-    /** @param force publishes our commitment, asking nobody @param highestPerKw for which the peer may ask */
+    /**
+     * @param force publishes our commitment, asking nobody
+     * @param highestPerKw for which the peer may ask
+     * @param noWait whether {@link CloseUpdate.Begun} is wanted as the first update
+     */
     record CloseChannel(OutPoint channelPoint, boolean force, OptionalInt feeratePerKw,
-            Optional<String> deliveryAddress, OptionalInt highestPerKw) {
+            Optional<String> deliveryAddress, OptionalInt highestPerKw, boolean noWait) {
     }
 
     sealed interface CloseUpdate {
+        /** @param pendingHtlcs that must end before a cooperative close */
+        record Begun(int pendingHtlcs) implements CloseUpdate {
+        }
+
         record Pending(Bytes32 closingTxid) implements CloseUpdate {
         }
 
@@ -262,10 +271,13 @@ public interface NodeApi extends NodeParts {
 
     enum CloseKind { COOPERATIVE, LOCAL_FORCE, REMOTE_FORCE, BREACH, FUNDING_CANCELED }
 
-    /** @param settledSat what came back to our wallet */
+    /**
+     * @param settledSat what came back to us
+     * @param localShutdownFirst whether we asked for a cooperative close before the peer did, if that is known
+     */
     record ClosedChannel(OutPoint channelPoint, Optional<ShortChannelId> shortChannelId, PublicKey remoteNodeId,
             long capacitySat, Bytes32 closingTxid, int closeHeight, long settledSat, CloseKind kind,
-            boolean initiator) {
+            boolean initiator, Optional<Boolean> localShutdownFirst, Bytes32 chainHash) {
     }
 
     record Graph(List<GraphNode> nodes, List<GraphEdge> edges) {
@@ -314,8 +326,15 @@ public interface NodeApi extends NodeParts {
             long feeProportionalMillionths, RoutingApi.InboundFee inbound) {
     }
 
-    /** Oldest first. @param limit how many at most, 1 to 50,000. @param offset how many of the matching to skip */
-    record ForwardingQuery(Instant start, Instant end, long offset, int limit) {
+    /**
+     * Oldest first.
+     *
+     * @param offset how many of the matching to skip
+     * @param limit how many at most, 1 to 50,000
+     * @param incoming by one of which they came; empty: by any. Likewise {@code outgoing}
+     */
+    record ForwardingQuery(Instant start, Instant end, long offset, int limit, Set<ShortChannelId> incoming,
+            Set<ShortChannelId> outgoing) {
     }
 
     record ForwardingPage(List<Forward> forwards) {
@@ -326,9 +345,14 @@ public interface NodeApi extends NodeParts {
             long amountOutMsat, Instant settled) {
     }
 
-    /** @param amountMsat 0: the payer chooses. @param finalCltvExpiryDelta empty: the node's default */
+    /**
+     * @param amountMsat 0: the payer chooses
+     * @param finalCltvExpiryDelta empty: the node's default
+     * @param routeHints whether the node adds hints for its unannounced channels to the {@code givenHints}
+     */
     record AddInvoice(long amountMsat, String description, Optional<Bytes32> descriptionHash,
-            Optional<Bytes32> preimage, Duration expiry, OptionalInt finalCltvExpiryDelta, boolean routeHints) {
+            Optional<Bytes32> preimage, Duration expiry, OptionalInt finalCltvExpiryDelta, boolean routeHints,
+            List<List<RouteHint>> givenHints, Optional<String> fallbackAddress) {
     }
 
     enum InvoiceState { OPEN, ACCEPTED, SETTLED, CANCELED }
@@ -337,7 +361,8 @@ public interface NodeApi extends NodeParts {
     record Invoice(Bytes32 paymentHash, Optional<Bytes32> preimage, Bytes32 paymentSecret, long amountMsat,
             String description, Optional<Bytes32> descriptionHash, String paymentRequest, Instant created,
             Duration expiry, int finalCltvExpiryDelta, InvoiceState state, long paidMsat, Optional<Instant> settled,
-            long addIndex, long settleIndex, Features features, List<LedgerApi.InvoiceHtlc> htlcs) {
+            long addIndex, long settleIndex, Features features, List<LedgerApi.InvoiceHtlc> htlcs,
+            List<List<RouteHint>> routeHints, Optional<String> fallbackAddress) {
     }
 
     record DecodedInvoice(PublicKey destination, Bytes32 paymentHash, long amountMsat, Instant created,
@@ -370,10 +395,11 @@ public interface NodeApi extends NodeParts {
      * @param toItself whether this node may be the destination: to move money from one channel into another
      * @param lastHop of such a payment, with whom it comes back; empty: with anybody
      * @param records for applications of the payee, by type
+     * @param maxPartMsat the most that one part may bring
      */
     record SendPayment(PaymentTarget target, long feeLimitMsat, Duration timeout, int maxParts,
             OptionalInt cltvLimit, List<ShortChannelId> outgoingChannels, boolean inFlightUpdates, boolean toItself,
-            Optional<PublicKey> lastHop, Map<Long, Bytes> records) {
+            Optional<PublicKey> lastHop, Map<Long, Bytes> records, long maxPartMsat) {
     }
 
     enum PaymentStatus { INITIATED, IN_FLIGHT, SUCCEEDED, FAILED }
@@ -385,7 +411,7 @@ public interface NodeApi extends NodeParts {
     /** @param preimage once it succeeded. @param feeMsat of the attempts that settled or are in flight */
     record Payment(Bytes32 paymentHash, Optional<Bytes32> preimage, Optional<String> paymentRequest, long amountMsat,
             long feeMsat, PaymentStatus status, PaymentFailure failure, Instant created, long index,
-            List<Attempt> attempts) {
+            List<Attempt> attempts, Optional<Bytes32> paymentSecret, Map<Long, Bytes> records) {
     }
 
     enum AttemptStatus { IN_FLIGHT, SUCCEEDED, FAILED }

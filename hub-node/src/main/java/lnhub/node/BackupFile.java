@@ -39,8 +39,8 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
             task -> Thread.ofPlatform().daemon().name("channel-backup").unstarted(task));
     private volatile Backups latest;
     private Subscription subscription = () -> { };
-    /** Whether the operator has been told of channels that only the file knows. */
-    private boolean told;
+    /** How many channels only the file knew when it was last written. */
+    private int unknownBefore;
     private boolean failing;
     private Future<?> retry = CompletableFuture.completedFuture(null);
 
@@ -93,7 +93,7 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
             if (!now.bytes().equals(before)) {
                 disk.write(() -> DataFiles.write(file, now.bytes().unsafeArray(), true));
             }
-            tell(made.lost() + now.channels().size() - made.all().channels().size());
+            tell(made.lost());
             if (failing) {
                 LOG.info("{} is up to date again", file);
                 failing = false;
@@ -122,11 +122,11 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
     }
 
     private void tell(int unknown) {
-        if (unknown > 0 && !told) {
+        if (unknown > unknownBefore) {
             LOG.warn("{} has {} channels that the database does not know. If that was lost, have the peers close "
                     + "them: hub restorechanbackup --multi_file {}", file, unknown, file);
-            told = true;
         }
+        unknownBefore = unknown;
     }
 
     @Override

@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  */
 final class DataFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
-    private static final String JOURNAL = "hub.mv.db";
-    private static final String SEED = "seed.txt";
+    static final String JOURNAL = "hub.mv.db";
+    static final String SEED = "seed.txt";
     private static final String ID = "process-id";
     private static final String LOCK = "lock";
     private static final int ENTROPY_BYTES = 32;

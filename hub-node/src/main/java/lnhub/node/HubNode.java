@@ -41,6 +41,7 @@ import lnhub.actors.peer.Transport;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindStartup;
 import lnhub.node.bitcoind.LastFeeRates;
+import lnhub.node.config.LogLevels;
 import lnhub.node.config.Networks;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.membership.ChainLag;
@@ -54,6 +55,7 @@ import lnhub.ops.access.DataFiles;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.ProcessControl;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.journal.JournalTrial;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
@@ -127,12 +129,13 @@ public final class HubNode implements RunningNode {
     }
 
     private void run(NodeConfig config, Config raw) throws Exception {
+        Config journal = ClusterTransport.akka(config.cluster()).withFallback(journal(config, raw)).resolve();
+        FirstStart.check(config, journal, DATABASE_WITHIN);
         SecureRandom random = new SecureRandom();
         DataFolder folder = own(DataFolder.open(config.dataFolder()));
         NodeSeed seed = folder.seed(random);
         nodeId = seed.nodeKey().publicKey();
         Networks network = Networks.of(config.network());
-        Config journal = ClusterTransport.akka(config.cluster()).withFallback(journal(config, raw)).resolve();
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
         folder.shutJournal();
         DatabaseEpoch.refuseEmpty(folder.path(), tables, config.journal().olderDatabase());
@@ -252,7 +255,8 @@ public final class HubNode implements RunningNode {
         Path backups = DataFiles.networks(dataFolder).resolve(config.network());
         NodeApi node = assembly.api(lightning, new KeptBackup(backups), this::stopAsTold);
         own(BackupFile.keep(backups, node.channelBackups()));
-        api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access));
+        api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access,
+                new ProcessControl(config.misread(), new LogLevels())));
     }
 
     private ServerAccess access(NodeConfig config, NodeSeed seed, HikariDataSource tables) throws IOException {

@@ -51,7 +51,7 @@ final class TestNetwork implements AutoCloseable {
         this(folder, RegtestChain.inMemory(Clock.systemUTC()));
     }
 
-    private TestNetwork(Path folder, RegtestChain regtest) throws IOException {
+    TestNetwork(Path folder, RegtestChain regtest) throws IOException {
         this(folder, served(regtest, folder), Optional.of(regtest));
     }
 

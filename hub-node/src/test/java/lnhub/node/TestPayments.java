@@ -34,7 +34,7 @@ final class TestPayments {
     static InvoiceView invoice(HubNode node, long amountMsat, long expirySeconds, List<RoutingHint> hints) {
         InvoiceAnswer answer = Await.get(node.assembly().actors().invoices().add(new NewInvoice(
                 OptionalLong.of(amountMsat), "proof", Optional.empty(), Optional.empty(), expirySeconds,
-                FINAL_CLTV_DELTA, hints)));
+                FINAL_CLTV_DELTA, hints, List.of())));
         return ((InvoiceAnswer.Found) answer).view();
     }
 

@@ -258,6 +258,9 @@ public final class FakeNode implements NodeApi {
             updates.failed(new Refused(Refused.Code.NOT_FOUND, "no channel has this funding"));
             return () -> { };
         }
+        if (request.noWait()) {
+            updates.next(new CloseUpdate.Begun(2));
+        }
         updates.next(new CloseUpdate.Pending(FUNDING.txid()));
         updates.next(new CloseUpdate.Closed(FUNDING.txid()));
         updates.completed();
@@ -293,7 +296,7 @@ public final class FakeNode implements NodeApi {
     @Override
     public CompletionStage<List<ClosedChannel>> closedChannels() {
         return answer(List.of(new ClosedChannel(FUNDING, Optional.of(SCID), PEER, 50_000, FUNDING.txid(), 120, 39_000,
-                CloseKind.COOPERATIVE, true)));
+                CloseKind.COOPERATIVE, true, Optional.empty(), Bytes32.ZEROES)));
     }
 
     @Override
@@ -340,7 +343,8 @@ public final class FakeNode implements NodeApi {
         return new Invoice(HASH, Optional.of(PREIMAGE), SECRET, 1_000_000, "memo", Optional.empty(), "lnbcrt1", TIME,
                 Duration.ofHours(1), 18, InvoiceState.SETTLED, 1_000_000, Optional.of(TIME), 4, 2, Features.of(14),
                 List.of(new LedgerApi.InvoiceHtlc(SCID, 7, 1_000_000, 1_000_000, InvoiceState.SETTLED, 110, TIME,
-                        Optional.of(TIME.plusSeconds(1)), 190, Map.of(65_537L, Bytes.fromHex("cafe")))));
+                        Optional.of(TIME.plusSeconds(1)), 190, Map.of(65_537L, Bytes.fromHex("cafe")))),
+                List.of(), Optional.empty());
     }
 
     @Override
@@ -377,7 +381,8 @@ public final class FakeNode implements NodeApi {
                 Optional.of(TIME), failed ? Optional.of(new AttemptFailure(0x1007, 1)) : Optional.empty());
         return new Payment(HASH, status == PaymentStatus.SUCCEEDED ? Optional.of(PREIMAGE) : Optional.empty(),
                 Optional.of("lnbcrt1"), 1_000_000, 1_100, status, failed ? PaymentFailure.NO_ROUTE
-                : PaymentFailure.NONE, TIME, 9, status == PaymentStatus.IN_FLIGHT ? List.of() : List.of(attempt));
+                : PaymentFailure.NONE, TIME, 9, status == PaymentStatus.IN_FLIGHT ? List.of() : List.of(attempt),
+                Optional.empty(), Map.of());
     }
 
     @Override

@@ -29,12 +29,29 @@ import lnhub.ops.access.KeyIds;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.ProcessControl;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes32;
 
 /** Guards the API of a node in tests as that of a real one is guarded, but without a database. */
 public final class TestAccess {
     public static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+    /** With right settings, and a log of two subsystems that takes the level debug alone. */
+    public static final ProcessControl PROCESS = new ProcessControl(List.of(), new ProcessControl.Log() {
+        @Override
+        public List<String> subsystems() {
+            return List.of("api", "peer");
+        }
+
+        @Override
+        public String set(String levels) {
+            if (!levels.equals("debug")) {
+                throw new IllegalArgumentException("the level must be debug");
+            }
+            return "api=debug, peer=debug";
+        }
+    });
 
     /** Little, so that one who does not read is soon somebody who cannot be told more. */
     private static final int MOST_UNREAD_BYTES = 1 << 16;
@@ -53,7 +70,7 @@ public final class TestAccess {
 
     /** @param folder a data folder, whose files let clients in */
     public static ApiServer serve(NodeApi node, Path folder) throws IOException {
-        return ApiServer.start(ANY_PORT, ANY_PORT, node, open(folder, "seed", new Ids()));
+        return ApiServer.start(ANY_PORT, ANY_PORT, node, open(folder, "seed", new Ids()), PROCESS);
     }
 
     /** For clients of REST that trust this node and no other. */

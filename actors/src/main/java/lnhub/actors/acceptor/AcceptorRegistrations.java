@@ -1,11 +1,19 @@
 package lnhub.actors.acceptor;
 
+import java.util.Optional;
 import lnhub.actors.AcceptorApi;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.FundeeTerms;
+import lnhub.protocol.units.Bytes;
 
 /** 800 to 809: what processes ask each other's programs of channels that peers want to open. */
 public final class AcceptorRegistrations {
+    private record AcceptedV1(FundeeTerms terms, Optional<Bytes> closeScript) {
+        Verdict.Accepted now() {
+            return new Verdict.Accepted(terms, closeScript);
+        }
+    }
+
     private AcceptorRegistrations() {
     }
 
@@ -13,7 +21,8 @@ public final class AcceptorRegistrations {
         table.register(800, FundeeTerms.class, 1);
         table.register(801, AcceptorApi.Request.class, 1);
         table.register(802, AcceptorMessage.Question.class, 1);
-        table.register(803, Verdict.Accepted.class, 1);
+        table.register(803, Verdict.Accepted.class, 2);
+        table.former(Verdict.Accepted.class, 1, AcceptedV1.class, AcceptedV1::now);
         table.register(804, Verdict.Refused.class, 1);
     }
 }

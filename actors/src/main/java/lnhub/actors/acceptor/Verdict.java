@@ -10,10 +10,18 @@ public sealed interface Verdict {
     Verdict REJECTED = new Refused("channel rejected");
     Verdict ACCEPTED = new Accepted(FundeeTerms.AS_ALWAYS, Optional.empty());
 
-    /** @param closeScript where a mutual close pays us; empty: where the wallet says */
-    record Accepted(FundeeTerms terms, Optional<Bytes> closeScript) implements Verdict {
+    /**
+     * @param closeScript where a mutual close pays us; empty: where the wallet says
+     * @param upfront whether we bind ourselves to it, as we do to an address that a program names
+     */
+    record Accepted(FundeeTerms terms, Optional<Bytes> closeScript, boolean upfront) implements Verdict {
+        public Accepted(FundeeTerms terms, Optional<Bytes> closeScript) {
+            this(terms, closeScript, closeScript.isPresent());
+        }
+
+        /** @param script of the wallet */
         public Verdict paying(Bytes script) {
-            return new Accepted(terms, Optional.of(script));
+            return new Accepted(terms, Optional.of(script), false);
         }
     }
 

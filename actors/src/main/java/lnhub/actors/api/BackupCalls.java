@@ -85,11 +85,21 @@ final class BackupCalls implements ChannelBackupApi {
                 .thenCompose(known -> services.tables().ask(() -> {
                     List<SavedChannel> all = with(known, services.keptBackup().get());
                     return all.isEmpty() && !hadAny() ? Optional.<Backups>empty() : Optional.of(new Backups(
-                            all.stream().map(one -> of(List.of(one))).toList(), of(all), all.size() - known.size()));
+                            all.stream().map(one -> of(List.of(one))).toList(), of(all),
+                            unknown(all.subList(known.size(), all.size()))));
                 })).exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         StageFailure.cause(failure) instanceof SQLException away
                                 ? Refusals.unavailable("the database does not answer, so no backup is made: " + away
                                         .getMessage()) : failure));
+    }
+
+    /** One that has just ended is shown no more, and its row says so only a moment later: the database knows it. */
+    private int unknown(List<SavedChannel> onlyInBackup) throws SQLException {
+        int unknown = 0;
+        for (SavedChannel channel : onlyInBackup) {
+            unknown += services.tables().directory().get(channel.ref().toHex()).isEmpty() ? 1 : 0;
+        }
+        return unknown;
     }
 
     private boolean hadAny() throws SQLException {

@@ -225,12 +225,12 @@ final class ChannelQueries {
         String unfunded = CloseKind.FUNDING_CANCELED.name();
         return services.tables().ask(() -> Stream.concat(Tables.<ChannelClosings.Closing>all((after, limit) ->
                         closings.ended(unfunded, after, limit), ChannelClosings.Closing::entityId, MAX_CLOSED).stream(),
-                closings.ofPeers(unfunded, MAX_NEVER_FUNDED).stream()).map(ChannelQueries::closed).toList());
+                closings.ofPeers(unfunded, MAX_NEVER_FUNDED).stream()).map(this::closed).toList());
     }
 
-    private static ClosedChannel closed(ChannelClosings.Closing closing) {
+    private ClosedChannel closed(ChannelClosings.Closing closing) {
         return new ClosedChannel(closing.funding(), closing.shortChannelId(), closing.peer(), closing.capacitySat(),
                 closing.txid(), closing.height(), closing.settledSat(), CloseKind.valueOf(closing.kind()),
-                closing.initiator());
+                closing.initiator(), closing.localShutdownFirst(), services.facts().chainHash());
     }
 }

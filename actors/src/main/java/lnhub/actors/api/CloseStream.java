@@ -24,6 +24,7 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.AwaitingSignature;
+import lnhub.protocol.channel.Balances;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
@@ -173,6 +174,9 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         // Changes that came before the answer were not looked at, so the state is looked at again: nothing is missed.
         ChannelState now = services.channels().all().seen(channel.ref()).map(NodeChannels.Seen::state)
                 .orElse(channel.state());
+        if (request.noWait()) {
+            feed.next(new CloseUpdate.Begun(Balances.of((Live) channel.state()).htlcs().size()));
+        }
         pending(ClosingTransactions.known(now));
         asked = !(now instanceof Live live) || isWanted(request, live)
                 || hasOtherLimit(request, live) && mayChangeLimit(live);
@@ -181,7 +185,8 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         }
         if (asked) {
             Command command = request.force() ? new Command.ForceClose("the operator asked for it")
-                    : new Command.Close(request.feeratePerKw(), request.highestPerKw());
+                    : new Command.Close(request.feeratePerKw(), request.highestPerKw(),
+                            deliveryScript(services, request));
             services.channels().entities().apply(channel.ref()).tell(new ChannelCommand.Ask(command,
                     getContext().messageAdapter(Effect.Outcome.class, Told::new)));
         }
@@ -242,14 +247,17 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             throw Refusals.precondition("the channel is being closed already, and a fee rate can only be chosen when "
                     + "that begins: leave it out to hear how the closing goes on");
         }
-        if (request.deliveryAddress().isPresent()) {
-            Bytes script = Refusals.read("delivery address", request.deliveryAddress().get(),
-                    services.chain().wallet()::scriptOf);
-            if (request.force() || !script.equals(state.funded().params().closeScript())) {
-                throw Refusals.precondition("where a channel pays us is agreed when it is opened; open it with a "
-                        + "close address instead");
-            }
-        }
+        deliveryScript(services, request).ifPresent(script -> {
+            Refusals.check(!request.force(), "a commitment transaction pays to the node's wallet");
+            state.funded().whyNotDeliveredTo(script).ifPresent(why -> {
+                throw Refusals.precondition(why);
+            });
+        });
+    }
+
+    private static Optional<Bytes> deliveryScript(ApiServices services, CloseChannel request) {
+        return request.deliveryAddress()
+                .map(address -> Refusals.read("delivery address", address, services.chain().wallet()::scriptOf));
     }
 
     @Override

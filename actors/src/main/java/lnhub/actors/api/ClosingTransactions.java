@@ -105,9 +105,8 @@ final class ClosingTransactions {
     }
 
     /** What a mutual close pays to our closing script. */
-    static long settledSat(ChainTransaction transaction, ChannelParams params, CloseKind kind) {
-        return kind != CloseKind.COOPERATIVE ? 0 : transaction.outputs().stream()
-                .filter(output -> output.scriptPubkey().equals(params.closeScript()))
+    static long settledSat(ChainTransaction transaction, Bytes deliveryScript) {
+        return transaction.outputs().stream().filter(output -> output.scriptPubkey().equals(deliveryScript))
                 .mapToLong(ChainTransaction.Output::amountSat).sum();
     }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.DistinctMailbox;
 import lnhub.actors.NodeApi.CloseKind;
@@ -36,6 +37,7 @@ import lnhub.protocol.channel.OnChainBalances;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
@@ -190,8 +192,8 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         Optional<CloseKind> kind = ClosingTransactions.expected(live);
         if (kind.isPresent()) {
             tables.closings().put(closing(change, params, id, kind.get(),
-                    ClosingTransactions.known(live).orElse(Bytes32.ZEROES), 0, recoveredSat(change.ref(), live),
-                    false));
+                    ClosingTransactions.known(live).orElse(Bytes32.ZEROES), 0,
+                    settledSat(change.ref(), live, kind.get()), false));
         }
         ChannelDirectory.Listing now = listing(change, params, id, live.name(), false);
         if (change.before().isPresent() || !isWritten(now)) {
@@ -249,9 +251,19 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         var transaction = spender.get().transaction();
         CloseKind kind = ClosingTransactions.kind(transaction, closed.params(), guess, before);
         long settledSat = kind == CloseKind.COOPERATIVE
-                ? ClosingTransactions.settledSat(transaction, closed.params(), kind) : recoveredSat;
+                ? before.map(live -> ClosingTransactions.settledSat(transaction, live.funded().deliveryScript()))
+                        .or(() -> expected.filter(row -> row.txid().equals(transaction.txid()) && row.settledSat() > 0)
+                                .map(ChannelClosings.Closing::settledSat))
+                        .orElseGet(() -> ClosingTransactions.settledSat(transaction, closed.params().closeScript()))
+                : recoveredSat;
         ended(change, closing(change, closed.params(), id, kind, transaction.txid(), spender.get().height(),
                 settledSat, true));
+    }
+
+    private long settledSat(ChannelRef ref, Live live, CloseKind kind) {
+        return kind != CloseKind.COOPERATIVE ? recoveredSat(ref, live) : ClosingTransactions.transaction(live)
+                .map(raw -> ClosingTransactions.settledSat(ChainTransaction.parse(raw), live.funded().deliveryScript()))
+                .orElse(0L);
     }
 
     /** Written down as it grows: a channel that wakes up closed does not know it any more. */
@@ -268,11 +280,20 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         closingListeners.tell(untold.remove(change.ref()));
     }
 
-    private static ChannelClosings.Closing closing(ChannelStateChanges.Change change, ChannelParams params,
-            Optional<ShortChannelId> id, CloseKind kind, Bytes32 txid, int height, long settledSat, boolean ended) {
+    private ChannelClosings.Closing closing(ChannelStateChanges.Change change, ChannelParams params,
+            Optional<ShortChannelId> id, CloseKind kind, Bytes32 txid, int height, long settledSat, boolean ended)
+            throws SQLException {
+        // A closed channel has forgotten it.
+        Optional<Boolean> localShutdownFirst = Stream.concat(Stream.of(change.after()), change.before().stream())
+                .flatMap(state -> state instanceof Live live ? live.funded().localShutdownFirst().stream()
+                        : Stream.empty()).findFirst();
+        if (localShutdownFirst.isEmpty() && kind == CloseKind.COOPERATIVE) {
+            localShutdownFirst = tables.closings().get(change.ref().toHex())
+                    .flatMap(ChannelClosings.Closing::localShutdownFirst);
+        }
         return new ChannelClosings.Closing(change.ref().toHex(), change.revision(), params.funding(),
                 params.remoteNodeId(), id, params.capacitySat(), params.funder(), kind.name(), txid, height,
-                settledSat, ended);
+                settledSat, ended, localShutdownFirst);
     }
 
     private static ChannelDirectory.Listing listing(ChannelStateChanges.Change change, ChannelParams params,

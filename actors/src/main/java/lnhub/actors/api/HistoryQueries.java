@@ -7,8 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import lnhub.actors.EarningsApi;
+import lnhub.actors.EarningsApi.Flow;
 import lnhub.actors.NodeApi.Forward;
 import lnhub.actors.NodeApi.ForwardingPage;
 import lnhub.actors.NodeApi.ForwardingQuery;
@@ -24,6 +27,7 @@ import lnhub.protocol.units.ShortChannelId;
 /** The forwarding history, with the names that the network has for our channels. */
 final class HistoryQueries implements EarningsApi {
     private static final ShortChannelId UNKNOWN = new ShortChannelId(0);
+    private static final int MAX_CHANNELS = 10_000;
 
     private final ApiServices services;
 
@@ -34,13 +38,19 @@ final class HistoryQueries implements EarningsApi {
     CompletionStage<ForwardingPage> page(ForwardingQuery query) {
         Refusals.within("limit", query.limit(), 1, ForwardingHistory.MAX_LIMIT);
         Refusals.within("offset", query.offset(), 0, Integer.MAX_VALUE);
+        Refusals.within("the number of channels", query.incoming().size() + query.outgoing().size(), 0, MAX_CHANNELS);
         long fromMs = Refusals.read("start", query.start(), HistoryQueries::millis);
         long toMs = Refusals.read("end", query.end(), HistoryQueries::millis);
         return services.tables().ask(() -> {
+            List<Bytes32> incoming = refs(query.incoming());
+            List<Bytes32> outgoing = refs(query.outgoing());
+            if (incoming.isEmpty() != query.incoming().isEmpty() || outgoing.isEmpty() != query.outgoing().isEmpty()) {
+                return new ForwardingPage(List.of());
+            }
             Map<Bytes32, ShortChannelId> names = new HashMap<>();
             List<Forward> page = new ArrayList<>();
-            for (ForwardingHistory.Forward row
-                    : services.tables().history().page(fromMs, toMs, query.offset(), query.limit())) {
+            for (ForwardingHistory.Forward row : services.tables().history()
+                    .page(fromMs, toMs, query.offset(), query.limit(), incoming, outgoing)) {
                 page.add(new Forward(name(row.incomingChannel(), names), name(row.outgoingChannel(), names),
                         row.incomingHtlc(), row.amountInMsat(), row.amountOutMsat(),
                         Instant.ofEpochMilli(row.resolvedMs())));
@@ -62,6 +72,13 @@ final class HistoryQueries implements EarningsApi {
             }
             return List.copyOf(flows);
         });
+    }
+
+    /** Of those that are, or were, channels of this node. */
+    private List<Bytes32> refs(Set<ShortChannelId> ids) throws SQLException {
+        return Stream.concat(services.tables().directory().withIds(ids).stream().map(Bytes32::fromHex),
+                ids.stream().flatMap(id -> services.channels().all().get(id).stream())
+                        .map(channel -> channel.ref().value())).distinct().toList();
     }
 
     private static long millis(Instant instant) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.NodeApi.AddInvoice;
 import lnhub.actors.NodeApi.Invoice;
+import lnhub.protocol.invoice.FallbackAddress;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
 
@@ -18,7 +19,7 @@ public interface InvoiceApi {
      * @param finalCltvExpiryDelta blocks, at least 18
      */
     CompletionStage<Invoice> add(AddInvoice request, Optional<Bytes32> held, int finalCltvExpiryDelta,
-            List<RoutingHint> hints);
+            List<RoutingHint> hints, List<FallbackAddress> fallbacks);
 
     /** Refuses with NOT_FOUND. */
     CompletionStage<Invoice> lookup(Bytes32 paymentHash);

@@ -2,27 +2,30 @@ package lnhub.actors.api;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import lnhub.actors.HoldInvoiceApi;
 import lnhub.actors.NodeApi.AddInvoice;
 import lnhub.actors.NodeApi.DecodedInvoice;
 import lnhub.actors.NodeApi.Invoice;
-import lnhub.actors.NodeApi.RouteHint;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Live;
 import lnhub.protocol.invoice.FallbackAddress;
 import lnhub.protocol.invoice.InvoiceCodec;
 import lnhub.protocol.invoice.InvoiceNetwork;
+import lnhub.protocol.invoice.InvoiceText;
 import lnhub.protocol.invoice.MalformedInvoice;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelUpdate;
 import org.bitcoinj.base.BitcoinNetwork;
-import org.bitcoinj.base.LegacyAddress;
-import org.bitcoinj.base.SegwitAddress;
 
 /** Invoices: ours, and those we are shown (BOLT 11). */
 final class InvoiceCalls implements HoldInvoiceApi {
@@ -30,7 +33,6 @@ final class InvoiceCalls implements HoldInvoiceApi {
     private static final int MIN_FINAL_DELTA = 18;
     private static final int DEFAULT_FINAL_DELTA = 80;
     private static final int MAX_FINAL_DELTA = 2_016;
-    private static final int MAX_HINTS = 4;
     private static final long MAX_EXPIRY_SECONDS = 366L * 24 * 3600;
 
     private final ApiServices services;
@@ -55,17 +57,32 @@ final class InvoiceCalls implements HoldInvoiceApi {
         Refusals.within("the expiry in seconds", request.expiry().toSeconds(), 1, MAX_EXPIRY_SECONDS);
         int delta = request.finalCltvExpiryDelta().orElse(DEFAULT_FINAL_DELTA);
         Refusals.within("the final cltv_expiry_delta", delta, MIN_FINAL_DELTA, MAX_FINAL_DELTA);
-        List<RoutingHint> hints = request.routeHints() ? hints(request.amountMsat()) : List.of();
-        return Refusals.read("invoice", request, wanted -> services.invoices().add(wanted, held, delta, hints));
+        List<FallbackAddress> fallback = request.fallbackAddress().stream().map(address -> Refusals.read(
+                "fallback address", address,
+                text -> FallbackAddress.ofScript(services.chain().wallet().scriptOf(text)))).toList();
+        return hints(request).thenCompose(hints -> Refusals.read("invoice", request,
+                wanted -> services.invoices().add(wanted, held, delta, hints, fallback)));
     }
 
-    /** The ways in over channels that the network does not know, the fullest first; only what could carry it. */
-    private List<RoutingHint> hints(long amountMsat) {
-        return services.channels().all().all().stream()
-                .filter(channel -> channel.usable() && !channel.params().announced())
-                .filter(channel -> channel.params().capacitySat() * 1000 >= amountMsat)
-                .sorted(Comparator.comparingLong((NodeChannel channel) -> -channel.params().capacitySat()))
-                .flatMap(this::hint).limit(MAX_HINTS).toList();
+    /** The caller's, and if asked for the ways in over channels that the network does not know. */
+    private CompletionStage<List<RoutingHint>> hints(AddInvoice request) {
+        List<RoutingHint> given = RouteHints.given(request.givenHints());
+        List<NodeChannel> unannounced = !request.routeHints() ? List.of() : services.channels().all().all().stream()
+                .filter(channel -> channel.usable() && !channel.params().announced()).toList();
+        if (unannounced.isEmpty()) {
+            return CompletableFuture.completedFuture(given);
+        }
+        return services.channels().members().channels().thenApply(shown -> {
+            Map<ChannelRef, ChannelState> states = new HashMap<>();
+            shown.forEach(channel -> states.put(channel.ref(), channel.state()));
+            List<RouteHints.Candidate> candidates = unannounced.stream().flatMap(channel -> hint(channel)
+                    .filter(hint -> !given.contains(hint)).map(hint -> new RouteHints.Candidate(hint,
+                            states.get(channel.ref()) instanceof Live live ? RouteHints.inboundMsat(live) : 0)))
+                    .toList();
+            return Stream.concat(given.stream(),
+                    RouteHints.choose(candidates, request.amountMsat(), RouteHints.MAX - given.size()).stream())
+                    .toList();
+        });
     }
 
     private Stream<RoutingHint> hint(NodeChannel channel) {
@@ -91,7 +108,8 @@ final class InvoiceCalls implements HoldInvoiceApi {
 
     // --- others' ---
 
-    static lnhub.protocol.invoice.Invoice read(String text, InvoiceNetwork network) {
+    static lnhub.protocol.invoice.Invoice read(String pasted, InvoiceNetwork network) {
+        String text = InvoiceText.bare(pasted);
         Refusals.check(text.length() <= MAX_TEXT, "an invoice has at most " + MAX_TEXT + " characters, got "
                 + text.length());
         try {
@@ -100,7 +118,8 @@ final class InvoiceCalls implements HoldInvoiceApi {
                     + ", this node is on " + network);
             return invoice;
         } catch (MalformedInvoice malformed) {
-            throw Refusals.invalid("not an invoice: " + malformed.getMessage());
+            throw Refusals.invalid("not an invoice: "
+                    + InvoiceText.otherKind(text).map(kind -> "it is " + kind).orElse(malformed.getMessage()));
         }
     }
 
@@ -109,25 +128,10 @@ final class InvoiceCalls implements HoldInvoiceApi {
         return new DecodedInvoice(invoice.payee(), invoice.paymentHash(), invoice.amountMsat().orElse(0),
                 Instant.ofEpochSecond(invoice.timestamp()), Duration.ofSeconds(invoice.expirySeconds()),
                 invoice.description().orElse(""), invoice.descriptionHash(),
-                invoice.fallbackAddresses().stream().findFirst().map(this::address),
+                InvoiceFields.fallbackAddress(invoice),
                 (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
-                invoice.routingHints().stream().map(InvoiceCalls::hints).toList(),
+                InvoiceFields.routeHints(invoice),
                 Optional.of(invoice.paymentSecret()), invoice.features());
-    }
-
-    private static List<RouteHint> hints(RoutingHint hint) {
-        return hint.hops().stream().map(hop -> new RouteHint(hop.nodeId(), hop.shortChannelId(), hop.feeBaseMsat(),
-                hop.feeProportionalMillionths(), hop.cltvExpiryDelta())).toList();
-    }
-
-    private String address(FallbackAddress fallback) {
-        BitcoinNetwork network = bitcoin(services.facts().network());
-        byte[] program = fallback.program().toArray();
-        return switch (fallback.version()) {
-            case FallbackAddress.P2PKH -> LegacyAddress.fromPubKeyHash(network, program).toBase58();
-            case FallbackAddress.P2SH -> LegacyAddress.fromScriptHash(network, program).toBase58();
-            default -> SegwitAddress.fromProgram(network, fallback.version(), program).toBech32();
-        };
     }
 
     static BitcoinNetwork bitcoin(InvoiceNetwork network) {

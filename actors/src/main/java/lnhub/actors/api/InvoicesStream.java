@@ -67,7 +67,9 @@ final class InvoicesStream {
         if (told.size() > REMEMBERED) {
             told.pollFirstEntry();
         }
-        if (invoice.state() == InvoiceState.OPEN || invoice.state() == InvoiceState.SETTLED) {
+        // One that is settled and has no number was paid before there was a list.
+        if (invoice.state() == InvoiceState.OPEN
+                || invoice.state() == InvoiceState.SETTLED && invoice.settleIndex() > 0) {
             updates.next(invoice);
         }
     }

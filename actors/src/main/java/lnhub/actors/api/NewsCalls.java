@@ -45,7 +45,7 @@ final class NewsCalls implements NodeNews {
 
     @Override
     public Subscription channels(Updates<ChannelEvent> updates) {
-        return follow(services.news().channels(), NewsCalls::event, updates);
+        return follow(services.news().channels(), this::event, updates);
     }
 
     @Override
@@ -84,7 +84,7 @@ final class NewsCalls implements NodeNews {
         return follow(graph, Function.identity(), updates);
     }
 
-    private static ChannelEvent event(ChannelNews news) {
+    private ChannelEvent event(ChannelNews news) {
         return switch (news) {
             case ChannelNews.Pending pending -> new ChannelEvent.Pending(pending.funding());
             case ChannelNews.Opened opened -> new ChannelEvent.Opened(ChannelQueries.channel(opened.channel(),
@@ -96,13 +96,15 @@ final class NewsCalls implements NodeNews {
     }
 
     /** As {@link DirectoryLog} will write it down, but that what is not claimed yet is not settled. */
-    private static ClosedChannel closed(ShownChannel shown) {
+    private ClosedChannel closed(ShownChannel shown) {
         OnChain state = (OnChain) shown.state();
         ChannelParams params = state.funded().params();
         CloseKind kind = ClosingTransactions.expected(state).orElseThrow();
         ClosingTransactions.Spender spender = ClosingTransactions.spender(state).orElseThrow();
         return new ClosedChannel(params.funding(), state.funded().shortChannelId(), params.remoteNodeId(),
                 params.capacitySat(), spender.transaction().txid(), spender.height(),
-                ClosingTransactions.settledSat(spender.transaction(), params, kind), kind, params.funder());
+                kind != CloseKind.COOPERATIVE ? 0
+                        : ClosingTransactions.settledSat(spender.transaction(), state.funded().deliveryScript()),
+                kind, params.funder(), state.funded().localShutdownFirst(), services.facts().chainHash());
     }
 }

@@ -5,7 +5,9 @@ import java.util.List;
 import lnhub.protocol.channel.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
+import org.bitcoinj.core.NetworkParameters;
 
 /**
  * What does not change about a node while it runs.
@@ -18,5 +20,11 @@ public record NodeFacts(PublicKey nodeId, String version, InvoiceNetwork network
 
     public NodeFacts {
         uris = List.copyOf(uris);
+    }
+
+    /** Of the genesis block, in internal byte order (BOLT 0). */
+    Bytes32 chainHash() {
+        return Bytes32.wrap(NetworkParameters.of(InvoiceCalls.bitcoin(network)).getGenesisBlock().getHash()
+                .serialize());
     }
 }

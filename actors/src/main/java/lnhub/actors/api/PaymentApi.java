@@ -41,12 +41,13 @@ public interface PaymentApi {
      * @param maxParts into how many it may be split
      * @param lastHop with whom a payment to ourselves comes back; empty: with anybody
      * @param records for applications of the payee, by type
+     * @param maxPartMsat the most that one part may bring
      */
     record Order(Bytes32 paymentHash, PublicKey destination, long amountMsat, int finalCltvExpiryDelta,
             Optional<Bytes32> paymentSecret, Optional<Bytes> paymentMetadata, List<RoutingHint> hints,
             Optional<String> paymentRequest, long maxFeeMsat, int maxCltvExpiryDelta, long timeoutMs,
             List<ShortChannelId> outgoingChannels, int maxParts, Optional<PublicKey> lastHop,
-            Map<Long, Bytes> records) {
+            Map<Long, Bytes> records, long maxPartMsat) {
 
         public Order {
             hints = List.copyOf(hints);

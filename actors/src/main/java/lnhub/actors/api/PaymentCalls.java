@@ -6,12 +6,12 @@ import java.util.OptionalInt;
 import lnhub.actors.NodeApi.Payment;
 import lnhub.actors.NodeApi.PaymentStatus;
 import lnhub.actors.NodeApi.PaymentTarget;
-import lnhub.actors.NodeApi.RouteHint;
 import lnhub.actors.NodeApi.SendPayment;
 import lnhub.actors.NodeApi.Subscription;
 import lnhub.actors.NodeApi.Updates;
 import lnhub.actors.payment.PaymentOrder;
 import lnhub.protocol.invoice.Invoice;
+import lnhub.protocol.invoice.InvoiceText;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
@@ -20,7 +20,6 @@ import lnhub.protocol.wire.Features;
 final class PaymentCalls {
     /** No node forwards what expires later (BOLT 4, "max_htlc_cltv Selection"). */
     private static final int MAX_CLTV_EXPIRY_DELTA = 2_016;
-    private static final int MAX_HINTS = 20;
     private static final int MAX_OUTGOING = 1_000;
 
     private final ApiServices services;
@@ -35,7 +34,7 @@ final class PaymentCalls {
             Invoice invoice = read(target);
             if (services.facts().clock().instant().getEpochSecond() >= invoice.expiresAt()) {
                 return track(invoice.paymentHash(),
-                        new ExpiredInvoice(target.paymentRequest(), invoice.expiresAt(), wanted));
+                        new ExpiredInvoice(InvoiceText.bare(target.paymentRequest()), invoice.expiresAt(), wanted));
             }
         }
         return services.payments().pay(order(request), wanted);
@@ -65,6 +64,9 @@ final class PaymentCalls {
     }
 
     private void check(PaymentApi.Order order, SendPayment request) {
+        long parts = Math.ceilDiv(order.amountMsat(), order.maxPartMsat());
+        Refusals.check(parts <= order.maxParts(), "max_shard_size_msat makes " + parts + " parts of the payment, and"
+                + " max_parts and the payee allow " + order.maxParts());
         Refusals.customTypes(order.records().keySet());
         boolean toItself = order.destination().equals(services.facts().nodeId());
         Refusals.check(!toItself || request.toItself(), "self-payments not allowed: the invoice is this node's own, and"
@@ -97,24 +99,18 @@ final class PaymentCalls {
                 invoice.amountMsat().orElse(target.amountMsat()),
                 (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
                 Optional.of(invoice.paymentSecret()), invoice.paymentMetadata(),
-                invoice.routingHints().stream().limit(MAX_HINTS).toList(), Optional.of(target.paymentRequest()),
+                invoice.routingHints().stream().limit(RouteHints.MAX).toList(),
+                Optional.of(InvoiceText.bare(target.paymentRequest())),
                 request.feeLimitMsat(), cltvLimit, request.timeout().toMillis(), request.outgoingChannels(),
-                parts(invoice.features(), request), request.lastHop(), request.records());
+                parts(invoice.features(), request), request.lastHop(), request.records(), request.maxPartMsat());
     }
 
     private static PaymentApi.Order toNode(PaymentTarget.ToNode target, SendPayment request, int cltvLimit) {
-        Refusals.within("the number of routing hints", target.routeHints().size(), 0, MAX_HINTS);
-        List<RoutingHint> hints = target.routeHints().stream()
-                .map(path -> Refusals.read("routing hint", path, PaymentCalls::hint)).toList();
+        List<RoutingHint> hints = RouteHints.given(target.routeHints());
         return new PaymentApi.Order(target.paymentHash(), target.destination(), target.amountMsat(),
                 target.finalCltvExpiryDelta(), target.paymentSecret(), Optional.empty(), hints, Optional.empty(),
                 request.feeLimitMsat(), cltvLimit, request.timeout().toMillis(), request.outgoingChannels(), 1,
-                request.lastHop(), request.records());
-    }
-
-    private static RoutingHint hint(List<RouteHint> path) {
-        return new RoutingHint(path.stream().map(hop -> new RoutingHint.Hop(hop.nodeId(), hop.shortChannelId(),
-                hop.feeBaseMsat(), hop.feeProportionalMillionths(), hop.cltvExpiryDelta())).toList());
+                request.lastHop(), request.records(), request.maxPartMsat());
     }
 
     private static Updates<Payment> onlyLast(Updates<Payment> updates) {

@@ -30,6 +30,7 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ErrorMessage;
 
 /** Does what decisions want done. Nothing here decides anything. */
 final class ChannelEffects {
@@ -51,6 +52,7 @@ final class ChannelEffects {
     private final List<ActorRef<Effect.Outcome>> waiting = new ArrayList<>();
     private Optional<ActorRef<Effect.Outcome>> asking = Optional.empty();
     private boolean answered;
+    private Optional<ErrorMessage> errorOncePublished = Optional.empty();
     private boolean signsOnAnswer;
     /** How many connections had ended when the peer's entity last said that it has this channel durably. */
     private OptionalInt registered = OptionalInt.empty();
@@ -208,9 +210,14 @@ final class ChannelEffects {
 
     void run(List<? extends Effect> effects, ChannelState state) {
         boolean publishes = effects.stream().anyMatch(Effect.PublishTx.class::isInstance);
+        boolean published = false;
         for (Effect effect : effects) {
             if (effect instanceof Effect.PublishTx publish) {
                 onChain.run(publish).thenRun(answerAfter(effects));
+                published = true;
+            } else if (published && effect instanceof Effect.Send(ErrorMessage error)) {
+                // The peer answers an error with its own commitment, which must not reach the mempool before ours.
+                errorOncePublished = Optional.of(error);
             } else if (!publishes || !(effect instanceof Effect.Answer)) {
                 run(effect, state);
             }
@@ -382,6 +389,10 @@ final class ChannelEffects {
     /** A refusal at once says nothing to others: a close that is not possible now does not end an opening. */
     void answer(Effect.Outcome outcome) {
         answered = true;
+        if (outcome instanceof Effect.Outcome.ClosePublished) {
+            errorOncePublished.ifPresent(peer::send);
+            errorOncePublished = Optional.empty();
+        }
         if (outcome instanceof Effect.Outcome.Refused && asking.isPresent()) {
             waiting.remove(asking.get());
             asking.get().tell(outcome);

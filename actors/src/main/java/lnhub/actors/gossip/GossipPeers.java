@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import lnhub.actors.LogLimit;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelUpdate;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
 /** The connections that gossip goes over: what is received waits for its turn, what is asked is answered. */
 final class GossipPeers {
     private static final Logger LOG = LoggerFactory.getLogger(GossipPeers.class);
+    private static final LogLimit WRONG_GOSSIP = new LogLimit(60);
     /** A peer that has broken so many rules is not worth the connection. */
     private static final int MAX_WRONGS = 10;
     /** Begun with one flush. Each goes through the whole graph, even if nothing passes: some seconds for so many. */
@@ -124,7 +126,7 @@ final class GossipPeers {
     }
 
     private static void warn(GossipPeer peer, String reason) {
-        LOG.info("gossip of {} is wrong: {}", peer.nodeId, reason);
+        LOG.atLevel(WRONG_GOSSIP.level()).log("gossip of {} is wrong: {}", peer.nodeId, reason);
         peer.connection.tell(new ConnectionCommand.Send(Warning.ofConnection(reason)));
     }
 

@@ -65,6 +65,12 @@ public final class MessageRegistrations {
         }
     }
 
+    private record CloseV3(OptionalInt feeratePerKw, OptionalInt highestPerKw) {
+        Command.Close now() {
+            return new Command.Close(feeratePerKw, highestPerKw);
+        }
+    }
+
     private record OpenWithPeerV1(long fundingSat, long pushMsat, boolean announce, boolean anchors,
             Optional<String> closeAddress, ActorRef<Effect.Outcome> replyTo) {
         PeerCommand.Open now() {
@@ -107,9 +113,10 @@ public final class MessageRegistrations {
         table.former(Command.Open.class, 1, OpenV1.class, OpenV1::now);
         table.register(616, Command.Accept.class, 2);
         table.former(Command.Accept.class, 1, AcceptV1.class, AcceptV1::now);
-        table.register(617, Command.Close.class, 3);
+        table.register(617, Command.Close.class, 4);
         table.former(Command.Close.class, 1, CloseV1.class, CloseV1::now);
         table.former(Command.Close.class, 2, CloseV2.class, CloseV2::now);
+        table.former(Command.Close.class, 3, CloseV3.class, CloseV3::now);
         table.register(618, Command.DeclareLost.class, 1);
         table.register(619, Command.ForceClose.class, 1);
         table.register(620, Command.ChangeFeerate.class, 1);

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import lnhub.actors.HtlcEvent;
 import lnhub.actors.HtlcEvent.What;
 import lnhub.actors.forward.ChannelRecords;
+import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
@@ -32,11 +33,13 @@ import lnhub.protocol.units.ShortChannelId;
 public final class HtlcReports {
     private static final ShortChannelId UNKNOWN = new ShortChannelId(0);
 
+    private final NodeChannels channels;
     private final Funded funded;
     private final ChannelRecords.Step step;
     private final Consumer<HtlcNews> feed;
 
-    private HtlcReports(Funded funded, ChannelRecords.Step step, Consumer<HtlcNews> feed) {
+    private HtlcReports(NodeChannels channels, Funded funded, ChannelRecords.Step step, Consumer<HtlcNews> feed) {
+        this.channels = channels;
         this.funded = funded;
         this.step = step;
         this.feed = feed;
@@ -45,7 +48,7 @@ public final class HtlcReports {
     public static void start(NodeChannels channels, Feed<HtlcNews> feed) {
         channels.records().listen(step -> {
             if (feed.isWanted() && step.before() instanceof Live live) {
-                HtlcReports reports = new HtlcReports(live.funded(), step, feed::tell);
+                HtlcReports reports = new HtlcReports(channels, live.funded(), step, feed::tell);
                 step.decision().events().forEach(reports::report);
             }
         });
@@ -133,7 +136,22 @@ public final class HtlcReports {
     private void refused(Event.LocalRefused refused) {
         HtlcEvent.Htlc htlc = step.cause() instanceof Command.OfferHtlc asked
                 ? shown(0, asked.offer().amountMsat(), asked.offer().cltvExpiry()) : shown(0, 0, 0);
-        tell(refused.origin(), htlc, new What.Refused(FailureMessage.decode(refused.failure()).code()));
+        tell(refused.origin(), htlc, refusal(FailureMessage.decode(refused.failure()), Optional.of(htlc)));
+    }
+
+    private What.Refused refusal(FailureMessage failure, Optional<HtlcEvent.Htlc> outgoing) {
+        return new What.Refused(failure.code(), outgoing
+                .filter(_ -> failure instanceof FailureMessage.TemporaryChannelFailure)
+                .map(htlc -> cause(channels.get(htlc.channel()), htlc.amountMsat())).orElse(HtlcEvent.Cause.OTHER));
+    }
+
+    /** As the channel is now, a moment after the refusal. One that is not shown has not woken up. */
+    static HtlcEvent.Cause cause(Optional<NodeChannel> outgoing, long amountMsat) {
+        return outgoing.filter(NodeChannel::usable).map(channel ->
+                amountMsat > channel.policy().htlcMaximumMsat() ? HtlcEvent.Cause.ABOVE_MAXIMUM
+                        : channel.freeSlots() < 1 ? HtlcEvent.Cause.NO_SLOT
+                        : amountMsat > channel.sendableMsat() ? HtlcEvent.Cause.INSUFFICIENT_BALANCE
+                        : HtlcEvent.Cause.OTHER).orElse(HtlcEvent.Cause.PEER_OFFLINE);
     }
 
     // --- those of the peer's ---
@@ -167,7 +185,7 @@ public final class HtlcReports {
     private void refused(Htlc.Received htlc, Settlement settlement) {
         if (step.nodeKey().peelAccepted(htlc.onion(), htlc.paymentHash()) instanceof PeelResult.Peeled peeled) {
             failure(peeled.onion(), settlement).ifPresent(failure ->
-                    tell(htlc, wanted(peeled.onion()), new What.Refused(failure.code())));
+                    tell(htlc, wanted(peeled.onion()), refusal(failure, wanted(peeled.onion()))));
         }
     }
 

@@ -9,10 +9,16 @@ import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.HeldForward;
 
 /**
- * 780 to 799, 810, 811, 861: what processes tell each other of what has happened. Needs the tables of what they tell
- * of, too.
+ * 780 to 799, 810, 811, 861, 957: what processes tell each other of what has happened. Needs the tables of what they
+ * tell of, too.
  */
 public final class NewsRegistrations {
+    private record RefusedV1(int failureCode) {
+        HtlcEvent.What.Refused now() {
+            return new HtlcEvent.What.Refused(failureCode);
+        }
+    }
+
     private NewsRegistrations() {
     }
 
@@ -33,12 +39,24 @@ public final class NewsRegistrations {
         table.register(793, HtlcEvent.What.Offered.class, 1);
         table.register(794, HtlcEvent.What.Failed.class, 1);
         table.register(795, HtlcEvent.What.Settled.class, 1);
-        table.register(796, HtlcEvent.What.Refused.class, 1);
+        table.register(796, HtlcEvent.What.Refused.class, 2);
+        table.former(HtlcEvent.What.Refused.class, 1, RefusedV1.class, RefusedV1::now);
+        table.enumeration(957, HtlcEvent.Cause.class, NewsRegistrations::number);
         table.register(797, HtlcEvent.What.Ended.class, 1);
         table.register(798, HtlcNews.Admitted.class, 1);
         table.register(799, HtlcNews.Happened.class, 1);
         table.register(810, PeerMessage.class, 1);
         table.register(811, HeldForward.class, 1);
         table.register(861, NodePortrait.class, 1);
+    }
+
+    private static int number(HtlcEvent.Cause cause) {
+        return switch (cause) {
+            case OTHER -> 1;
+            case PEER_OFFLINE -> 2;
+            case ABOVE_MAXIMUM -> 3;
+            case NO_SLOT -> 4;
+            case INSUFFICIENT_BALANCE -> 5;
+        };
     }
 }

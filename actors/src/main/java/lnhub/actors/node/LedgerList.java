@@ -112,15 +112,23 @@ final class LedgerList<T> implements OperatorList<T> {
     }
 
     private Listed<T> listed(Ledger.Row row) {
-        return new Listed<>(codec.decode(row.record(), type), row.number(), row.success());
+        return new Listed<>(codec.decode(row.record(), type), row.number(), Math.max(0, row.success()));
     }
 
-    /** Of what its entity shows: one that was there before there was a list is added now. */
+    /** Of what its entity shows: one that is not listed so yet is now. */
     CompletionStage<Listed<T>> find(T view) {
         Ledger.Entry now = entry.apply(view).withoutRecord();
         return blocking.ask(() -> ledger.find(now.paymentHash()).filter(row -> row.has(now)))
                 .thenCompose(known -> known.isPresent() ? CompletableFuture.completedFuture(known.get()) : put(view))
                 .thenApply(this::listed);
+    }
+
+    /** The same for its number alone, which any revision of it tells. */
+    CompletionStage<Long> number(T view) {
+        Ledger.Entry now = entry.apply(view).withoutRecord();
+        return blocking.ask(() -> ledger.find(now.paymentHash()).filter(row -> row.begunMs() == now.begunMs()))
+                .thenCompose(known -> known.isPresent() ? CompletableFuture.completedFuture(known.get()) : put(view))
+                .thenApply(Ledger.Row::number);
     }
 
     CompletionStage<Optional<Listed<T>>> findByAddress(Bytes32 address) {

@@ -167,6 +167,7 @@ public final class NodeActors {
         this.entities = new Entities(sharding);
         this.secrets = SecretSource.of(outside.random());
         this.directory = new NodeChannels(settings.relay());
+        directory.stateChanges().listen(ChannelLifeLog::log);
         this.tables = Tables.of(outside.database(), system.dispatchers().lookup(ASKING));
         tables.followPolicies(directory);
         KryoCodec codec = new KryoCodec(NodeRegistry.create());
@@ -176,6 +177,7 @@ public final class NodeActors {
         directory.onPolicy(ref -> entities.channel(ref).tell(new ChannelCommand.PolicyChanged()));
         this.portrait = new OwnPortrait(settings.portrait(), feeds.portraits());
         this.gossip = system.systemActorOf(GossipActor.create(gossipServices()), "gossip", GossipMailbox.PROPS);
+        new LedgerBackfill(outside.database(), codec).run();
         this.ledger = ledger(codec);
         this.invoices = Invoices.start(system, new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets),
                 this::tell, settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
@@ -336,10 +338,10 @@ public final class NodeActors {
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
                 new ApiServices.Network(graph::graph, this::hasHeardOfTheNetwork, graph.fundings(), graph::peerUpdate,
                         shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), portrait),
-                new NodePayments(payments, secrets, settings.clock()),
+                new NodePayments(payments, secrets, ledger.paid()),
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
-                ledger, experience, feeds.forApi(settings.interceptorRequired()), seal, keptBackup,
-                hash -> Secp256k1.sign(hash, seed.nodeKey()), stop));
+                ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
+                keptBackup, hash -> Secp256k1.sign(hash, seed.nodeKey()), stop));
     }
 
     /** With peers but without any channel in the graph, what they know is still on its way. */

@@ -2,7 +2,9 @@ package lnhub.actors.node;
 
 import akka.actor.typed.ActorSystem;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.NodeApi.CloseKind;
 import lnhub.actors.NodePortrait;
@@ -86,10 +88,11 @@ public record NodeFeeds(Feed<Tip> blocks, Feed<PeerPresence> peers, Feed<Channel
         }
     }
 
-    public ApiServices.News forApi(boolean programRequired) {
+    /** @param indexes of payments in the operator's list */
+    public ApiServices.News forApi(boolean programRequired, Function<PaymentView, CompletionStage<Long>> indexes) {
         return new ApiServices.News(blocks, peers, channels, invoices.map(listed -> NodeInvoices.asRecorded(
                 new LedgerList.Listed<>(listed.view(), listed.number(), listed.settled()))),
-                payments.map(NodePayments::payment), htlcs, transactions,
+                listener -> payments.listen(new IndexedPayments(indexes, listener)), htlcs, transactions,
                 new ApiServices.Plugins(held, held::isWanted,
                         () -> held.wasWantedWithin(HoldingRelay.BACK_WITHIN), heard, said::tell, programRequired));
     }

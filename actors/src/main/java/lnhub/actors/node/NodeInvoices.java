@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import lnhub.actors.LedgerApi;
 import lnhub.actors.NodeApi;
 import lnhub.actors.api.InvoiceApi;
+import lnhub.actors.api.InvoiceFields;
 import lnhub.actors.payment.Arrival;
 import lnhub.actors.payment.InvoiceAnswer;
 import lnhub.actors.payment.InvoiceStatus;
@@ -22,6 +23,7 @@ import lnhub.actors.payment.Invoices;
 import lnhub.actors.payment.NewInvoice;
 import lnhub.actors.payment.PayingHtlc;
 import lnhub.actors.payment.StoredInvoice;
+import lnhub.protocol.invoice.FallbackAddress;
 import lnhub.protocol.invoice.Invoice;
 import lnhub.protocol.invoice.InvoiceCodec;
 import lnhub.protocol.invoice.MalformedInvoice;
@@ -39,10 +41,10 @@ record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Clock clock
 
     @Override
     public CompletionStage<NodeApi.Invoice> add(NodeApi.AddInvoice request, Optional<Bytes32> held,
-            int finalCltvExpiryDelta, List<RoutingHint> hints) {
+            int finalCltvExpiryDelta, List<RoutingHint> hints, List<FallbackAddress> fallbacks) {
         OptionalLong amount = request.amountMsat() == 0 ? OptionalLong.empty() : OptionalLong.of(request.amountMsat());
         NewInvoice wanted = new NewInvoice(amount, request.description(), request.descriptionHash(),
-                request.preimage(), request.expiry().toSeconds(), finalCltvExpiryDelta, hints);
+                request.preimage(), request.expiry().toSeconds(), finalCltvExpiryDelta, hints, fallbacks);
         return ask(() -> held.map(hash -> invoices.hold(hash, wanted)).orElseGet(() -> invoices.add(wanted)));
     }
 
@@ -133,13 +135,15 @@ record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Clock clock
         Optional<Invoice> written = stored.isKeysend() ? Optional.empty()
                 : Optional.of(decoded(stored.paymentRequest()));
         return new NodeApi.Invoice(stored.paymentHash(), stored.preimage(), stored.paymentSecret(),
-                stored.amountMsat().orElse(0), written.flatMap(Invoice::description).orElse(""),
+                stored.amountMsat().orElse(0), written.flatMap(Invoice::description).orElse(stored.memo()),
                 written.flatMap(Invoice::descriptionHash),
                 stored.paymentRequest(), Instant.ofEpochSecond(stored.createdAt()),
                 Duration.ofSeconds(stored.expirySeconds()), stored.minFinalCltvExpiryDelta(), state,
                 view.paidMsat(), view.settledAtMs().map(Instant::ofEpochMilli), listed.number(), listed.success(),
                 written.map(Invoice::features).orElse(Features.EMPTY),
-                view.htlcs().stream().map(NodeInvoices::htlc).toList());
+                view.htlcs().stream().map(NodeInvoices::htlc).toList(),
+                written.map(InvoiceFields::routeHints).orElse(List.of()),
+                written.flatMap(InvoiceFields::fallbackAddress));
     }
 
     private static LedgerApi.InvoiceHtlc htlc(PayingHtlc htlc) {

@@ -47,7 +47,7 @@ record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> invoiced
                 new PaymentCuts(payments, codec, blocking), clock, expire);
     }
 
-    private static Ledger.Entry entry(PaymentView view, KryoCodec codec) {
+    static Ledger.Entry entry(PaymentView view, KryoCodec codec) {
         State state = switch (view.status()) {
             case IN_FLIGHT -> State.OPEN;
             case SUCCEEDED -> State.SUCCEEDED;
@@ -57,7 +57,7 @@ record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> invoiced
                 Optional.empty(), codec.encode(view));
     }
 
-    private static Ledger.Entry entry(InvoiceView view, KryoCodec codec) {
+    static Ledger.Entry entry(InvoiceView view, KryoCodec codec) {
         StoredInvoice invoice = view.invoice();
         State state = switch (view.status()) {
             case OPEN, ACCEPTED -> State.OPEN;

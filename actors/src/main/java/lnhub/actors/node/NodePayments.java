@@ -1,6 +1,5 @@
 package lnhub.actors.node;
 
-import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
 /** The node's payments in the words of its API. */
-public record NodePayments(Payments payments, SecretSource secrets, Clock clock) implements PaymentApi {
+record NodePayments(Payments payments, SecretSource secrets, LedgerList<PaymentView> list) implements PaymentApi {
 
     @Override
     public Subscription pay(Order order, Updates<NodeApi.Payment> updates) {
@@ -45,7 +44,7 @@ public record NodePayments(Payments payments, SecretSource secrets, Clock clock)
                 order.amountMsat(), order.finalCltvExpiryDelta(), order.paymentSecret(), order.paymentMetadata(),
                 order.hints(), order.paymentRequest(), new PaymentOrder.Limits(order.maxFeeMsat(),
                         order.maxCltvExpiryDelta(), order.timeoutMs(), order.outgoingChannels(), order.maxParts(),
-                        order.lastHop()), order.records());
+                        order.lastHop(), order.maxPartMsat()), order.records());
     }
 
     @Override
@@ -53,21 +52,22 @@ public record NodePayments(Payments payments, SecretSource secrets, Clock clock)
         return payments.track(paymentHash, listener(updates))::run;
     }
 
-    private static PaymentListener listener(Updates<NodeApi.Payment> updates) {
+    private PaymentListener listener(Updates<NodeApi.Payment> updates) {
+        IndexedPayments indexed = new IndexedPayments(list::number, updates::next);
         return new PaymentListener() {
             @Override
             public void next(PaymentView view) {
-                updates.next(payment(view, 0));
+                indexed.accept(view);
             }
 
             @Override
             public void completed() {
-                updates.completed();
+                indexed.then(updates::completed);
             }
 
             @Override
             public void refused(Refusal reason) {
-                updates.failed(refusal(reason));
+                indexed.then(() -> updates.failed(refusal(reason)));
             }
         };
     }
@@ -81,11 +81,7 @@ public record NodePayments(Payments payments, SecretSource secrets, Clock clock)
         };
     }
 
-    static NodeApi.Payment payment(PaymentView view) {
-        return payment(view, 0);
-    }
-
-    /** @param number in the ledger, 0 when that was not asked */
+    /** @param number in the ledger, 0 when that is not known */
     static NodeApi.Payment payment(PaymentView view, long number) {
         PaymentOrder order = view.order();
         return new NodeApi.Payment(order.paymentHash(), view.preimage(), order.paymentRequest(), order.amountMsat(),
@@ -95,7 +91,8 @@ public record NodePayments(Payments payments, SecretSource secrets, Clock clock)
                     case FAILED -> NodeApi.PaymentStatus.FAILED;
                 }, view.failure().map(NodePayments::failure).orElse(NodeApi.PaymentFailure.NONE),
                 Instant.ofEpochMilli(view.startedAtMs()), number,
-                view.attempts().stream().map(attempt -> attempt(attempt, order)).toList());
+                view.attempts().stream().map(attempt -> attempt(attempt, order)).toList(), order.paymentSecret(),
+                order.records());
     }
 
     private static NodeApi.PaymentFailure failure(PaymentFailure failure) {

@@ -53,7 +53,12 @@ final class SplitSearch {
     /** @return routes that bring all that is wanted, or none */
     List<Route> run() {
         long missing = wanted.amountMsat();
-        long part = missing;
+        // Equal parts, so that the last is not too small for a channel to carry.
+        long fewest = Math.ceilDiv(missing, wanted.order().limits().maxPartMsat());
+        if (fewest > wanted.maxPaths()) {
+            return List.of();
+        }
+        long part = Math.ceilDiv(missing, fewest);
         while (missing > 0) {
             part = Math.min(part, missing);
             Optional<Route> route = find(part);

@@ -1,6 +1,5 @@
 package lnhub.actors.payment;
 
-import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
@@ -36,8 +35,9 @@ public record InvoiceIssuer(InvoiceNetwork network, PrivateKey nodeKey, SecretSo
                 : Optional.of(wanted.description());
         Invoice invoice = new Invoice(network, wanted.amountMsat(), nowSeconds, paymentHash, paymentSecret,
                 description, wanted.descriptionHash(), wanted.expirySeconds(), minFinalCltvExpiryDelta,
-                List.of(), wanted.hints(), FEATURES, Optional.empty(), nodeKey.publicKey());
+                wanted.fallbacks(), wanted.hints(), FEATURES, Optional.empty(), nodeKey.publicKey());
         return new StoredInvoice(paymentHash, preimage, paymentSecret, wanted.amountMsat(), nowSeconds,
-                wanted.expirySeconds(), minFinalCltvExpiryDelta, InvoiceCodec.encode(invoice, nodeKey));
+                wanted.expirySeconds(), minFinalCltvExpiryDelta, InvoiceCodec.encode(invoice, nodeKey),
+                description.isPresent() ? "" : wanted.description());
     }
 }

@@ -3,6 +3,7 @@ package lnhub.actors.payment;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import lnhub.protocol.invoice.FallbackAddress;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
 
@@ -15,10 +16,12 @@ import lnhub.protocol.units.Bytes32;
  * @param minFinalCltvExpiryDelta blocks; the invoice asks for a few more when this is too few to be safe
  */
 public record NewInvoice(OptionalLong amountMsat, String description, Optional<Bytes32> descriptionHash,
-        Optional<Bytes32> preimage, long expirySeconds, int minFinalCltvExpiryDelta, List<RoutingHint> hints) {
+        Optional<Bytes32> preimage, long expirySeconds, int minFinalCltvExpiryDelta, List<RoutingHint> hints,
+        List<FallbackAddress> fallbacks) {
 
     public NewInvoice {
         hints = List.copyOf(hints);
+        fallbacks = List.copyOf(fallbacks);
     }
 
     /** Without the preimage. */

@@ -39,9 +39,10 @@ public record PaymentOrder(Bytes32 requestId, Bytes32 paymentHash, PublicKey des
      * @param outgoingChannels these carry it; empty: any
      * @param maxParts into how many it may be split (BOLT 4, "Basic Multi-Part Payments")
      * @param lastHop over a channel with whom a payment to ourselves comes back; empty: with anybody
+     * @param maxPartMsat the most that one part may bring
      */
     public record Limits(long maxFeeMsat, int maxCltvExpiryDelta, long timeoutMs,
-            List<ShortChannelId> outgoingChannels, int maxParts, Optional<PublicKey> lastHop) {
+            List<ShortChannelId> outgoingChannels, int maxParts, Optional<PublicKey> lastHop, long maxPartMsat) {
         /** max_htlc_cltv: no node forwards what expires later (BOLT 4, "max_htlc_cltv Selection"). */
         public static final int MAX_CLTV_EXPIRY_DELTA = 2016;
 
@@ -52,11 +53,12 @@ public record PaymentOrder(Bytes32 requestId, Bytes32 paymentHash, PublicKey des
                     "the expiry limit is 1 to " + MAX_CLTV_EXPIRY_DELTA + " blocks, got " + maxCltvExpiryDelta);
             check(timeoutMs > 0, "the timeout is positive, got " + timeoutMs + " ms");
             check(maxParts > 0 && maxParts <= MAX_PARTS, "there are 1 to " + MAX_PARTS + " parts, got " + maxParts);
+            check(maxPartMsat > 0, "the largest part is positive, got " + maxPartMsat + " msat");
         }
 
         /** In one part. */
         public Limits(long maxFeeMsat, int maxCltvExpiryDelta, long timeoutMs, List<ShortChannelId> outgoingChannels) {
-            this(maxFeeMsat, maxCltvExpiryDelta, timeoutMs, outgoingChannels, 1, Optional.empty());
+            this(maxFeeMsat, maxCltvExpiryDelta, timeoutMs, outgoingChannels, 1, Optional.empty(), Long.MAX_VALUE);
         }
     }
 

@@ -28,6 +28,14 @@ public final class PaymentRegistrations {
         }
     }
 
+    private record LimitsV2(long maxFeeMsat, int maxCltvExpiryDelta, long timeoutMs,
+            List<ShortChannelId> outgoingChannels, int maxParts, Optional<PublicKey> lastHop) {
+        PaymentOrder.Limits now() {
+            return new PaymentOrder.Limits(maxFeeMsat, maxCltvExpiryDelta, timeoutMs, outgoingChannels, maxParts,
+                    lastHop, Long.MAX_VALUE);
+        }
+    }
+
     private record OrderV1(Bytes32 requestId, Bytes32 paymentHash, PublicKey destination, long amountMsat,
             int minFinalCltvExpiryDelta, Optional<Bytes32> paymentSecret, Optional<Bytes> paymentMetadata,
             List<RoutingHint> hints, Optional<String> paymentRequest, PaymentOrder.Limits limits) {
@@ -41,7 +49,16 @@ public final class PaymentRegistrations {
             long createdAt, long expirySeconds, int minFinalCltvExpiryDelta, String paymentRequest) {
         StoredInvoice now() {
             return new StoredInvoice(paymentHash, Optional.of(preimage), paymentSecret, amountMsat, createdAt,
-                    expirySeconds, minFinalCltvExpiryDelta, paymentRequest);
+                    expirySeconds, minFinalCltvExpiryDelta, paymentRequest, "");
+        }
+    }
+
+    private record InvoiceV2(Bytes32 paymentHash, Optional<Bytes32> preimage, Bytes32 paymentSecret,
+            OptionalLong amountMsat, long createdAt, long expirySeconds, int minFinalCltvExpiryDelta,
+            String paymentRequest) {
+        StoredInvoice now() {
+            return new StoredInvoice(paymentHash, preimage, paymentSecret, amountMsat, createdAt, expirySeconds,
+                    minFinalCltvExpiryDelta, paymentRequest, "");
         }
     }
 
@@ -100,8 +117,9 @@ public final class PaymentRegistrations {
     }
 
     private static void invoices(KryoRegistry.Builder table) {
-        table.register(500, StoredInvoice.class, 2);
+        table.register(500, StoredInvoice.class, 3);
         table.former(StoredInvoice.class, 1, InvoiceV1.class, InvoiceV1::now);
+        table.former(StoredInvoice.class, 2, InvoiceV2.class, InvoiceV2::now);
         table.register(501, HtlcKey.class, 1);
         table.register(502, InvoiceEvent.InvoiceAdded.class, 1);
         table.register(503, InvoiceEvent.HtlcRefused.class, 1);
@@ -138,8 +156,9 @@ public final class PaymentRegistrations {
     private static void payments(KryoRegistry.Builder table) {
         table.register(530, PaymentOrder.class, 2);
         table.former(PaymentOrder.class, 1, OrderV1.class, OrderV1::now);
-        table.register(531, PaymentOrder.Limits.class, 2);
+        table.register(531, PaymentOrder.Limits.class, 3);
         table.former(PaymentOrder.Limits.class, 1, LimitsV1.class, LimitsV1::now);
+        table.former(PaymentOrder.Limits.class, 2, LimitsV2.class, LimitsV2::now);
         table.register(532, RouteHop.class, 1);
         table.enumeration(533, PaymentFailure.class, PaymentRegistrations::number);
         table.register(534, PaymentEvent.PaymentStarted.class, 1);

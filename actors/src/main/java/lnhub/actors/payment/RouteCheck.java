@@ -27,6 +27,7 @@ final class RouteCheck {
         check(!hops.isEmpty() && hops.size() <= MAX_HOPS, "one has " + hops.size() + " hops, allowed are 1 to 20");
         check(hops.getLast().nodeId().equals(order.destination()), "one leads to " + hops.getLast().nodeId());
         check(hops.getLast().amountMsat() > 0, "one brings nothing");
+        check(hops.getLast().amountMsat() <= order.limits().maxPartMsat(), "one is larger than a part may be");
         for (int i = 1; i < hops.size(); i++) {
             check(hops.get(i).amountMsat() <= hops.get(i - 1).amountMsat(), "amounts grow on the way");
             check(hops.get(i).cltvExpiry() <= hops.get(i - 1).cltvExpiry(), "expiries grow on the way");

@@ -17,10 +17,11 @@ import lnhub.protocol.units.Bytes32;
  * @param expirySeconds from then on
  * @param minFinalCltvExpiryDelta what it asks for: blocks, at least 18 (BOLT 2, "cltv_expiry_delta Selection")
  * @param paymentRequest BOLT 11; empty where nobody has asked for the payment
+ * @param memo the operator's, where the invoice has a description hash in its place
  */
 public record StoredInvoice(Bytes32 paymentHash, Optional<Bytes32> preimage, Bytes32 paymentSecret,
         OptionalLong amountMsat, long createdAt, long expirySeconds, int minFinalCltvExpiryDelta,
-        String paymentRequest) {
+        String paymentRequest, String memo) {
 
     public StoredInvoice {
         if (preimage.filter(known -> !Hashes.sha256(known.unsafeArray()).equals(paymentHash)).isPresent()) {
@@ -35,12 +36,12 @@ public record StoredInvoice(Bytes32 paymentHash, Optional<Bytes32> preimage, Byt
     /** Of a payment that nobody has asked for: the payer has chosen the preimage. Nothing else can pay it. */
     static StoredInvoice ofKeysend(Bytes32 paymentHash, Bytes32 preimage, long amountMsat, long nowMs) {
         return new StoredInvoice(paymentHash, Optional.of(preimage), Bytes32.ZEROES, OptionalLong.of(amountMsat),
-                Math.floorDiv(nowMs, 1000), 0, (int) Invoice.DEFAULT_MIN_FINAL_CLTV_EXPIRY_DELTA, "");
+                Math.floorDiv(nowMs, 1000), 0, (int) Invoice.DEFAULT_MIN_FINAL_CLTV_EXPIRY_DELTA, "", "");
     }
 
     StoredInvoice with(Bytes32 given) {
         return new StoredInvoice(paymentHash, Optional.of(given), paymentSecret, amountMsat, createdAt, expirySeconds,
-                minFinalCltvExpiryDelta, paymentRequest);
+                minFinalCltvExpiryDelta, paymentRequest, memo);
     }
 
     public boolean isKeysend() {

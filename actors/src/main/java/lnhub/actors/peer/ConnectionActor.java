@@ -163,7 +163,11 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case Ping silent -> { }
             case Pong pong -> presence.pong(it -> it.tell(new ChannelCommand.PeerIsThere(getContext().getSelf())));
             case Warning warning -> warned(warning);
-            case ErrorMessage error -> forChannels(error);
+            case ErrorMessage error -> {
+                log.log("peer {} refuses or fails channel {}: {}", peer.nodeId(), error.channelId(),
+                        PeerText.of(error.data()));
+                forChannels(error);
+            }
             case GossipMessage gossip -> services.gossip().tell(
                     new GossipCommand.FromPeer(getContext().getSelf(), peer.nodeId(), gossip));
             case ChannelMessage channel -> forChannels(channel);
@@ -295,6 +299,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private void fromChannel(ConnectionCommand.FromChannel from) {
         if (traffic.receive(from.ref(), from.number())) {
+            logIfError(from.message());
             traffic.tooMuch(peer.unflushedBytes()).ifPresentOrElse(peer::close, () -> peer.send(from.message()));
         } else {
             // The peer must not hear what comes after without what came before.
@@ -362,7 +367,15 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         traffic.takeStock(getContext().getSelf(), (ref, message) -> entities.channel(ref).tell(message));
     }
 
+    private void logIfError(Message sent) {
+        if (sent instanceof ErrorMessage error) {
+            log.log("refused or failed channel {} of peer {}: {}", error.channelId(), peer.nodeId(),
+                    PeerText.of(error.data()));
+        }
+    }
+
     private void answer(Message answer) {
+        logIfError(answer);
         boolean before = answers.isEmpty();
         answers.add(answer);
         if (answers.isHopeless()) {

@@ -289,7 +289,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         ChannelRef ref = prepared.wanted().ref();
         Bytes32 temporaryId = services.random().get();
         ownOpenings.begun(ref);
-        start(temporaryId, ref, Optional.of(open.replyTo()));
+        start(temporaryId, ref, Optional.of(open.replyTo()), open.closeAddress().isPresent());
         Command.Open order = new Command.Open(ref, nodeId, temporaryId, open.fundingSat(), open.pushMsat(),
                 open.announce(), CommitmentFormat.ANCHORS, script, open.feeratePerKw());
         channel(ref, new ChannelCommand.Ask(prepared.order(order), open.replyTo()));
@@ -299,11 +299,13 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         return ChannelRef.with(nodeId.toArray(), services.random().get());
     }
 
-    private void start(Bytes32 temporaryId, ChannelRef ref, Optional<ActorRef<Outcome>> replyTo) {
+    /** @param upfront whether to bind ourselves to its close script: else the operator can name another at the close */
+    private void start(Bytes32 temporaryId, ChannelRef ref, Optional<ActorRef<Outcome>> replyTo, boolean upfront) {
         PeerCommand.Connected connected = current.orElseThrow();
         opening.put(temporaryId, ref);
         unrecorded.begun(new PeerCommand.LookAfter(ref, connected.connection(), replyTo));
-        channel(ref, new ChannelCommand.PeerConnected(connected.connection(), connected.channelFeatures()));
+        channel(ref, new ChannelCommand.PeerConnected(connected.connection(),
+                upfront ? connected.channelFeatures() : connected.channelFeatures().withoutUpfrontShutdown()));
         connected.connection().tell(new ConnectionCommand.Route(temporaryId, ref));
     }
 
@@ -337,7 +339,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case Verdict.Accepted late when !services.openings().admits(nodeId) -> refuse(id, Openings.NO_PLACE);
             case Verdict.Accepted accepted -> {
                 ChannelRef ref = newRef();
-                start(id, ref, Optional.empty());
+                start(id, ref, Optional.empty(), accepted.upfront());
                 channel(ref, new ChannelCommand.Tell(new Command.Accept(ref, nodeId, message,
                         accepted.closeScript().orElseThrow(), accepted.terms())));
             }

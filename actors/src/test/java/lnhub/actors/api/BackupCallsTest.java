@@ -95,6 +95,23 @@ class BackupCallsTest {
         }
     }
 
+    /** Between the end of a channel and the row that says so, it is in the file and not among those that are shown. */
+    @Test
+    void onlyAChannelWithoutARowIsUnknownToTheDatabase() throws Exception {
+        Bytes file;
+        try (TestHub before = start(1, 2, 3)) {
+            file = TestHub.get(before.api.channelBackups().backups()).all().bytes();
+        }
+        try (TestHub hub = start("later")) {
+            hub.keptBackup = file;
+            put(hub, 1, false);
+            put(hub, 2, true);
+            Backups made = TestHub.get(hub.api.channelBackups().backups());
+            assertThat(made.all().channels()).containsExactlyInAnyOrder(TestStates.funding(1), TestStates.funding(3));
+            assertThat(made.lost()).isEqualTo(1);
+        }
+    }
+
     @Test
     void whileChannelsWakeUpNoBackupLooksComplete() throws Exception {
         try (TestHub hub = start(1)) {

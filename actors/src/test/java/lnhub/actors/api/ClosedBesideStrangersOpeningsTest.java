@@ -18,7 +18,7 @@ class ClosedBesideStrangersOpeningsTest extends HubFixture {
     void aRealChannelIsStillListed() throws Exception {
         hub.tables.closings().put(new ChannelClosings.Closing(TestStates.ref(1).toHex(), 9, TestStates.funding(1),
                 TestStates.PEER, Optional.of(TestStates.id(1)), TestStates.CAPACITY_SAT, false,
-                CloseKind.COOPERATIVE.name(), TestStates.bytes32(5), 590, 1_000, true));
+                CloseKind.COOPERATIVE.name(), TestStates.bytes32(5), 590, 1_000, true, Optional.empty()));
         try (Connection connection = hub.database.getConnection(); Statement insert = connection.createStatement()) {
             insert.executeUpdate("""
                     INSERT INTO channel_closing (entity_id, revision, funding_txid, funding_index, peer, capacity_sat,

@@ -82,7 +82,7 @@ class ForeignFundingTest {
         hub.show(REAL, TestStates.normal(REAL));
         hub.show(STRANGERS, strangers());
         hub.api.closeChannel(new CloseChannel(FUNDING, true, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.empty()), new RecordedUpdates<CloseUpdate>());
+                OptionalInt.empty(), false), new RecordedUpdates<CloseUpdate>());
         assertThat(asked.receiveMessage()).isEqualTo(TestStates.ref(REAL));
     }
 

@@ -59,7 +59,7 @@ class LostOrderToCloseTest {
 
     private ChannelCommand.Ask close(boolean force, OptionalInt highestPerKw) {
         hub.api.closeChannel(new CloseChannel(TestStates.funding(1), force, OptionalInt.empty(), Optional.empty(),
-                highestPerKw), closing);
+                highestPerKw, false), closing);
         return hub.channel.expectMessageClass(ChannelCommand.Ask.class);
     }
 

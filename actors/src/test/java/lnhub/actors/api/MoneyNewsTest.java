@@ -161,7 +161,7 @@ class MoneyNewsTest extends HubFixture {
         return new Invoice(TestStates.bytes32(added), Optional.of(TestStates.PREIMAGE), TestStates.PREIMAGE, 1_000,
                 "", Optional.empty(), "", TestHub.NOW, Duration.ofHours(1), 18,
                 settled == 0 ? InvoiceState.OPEN : InvoiceState.SETTLED, 0, Optional.empty(), added, settled,
-                Features.EMPTY, List.of());
+                Features.EMPTY, List.of(), List.of(), Optional.empty());
     }
 
     @Test

@@ -91,7 +91,7 @@ class NewsTest extends HubFixture {
     private static Invoice invoice(InvoiceState state) {
         return new Invoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE), TestStates.PREIMAGE, 1_000, "",
                 Optional.empty(), "", TestHub.NOW, Duration.ofHours(1), 18, state, 0, Optional.empty(), 0, 0,
-                Features.EMPTY, List.of());
+                Features.EMPTY, List.of(), List.of(), Optional.empty());
     }
 
     @Test
@@ -115,7 +115,7 @@ class NewsTest extends HubFixture {
     @Test
     void anInvoiceThatSeemsTooOldWhenItIsHeardOfIsFollowedUntilItIsPaid() throws Exception {
         StoredInvoice stored = new StoredInvoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE),
-                TestStates.PREIMAGE, OptionalLong.of(1_000), TestHub.NOW.getEpochSecond(), 60, 18, "");
+                TestStates.PREIMAGE, OptionalLong.of(1_000), TestHub.NOW.getEpochSecond(), 60, 18, "", "");
         RecordedUpdates<Invoice> updates = new RecordedUpdates<>();
         hub.api.news().invoice(TestStates.HASH, updates);
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.LongStream;
@@ -154,12 +155,13 @@ class OperatorCallsTest {
                     TestStates.ref(1).value(), n, TestStates.ref(n == 24 ? 9 : 2).value(), 1_100, 1_000,
                     now - n * day / 2)).toList());
             List<Forward> page = TestHub.get(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH,
-                    TestHub.NOW, 20, 3))).forwards();
+                    TestHub.NOW, 20, 3, Set.of(), Set.of()))).forwards();
             assertThat(page).containsExactly(forward(4), forward(3), forward(2));
             List<Forward> oldest = TestHub.get(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH,
-                    TestHub.NOW, 0, 1))).forwards();
+                    TestHub.NOW, 0, 1, Set.of(), Set.of()))).forwards();
             assertThat(oldest.getFirst().outgoing()).isEqualTo(new ShortChannelId(0));
-            assertRefused(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH, TestHub.NOW, 0, 50_001)),
+            assertRefused(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH, TestHub.NOW, 0, 50_001,
+                    Set.of(), Set.of())),
                     Code.INVALID_ARGUMENT, "limit must be 1 to 50000");
             assertThat(TestHub.get(hub.api.earnings().flows(TestHub.NOW, TestHub.NOW.plusSeconds(1))))
                     .containsExactlyInAnyOrder(new EarningsApi.Flow(TestStates.id(1), true, 1, 1_100, 100),
@@ -330,7 +332,7 @@ class OperatorCallsTest {
 
     private static NodeApi.Payment payment(PaymentStatus status, String invoice) {
         return new NodeApi.Payment(TestStates.HASH, Optional.empty(), Optional.of(invoice), 5, 0, status,
-                NodeApi.PaymentFailure.NONE, Instant.EPOCH, 1, List.of());
+                NodeApi.PaymentFailure.NONE, Instant.EPOCH, 1, List.of(), Optional.empty(), Map.of());
     }
 
     private static String donation(long atSeconds) {
@@ -352,6 +354,6 @@ class OperatorCallsTest {
 
     private static SendPayment payment(PaymentTarget target) {
         return new SendPayment(target, 10, Duration.ofMinutes(1), 1, OptionalInt.of(Integer.MAX_VALUE), List.of(),
-                true, false, Optional.empty(), Map.of());
+                true, false, Optional.empty(), Map.of(), Long.MAX_VALUE);
     }
 }

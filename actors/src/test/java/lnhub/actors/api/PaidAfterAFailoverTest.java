@@ -37,9 +37,9 @@ class PaidAfterAFailoverTest extends HubFixture {
         Bytes32 hash = TestStates.bytes32(number);
         hub.payments.listed.add(new Invoice(hash, Optional.empty(), hash, 1_000, "", Optional.empty(), "", TestHub.NOW,
                 Duration.ofHours(1), 18, InvoiceState.SETTLED, 1_000, Optional.of(TestHub.NOW), number, 1,
-                Features.EMPTY, List.of()));
+                Features.EMPTY, List.of(), List.of(), Optional.empty()));
         StoredInvoice stored = new StoredInvoice(hash, Optional.empty(), hash, OptionalLong.of(1_000),
-                TestHub.NOW.getEpochSecond(), 3_600, 18, "");
+                TestHub.NOW.getEpochSecond(), 3_600, 18, "", "");
         hub.feeds.invoices().tell(new ListedInvoice(
                 new InvoiceView(stored, 1_000, Optional.of(TestHub.NOW.toEpochMilli())), number, 1));
     }

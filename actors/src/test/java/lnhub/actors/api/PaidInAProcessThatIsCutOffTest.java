@@ -33,6 +33,6 @@ class PaidInAProcessThatIsCutOffTest extends HubFixture {
     private static Invoice paid(int number) {
         return new Invoice(TestStates.bytes32(number), Optional.of(TestStates.PREIMAGE), TestStates.PREIMAGE, 1_000,
                 "", Optional.empty(), "", TestHub.NOW, Duration.ofHours(1), 18, InvoiceState.SETTLED, 0,
-                Optional.empty(), number, number, Features.EMPTY, List.of());
+                Optional.empty(), number, number, Features.EMPTY, List.of(), List.of(), Optional.empty());
     }
 }

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import lnhub.actors.LedgerApi;
+import lnhub.actors.LedgerApi.Pages;
+import lnhub.actors.LedgerApi.PaymentPage;
 import lnhub.actors.NodeApi.AddInvoice;
 import lnhub.actors.NodeApi.Invoice;
 import lnhub.actors.NodeApi.Payment;
@@ -17,6 +19,7 @@ import lnhub.actors.NodeApi.Subscription;
 import lnhub.actors.NodeApi.Updates;
 import lnhub.actors.RoutingApi.RoutedHtlc;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.invoice.FallbackAddress;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -51,7 +54,7 @@ final class RecordingPayments implements PaymentApi, InvoiceApi, LedgerApi {
 
     @Override
     public CompletionStage<Invoice> add(AddInvoice request, Optional<Bytes32> held, int finalCltvExpiryDelta,
-            List<RoutingHint> hints) {
+            List<RoutingHint> hints, List<FallbackAddress> fallbacks) {
         return CompletableFuture.failedFuture(new AssertionError("delta " + finalCltvExpiryDelta));
     }
 

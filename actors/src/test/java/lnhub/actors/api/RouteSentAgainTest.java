@@ -73,7 +73,7 @@ class RouteSentAgainTest {
 
     private static Consumer<Updates<Payment>> is(PaymentStatus status) {
         return asker -> asker.next(new Payment(TestStates.HASH, Optional.empty(), Optional.empty(), AMOUNT, 0, status,
-                PaymentFailure.NONE, TestHub.NOW, 0, List.of()));
+                PaymentFailure.NONE, TestHub.NOW, 0, List.of(), Optional.empty(), Map.of()));
     }
 
     /** @param first what the payment of this hash answers, if it is asked */

@@ -173,7 +173,7 @@ class RoutingCallsTest {
 
     private static Payment payment(PaymentStatus status) {
         return new Payment(TestStates.HASH, Optional.empty(), Optional.empty(), AMOUNT, 0, status,
-                PaymentFailure.NO_ROUTE, TestHub.NOW, 0, List.of());
+                PaymentFailure.NO_ROUTE, TestHub.NOW, 0, List.of(), Optional.empty(), Map.of());
     }
 
     @Test

@@ -168,12 +168,12 @@ class StreamsTest extends HubFixture {
 
     private static CloseChannel close(int n, boolean force) {
         return new CloseChannel(TestStates.funding(n), force, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.empty());
+                OptionalInt.empty(), false);
     }
 
     private static CloseChannel closeAt(int n, boolean force, int feeratePerKw) {
         return new CloseChannel(TestStates.funding(n), force, OptionalInt.of(feeratePerKw), Optional.empty(),
-                OptionalInt.empty());
+                OptionalInt.empty(), false);
     }
 
     /** What would be ignored is refused: the fee is agreed upon by then, or soon. */
@@ -201,7 +201,7 @@ class StreamsTest extends HubFixture {
 
     private static CloseChannel closeWithin(int highestPerKw) {
         return new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.of(highestPerKw));
+                OptionalInt.of(highestPerKw), false);
     }
 
     private static Bytes transaction(int n, long lockTime, long sequence) {
@@ -291,7 +291,7 @@ class StreamsTest extends HubFixture {
         hub.api.closeChannel(closeAt(1, true, 300), closing);
         closing.expectRefused(Code.INVALID_ARGUMENT, "fixed by its signatures");
         hub.api.closeChannel(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(),
-                Optional.of("bcrt10014" + "cd".repeat(20)), OptionalInt.empty()), closing);
+                Optional.of("bcrt10014" + "cd".repeat(20)), OptionalInt.empty(), false), closing);
         closing.expectRefused(Code.FAILED_PRECONDITION, "agreed when it is opened");
     }
 

@@ -81,6 +81,7 @@ class TailOfLargeInvoicesTest {
                 Optional.of(Instant.EPOCH), 600, records);
         return new Invoice(TestStates.bytes32(n), Optional.empty(), TestStates.bytes32(n), 1_000, "", Optional.empty(),
                 "lnbcrt", Instant.EPOCH, Duration.ofHours(1), 18, InvoiceState.SETTLED, 1_000,
-                Optional.of(Instant.EPOCH), n, n, Features.EMPTY, Collections.nCopies(100, part));
+                Optional.of(Instant.EPOCH), n, n, Features.EMPTY, Collections.nCopies(100, part),
+                List.of(), Optional.empty());
     }
 }

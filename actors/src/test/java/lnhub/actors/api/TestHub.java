@@ -149,7 +149,7 @@ final class TestHub implements AutoCloseable {
                 new ApiServices.Network(graph::get, () -> true, fundings, id -> Optional.empty(),
                         id -> Optional.empty(), portrait), payments, payments, payments,
                 LearnedPairs.open(database, ForkJoinPool.commonPool(), Clock.systemUTC()),
-                feeds.forApi(false),
+                feeds.forApi(false, _ -> CompletableFuture.completedFuture(7L)),
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
                 hash -> Secp256k1.sign(hash, PrivateKey.wrap(TestStates.bytes32(1).toArray())),
                 () -> CompletableFuture.completedFuture(null)));

@@ -114,7 +114,7 @@ class TwoHubsTest {
 
     private static CloseChannel close(boolean force) {
         return new CloseChannel(TestStates.funding(1), force, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.empty());
+                OptionalInt.empty(), false);
     }
 
     @Test

@@ -60,7 +60,7 @@ class WaitingOutAnOutageTest {
         hub.awake = false;
         RecordedUpdates<CloseUpdate> client = new RecordedUpdates<>();
         hub.api.closeChannel(new CloseChannel(TestStates.funding(1), true, OptionalInt.empty(),
-                Optional.empty(), OptionalInt.empty()), client);
+                Optional.empty(), OptionalInt.empty(), false), client);
         while (client.isQuiet()) {
             theChannelIsToldNothing(1, MINUTE);
         }

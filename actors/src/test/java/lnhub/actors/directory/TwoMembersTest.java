@@ -225,7 +225,7 @@ class TwoMembersTest {
         return normal.with(new Funded(was.commitments(), new Debts(owed, answered, Map.of(), was.debts().revoked()),
                 was.fundingTx(), was.shortChannelId(), was.remoteReady(), was.remoteAlias(), was.remoteHalf(),
                 was.localShutdown(), was.remoteShutdown(), was.openedAtHeight(), was.highestClosingPerKw(),
-                was.chosenClosingPerKw()));
+                was.chosenClosingPerKw(), Optional.empty()));
     }
 
     @Test

@@ -50,7 +50,7 @@ class CopiesOfAnInvoiceBeforeItsRowTest {
     private static final long PART_MSAT = 1_000;
     private static final int FEW = 4;
     private static final NewInvoice WANTED = new NewInvoice(OptionalLong.of(PARTS * PART_MSAT), "a test",
-            Optional.empty(), Optional.empty(), 3600, 80, List.of());
+            Optional.empty(), Optional.empty(), 3600, 80, List.of(), List.of());
 
     private final KryoCodec codec = new KryoCodec(NodeRegistry.create());
     private final List<WeakReference<byte[]>> records = new CopyOnWriteArrayList<>();

@@ -83,7 +83,7 @@ class GoldenFilesTest extends GoldenFilesContract {
         return new StoredInvoice(Hashes.sha256(preimage), Optional.of(Bytes32.wrap(preimage)), Bytes32.wrap(secret),
                 random.nextBoolean() ? OptionalLong.of(random.nextLong(1L << 50)) : OptionalLong.empty(),
                 random.nextLong(1L << 40), random.nextLong(1L << 30), random.nextInt(18, 2016),
-                "lnbcrt" + random.nextInt(1_000_000));
+                "lnbcrt" + random.nextInt(1_000_000), "");
     }
 
     @Test

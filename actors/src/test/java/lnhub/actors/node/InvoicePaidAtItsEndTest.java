@@ -184,7 +184,7 @@ class InvoicePaidAtItsEndTest {
 
     private StoredInvoice inItsLastSecond() {
         StoredInvoice invoice = found(invoices.add(new NewInvoice(OptionalLong.of(AMOUNT), "a test", Optional.empty(),
-                Optional.empty(), 3600, 80, List.of()))).view().invoice();
+                Optional.empty(), 3600, 80, List.of(), List.of()))).view().invoice();
         seconds.addAndGet(3599);
         return invoice;
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LostCancellationToldAgainTest {
     private static final long AMOUNT = 100_000;
     private static final StoredInvoice INVOICE = new StoredInvoice(TestStates.bytes32(1), Optional.empty(),
-            TestStates.bytes32(2), OptionalLong.of(AMOUNT), 0, 3_600, 18, "");
+            TestStates.bytes32(2), OptionalLong.of(AMOUNT), 0, 3_600, 18, "", "");
     private static final InvoiceView LOST = new InvoiceView(INVOICE, 4, InvoiceStatus.CANCELED, 0, Optional.empty());
     private static final InvoiceView PAID = new InvoiceView(INVOICE, 3, InvoiceStatus.SETTLED, AMOUNT, Optional.of(1L));
 

@@ -206,7 +206,7 @@ class NodeLedgerTest {
                 TestStates.bytes32(n + 50), Optional.of("n " + n), Optional.empty(), 3_600, 18, List.of(), List.of(),
                 Features.of(Features.VAR_ONION_OPTIN, Features.PAYMENT_SECRET), Optional.empty(), KEY.publicKey());
         return new StoredInvoice(hash, Optional.of(preimage), TestStates.bytes32(n + 50), OptionalLong.of(5_000),
-                createdAt, 3_600, 18, InvoiceCodec.encode(written, KEY));
+                createdAt, 3_600, 18, InvoiceCodec.encode(written, KEY), "");
     }
 
     @Test

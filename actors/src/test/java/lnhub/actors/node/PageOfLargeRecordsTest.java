@@ -106,7 +106,7 @@ class PageOfLargeRecordsTest {
         List<PayingHtlc> parts = LongStream.range(0, 100).mapToObj(id ->
                 new PayingHtlc(id, 10, Optional.empty(), InvoiceStatus.SETTLED, Optional.of(1L), records)).toList();
         StoredInvoice invoice = new StoredInvoice(hash(n), Optional.of(TestStates.bytes32(n)), TestStates.bytes32(n),
-                OptionalLong.of(1_000), 1, 3_600, 18, "lnbcrt");
+                OptionalLong.of(1_000), 1, 3_600, 18, "lnbcrt", "");
         return new InvoiceView(invoice, 2, InvoiceStatus.SETTLED, 1_000, Optional.of(1L), parts);
     }
 

@@ -45,7 +45,7 @@ class PaidInvoiceWithoutItsRowTest {
     private static final int HEIGHT = 800_000;
     private static final long AMOUNT = 100_000;
     private static final NewInvoice WANTED = new NewInvoice(OptionalLong.of(AMOUNT), "a test", Optional.empty(),
-            Optional.empty(), 3600, 80, List.of());
+            Optional.empty(), 3600, 80, List.of(), List.of());
 
     private final CompletableFuture<Command> answered = new CompletableFuture<>();
     private final CompletableFuture<Object> listed = new CompletableFuture<>();

@@ -69,7 +69,7 @@ final class Fixtures {
 
     static NewInvoice wanted(long amountMsat, Bytes32 preimage) {
         return new NewInvoice(amountMsat == 0 ? OptionalLong.empty() : OptionalLong.of(amountMsat), "a test",
-                Optional.empty(), Optional.of(preimage), 3600, 18, List.of());
+                Optional.empty(), Optional.of(preimage), 3600, 18, List.of(), List.of());
     }
 
     /** An HTLC that pays the invoice as it should be paid. */

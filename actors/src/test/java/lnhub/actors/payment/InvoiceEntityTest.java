@@ -240,6 +240,6 @@ class InvoiceEntityTest extends InvoiceHarness {
     @Test
     void aFinalDeltaBelow18IsRefused() {
         assertThatThrownBy(() -> new StoredInvoice(invoice.paymentHash(), invoice.preimage(),
-                invoice.paymentSecret(), OptionalLong.empty(), 0, 1, 17, "")).hasMessageContaining("at least 18");
+                invoice.paymentSecret(), OptionalLong.empty(), 0, 1, 17, "", "")).hasMessageContaining("at least 18");
     }
 }

@@ -137,7 +137,7 @@ class InvoiceInPartsTest extends InvoiceHarness {
     @Test
     void aPartLeavesTheBlocksThatTheInvoiceAsksFor() {
         invoice = Fixtures.issuer().issue(new NewInvoice(OptionalLong.of(AMOUNT), "a test", Optional.empty(),
-                Optional.of(preimage), 3600, 80, List.of()), Fixtures.NOW_MS / 1000);
+                Optional.of(preimage), 3600, 80, List.of(), List.of()), Fixtures.NOW_MS / 1000);
         add();
         entity.tell(soon(1, 1));
         entity.tell(soon(2, AMOUNT - 1));

@@ -52,7 +52,7 @@ class PartThatEndsWhileItsPaymentLeavesTest extends PaymentHarness {
         pay(new PaymentOrder(order.requestId(), paymentHash, order.destination(), AMOUNT,
                 order.minFinalCltvExpiryDelta(), order.paymentSecret(), order.paymentMetadata(), order.hints(),
                 order.paymentRequest(),
-                new PaymentOrder.Limits(MAX_FEE, 1008, 60_000, List.of(), 4, Optional.empty())));
+                new PaymentOrder.Limits(MAX_FEE, 1008, 60_000, List.of(), 4, Optional.empty(), Long.MAX_VALUE)));
         nextOffer(most, 1);
         nextOffer(rest, 2);
     }

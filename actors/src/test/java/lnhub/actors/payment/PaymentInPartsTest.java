@@ -21,7 +21,8 @@ class PaymentInPartsTest extends PaymentHarness {
         PaymentOrder order = super.order(requestId);
         return new PaymentOrder(order.requestId(), order.paymentHash(), order.destination(), order.amountMsat(),
                 order.minFinalCltvExpiryDelta(), order.paymentSecret(), order.paymentMetadata(), order.hints(),
-                order.paymentRequest(), new PaymentOrder.Limits(MAX_FEE, 1008, 60_000, List.of(), 4, Optional.empty()));
+                order.paymentRequest(), new PaymentOrder.Limits(MAX_FEE, 1008, 60_000, List.of(), 4, Optional.empty(),
+                        Long.MAX_VALUE));
     }
 
     private List<Offer> payInTwo() {

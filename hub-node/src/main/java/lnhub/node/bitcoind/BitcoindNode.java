@@ -42,6 +42,8 @@ final class BitcoindNode implements AutoCloseable {
     private static final int ANY_FEERATE = 0;
     /** Since 26 there is submitpackage, since 27 it can be told to mind no fee rate. */
     private static final int PACKAGE_FEERATE_VERSION = 270_000;
+    /** Since 31 gettxspendingprevout also asks -txospenderindex, for mined spends, and fails while that is built. */
+    private static final int SPENDER_INDEX_VERSION = 310_000;
 
     private final BitcoindConfig config;
     private final BitcoindRpc rpc;
@@ -246,7 +248,9 @@ final class BitcoindNode implements AutoCloseable {
         outputs.forEach(output -> wanted.addObject().put("txid", output.txid().reversed().toHex())
                 .put("vout", Integer.toUnsignedLong(output.index())));
         Set<Bytes32> spenders = new LinkedHashSet<>();
-        ask("gettxspendingprevout", wanted).forEach(spend -> Optional.of(spend.path("spendingtxid"))
+        JsonNode spends = knowsVersion() < SPENDER_INDEX_VERSION ? ask("gettxspendingprevout", wanted)
+                : ask("gettxspendingprevout", wanted, JsonNodeFactory.instance.objectNode().put("mempool_only", true));
+        spends.forEach(spend -> Optional.of(spend.path("spendingtxid"))
                 .filter(JsonNode::isTextual).ifPresent(txid -> spenders.add(hash(txid))));
         found.forEach(known -> spenders.remove(known.txid()));
         int all = found.size() + spenders.size();

@@ -5,7 +5,7 @@ import java.util.Optional;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Published.Cause;
 
-/** What bitcoind's refusals of sendrawtransaction mean; its reasons are those of Bitcoin Core 22 to 29. */
+/** What bitcoind's refusals of sendrawtransaction mean; its reasons are those of Bitcoin Core 22 to 31. */
 public final class PublishError {
     private static final List<String> IN_MEMPOOL =
             List.of("txn-already-in-mempool", "txn-same-nonwitness-data-in-mempool");
@@ -14,10 +14,10 @@ public final class PublishError {
     private static final List<String> NOT_YET_FINAL = List.of(
             "non-final", "non-BIP68-final", "bad-txns-premature-spend-of-coinbase");
     private static final List<String> FEE_TOO_LOW = List.of(
-            "min relay fee not met", "mempool min fee not met", "insufficient fee");
+            "min relay fee not met", "mempool min fee not met", "insufficient fee", "replacement-failed");
     private static final List<String> MEMPOOL_LIMIT = List.of(
             "too-long-mempool-chain", "too many potential replacements", "replacement-adds-unconfirmed",
-            "mempool full");
+            "mempool full", "too-large-cluster");
 
     /** submitpackage's word for a transaction that it did not look at. */
     public static final String NOT_VALIDATED = "package-not-validated";

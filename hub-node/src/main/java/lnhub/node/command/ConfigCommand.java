@@ -1,6 +1,9 @@
 package lnhub.node.command;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import lnhub.node.config.NodeConfig;
 import picocli.CommandLine.Command;
@@ -39,6 +42,15 @@ final class ConfigCommand implements Runnable {
         @Override
         public Integer call() {
             NodeConfig config = NodeConfig.of(NodeConfig.read(file));
+            config.warnings().forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
+            List<String> faults = new ArrayList<>(config.misread());
+            // No fault at a start, which waits for a bitcoind that starts at the same time.
+            config.chain().cookieFile().filter(cookie -> !Files.isReadable(cookie)).ifPresent(cookie -> faults.add(
+                    "hub.chain.cookie-file " + cookie + " is missing or cannot be read: bitcoind writes it while it"
+                            + " runs, in the folder of its network"));
+            if (!faults.isEmpty()) {
+                throw new IllegalArgumentException(String.join("\n", faults));
+            }
             spec.commandLine().getOut().println(file + " is right: " + config.alias() + " on " + config.network()
                     + ", with its data in " + config.dataFolder());
             spec.commandLine().getOut().flush();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import lnhub.node.RunningNode;
 import lnhub.node.sandbox.demo.DemoChain;
+import lnhub.ops.command.Arguments;
 import lnhub.ops.command.Verbs;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,7 +29,7 @@ public final class HubCommand implements Runnable {
 
     /** Knows only {@code start}: to read the options of all commands takes up to a second, and payments wait. */
     static CommandLine toStart(RunningNode.Starter nodes) {
-        return new CommandLine(new HubCommand()).addSubcommand(new StartCommand(nodes))
+        return Arguments.readAsTyped(new CommandLine(new HubCommand()).addSubcommand(new StartCommand(nodes)))
                 .setExecutionExceptionHandler(HubCommand::failed);
     }
 
@@ -44,7 +45,7 @@ public final class HubCommand implements Runnable {
                 .addSubcommand(new MineCommand())
                 .addSubcommand(new CompletionCommand());
         Verbs.all().forEach(hub::addSubcommand);
-        return hub.setExecutionExceptionHandler(HubCommand::failed);
+        return Arguments.readAsTyped(hub).setExecutionExceptionHandler(HubCommand::failed);
     }
 
     /** One line for what the user can mend; everything for what only we can. */

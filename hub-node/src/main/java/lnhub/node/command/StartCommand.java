@@ -2,7 +2,6 @@ package lnhub.node.command;
 
 import com.typesafe.config.Config;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import lnhub.node.NodeFile;
 import lnhub.node.RunningNode;
+import lnhub.node.config.LogLevels;
 import lnhub.node.config.NodeConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,8 +50,9 @@ final class StartCommand implements Callable<Integer> {
         Security.setProperty("networkaddress.cache.ttl", "3");
         Thread.setDefaultUncaughtExceptionHandler(StartCommand::died);
         Config config = NodeConfig.read(file);
-        Path folder = NodeConfig.of(config).dataFolder();
-        Files.createDirectories(folder);
+        NodeConfig settings = NodeConfig.of(config);
+        new LogLevels().set(settings.logLevel());
+        Path folder = settings.dataFolder();
         NodeFile.deleteIfLeftBehind(folder);
         var signal = new CompletableFuture<Void>();
         var exit = new CompletableFuture<Integer>();

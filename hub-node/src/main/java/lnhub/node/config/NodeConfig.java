@@ -1,17 +1,16 @@
 package lnhub.node.config;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigValue;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,13 +18,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import lnhub.actors.chain.FeeRates;
-import lnhub.actors.node.NodeActors;
 import lnhub.node.bitcoind.zmq.ZmqSubscriber;
+import lnhub.ops.access.HomePaths;
 
 /**
  * The settings of a node, read and checked. What each means, its unit and its default are in reference.conf.
  *
  * @param rgbColor 0xRRGGBB
+ * @param misread  a message for each setting that is not read as it was meant. "hub config check" and a first start
+ *                 refuse these; a node that has run before starts with them, so that no upgrade keeps it down
+ * @param warnings what the operator should know, and need not change
  */
 public record NodeConfig(
         String network,
@@ -39,7 +41,10 @@ public record NodeConfig(
         Chain chain,
         Journal journal,
         Relay relay,
-        Channel channel) {
+        Channel channel,
+        String logLevel,
+        List<String> misread,
+        List<String> warnings) {
 
     /** 3R + 2G + 2S blocks with R = 2, G = 2, S = 12 (BOLT 2, "cltv_expiry_delta Selection"). */
     private static final int MIN_CLTV_EXPIRY_DELTA = 34;
@@ -147,14 +152,7 @@ public record NodeConfig(
      * @throws IllegalArgumentException when it is not there or not HOCON
      */
     public static Config read(Path file) {
-        try {
-            return ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false))
-                    .withFallback(ConfigFactory.parseResourcesAnySyntax(NodeActors.class.getClassLoader(),
-                            "lnhub/actors/cluster.conf"))
-                    .withFallback(ConfigFactory.defaultReference()).resolve();
-        } catch (ConfigException e) {
-            throw new IllegalArgumentException("cannot read the configuration " + file + ": " + e.getMessage(), e);
-        }
+        return ConfigFile.read(file);
     }
 
     /**
@@ -162,34 +160,78 @@ public record NodeConfig(
      * @throws IllegalArgumentException naming the setting that is wrong or unknown, and what is allowed
      */
     public static NodeConfig of(Config config) {
-        refuseUnknown(config);
-        Settings hub = Settings.at(config, "hub");
+        SettingNames.refuseUnknown(config);
+        List<String> misread = new ArrayList<>(
+                config.hasPath(ConfigFile.MISREAD) ? config.getStringList(ConfigFile.MISREAD) : List.of());
+        List<String> warnings = new ArrayList<>();
+        try {
+            return of(Settings.at(config, "hub", misread::add), misread, warnings);
+        } catch (Settings.InvalidSetting wrong) {
+            // A setting is often missing because it was misread.
+            misread.add(wrong.getMessage());
+            throw new IllegalArgumentException(String.join("\n", misread), wrong);
+        }
+    }
+
+    private static NodeConfig of(Settings hub, List<String> misread, List<String> warnings) {
         String network = hub.oneOf("network", BITCOIN_RPC_PORTS.keySet());
+        InetSocketAddress listen = address(hub.section("listen"));
+        Api api = api(hub);
+        Members cluster = cluster(hub.section("cluster"), hub.section("journal"));
+        checkPorts(hub, listen, api, cluster);
         return new NodeConfig(
                 network,
                 hub.parsed("alias", "1 to " + MAX_ALIAS_BYTES + " bytes of UTF-8", NodeConfig::alias),
                 hub.parsed("color", "#rrggbb in hexadecimal", NodeConfig::color),
-                hub.parsed("data-folder", "a folder", NodeConfig::path),
-                address(hub.section("listen")),
+                dataFolder(hub, warnings),
+                listen,
                 hub.texts("announce-addresses"),
-                api(hub),
-                cluster(hub.section("cluster"), hub.section("journal")),
+                api,
+                cluster,
                 chain(hub.section("chain"), network),
                 journal(hub.section("journal"), network),
                 relay(hub.section("relay")),
-                channel(hub.section("channel")));
+                channel(hub.section("channel")),
+                hub.section("log").parsed("level", LogLevels.ALLOWED, LogLevels::checked),
+                List.copyOf(misread),
+                List.copyOf(warnings));
     }
 
-    /** A misspelt setting would otherwise leave its default in force without a word. */
-    private static void refuseUnknown(Config config) {
-        Config known = ConfigFactory.defaultReference();
-        for (Map.Entry<String, ConfigValue> setting : Settings.entries(config, "hub")) {
-            String path = "hub." + setting.getKey();
-            if (!known.hasPathOrNull(path)) {
-                throw new Settings.InvalidSetting(path + " is not a setting ("
-                        + setting.getValue().origin().description() + "); reference.conf lists them all");
+    /** A node whose seed is in a folder that is literally called "~" must not become another node. */
+    private static Path dataFolder(Settings hub, List<String> warnings) {
+        Path literal = hub.parsed("data-folder", "a folder", text -> absolute(Path.of(notEmpty(text))));
+        String text = hub.text("data-folder");
+        Path expanded = absolute(HomePaths.expanded(text));
+        if (expanded.equals(literal)) {
+            if (text.startsWith("~") || text.startsWith("$")) {
+                hub.misread("data-folder", "a path in which at most the home folder is abbreviated, as ~/");
             }
+            return literal;
         }
+        if (Files.notExists(literal.resolve("seed.txt"))) {
+            return expanded;
+        }
+        warnings.add("hub.data-folder = \"" + text + "\" means " + expanded + ", but this node's seed is in " + literal
+                + ", which is used: stop the node and move that folder, or write its path");
+        return literal;
+    }
+
+    private static void checkPorts(Settings hub, InetSocketAddress listen, Api api, Members cluster) {
+        Map<String, InetSocketAddress> bound = new LinkedHashMap<>();
+        bound.put("listen", listen);
+        bound.put("rpc", api.rpc());
+        bound.put("rest", api.rest());
+        if (cluster.enabled()) {
+            bound.put("cluster", cluster.listen().orElse(cluster.address()));
+        }
+        bound.forEach((section, address) -> bound.keySet().stream().takeWhile(other -> !other.equals(section))
+                .filter(other -> collide(bound.get(other), address)).findFirst().ifPresent(other ->
+                        hub.section(section).misread("port", "another port than hub." + other + ".port")));
+    }
+
+    private static boolean collide(InetSocketAddress one, InetSocketAddress other) {
+        return one.getPort() != 0 && one.getPort() == other.getPort() && (one.getAddress().equals(other.getAddress())
+                || one.getAddress().isAnyLocalAddress() || other.getAddress().isAnyLocalAddress());
     }
 
     private static Chain chain(Settings chain, String network) {
@@ -244,8 +286,15 @@ public record NodeConfig(
             throw cluster.wrong("host", "an address that the other processes can connect to");
         }
         Settings listen = cluster.section("listen");
-        return new Members(enabled, address, listen.text("host").isEmpty() ? Optional.empty()
-                : Optional.of(member(listen, bySeed)), tls);
+        if (listen.text("host").isEmpty()) {
+            if (enabled && !listen.text("port").equals("0") && !listen.text("port").equals(cluster.text("port"))) {
+                listen.misread("port", "0 unless hub.cluster.listen.host is given");
+            }
+            return new Members(enabled, address, Optional.empty(), tls);
+        }
+        InetSocketAddress bound = member(listen, bySeed);
+        return new Members(enabled, address, Optional.of(bound.getPort() != 0 ? bound
+                : new InetSocketAddress(bound.getAddress(), address.getPort())), tls);
     }
 
     private static InetSocketAddress member(Settings section, boolean bySeed) {
@@ -261,9 +310,11 @@ public record NodeConfig(
                     + " and then money is lost (hub.journal.h2-with-real-money = true accepts that)");
         }
         String url = journal.text("url");
-        if (kind == JournalKind.H2 != url.isEmpty() || !url.isEmpty() && !url.startsWith("jdbc:postgresql:")) {
+        if (kind == JournalKind.H2 != url.isEmpty() || !url.isEmpty() && !url.startsWith("jdbc:postgresql:")
+                || url.matches("jdbc:postgresql://[^/?]*@.*")) {
             throw journal.wrong("url", kind == JournalKind.H2 ? "empty for the journal of kind h2"
-                    : "like jdbc:postgresql://host:5432/database");
+                    : "like jdbc:postgresql://host:5432/database, with the login in hub.journal.user and"
+                            + " hub.journal.password");
         }
         OlderDatabase older = OlderDatabase.valueOf(
                 journal.oneOf("older-database", Set.of("refuse", "recover", "trust")).toUpperCase(Locale.ROOT));
@@ -340,10 +391,18 @@ public record NodeConfig(
     }
 
     static Path path(String text) {
+        return absolute(HomePaths.of(notEmpty(text)));
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    private static String notEmpty(String text) {
         if (text.isEmpty()) {
             throw new IllegalArgumentException("empty path");
         }
-        return Path.of(text).toAbsolutePath().normalize();
+        return text;
     }
 
     private static URI http(String text) {

@@ -3,24 +3,36 @@ package lnhub.node.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Reads settings; a wrong one is refused with its name, what is allowed, what it is, and where it was set. */
 final class Settings {
+    private static final Pattern THOUSANDS = Pattern.compile("[1-9]\\d{0,2}\\.\\d{3}");
+    private static final Pattern PASSWORD_IN_URL = Pattern.compile("(?i)(?<=://).*(?=@)|(?<=password=)[^&\\s]*");
+
     private final Config config;
     private final String path;
+    private final Consumer<String> misread;
 
-    private Settings(Config config, String path) {
+    private Settings(Config config, String path, Consumer<String> misread) {
         this.config = config;
         this.path = path;
+        this.misread = misread;
     }
 
-    /** @throws InvalidSetting when it is missing or not an object */
-    static Settings at(Config config, String path) {
-        return new Settings(read(path, "a section in braces", () -> config.getConfig(path)), path);
+    /**
+     * @param misread is told of each setting that can be read, but not as it was meant
+     * @throws InvalidSetting when it is missing or not an object
+     */
+    static Settings at(Config config, String path, Consumer<String> misread) {
+        return new Settings(read(path, "a section in braces", () -> config.getConfig(path)), path, misread);
     }
 
     /** Every leaf below a path, by its path from there; none when there is nothing. */
@@ -30,7 +42,7 @@ final class Settings {
 
     Settings section(String name) {
         return new Settings(read(path + "." + name, "a section in braces", () -> config.getConfig(name)),
-                path + "." + name);
+                path + "." + name, misread);
     }
 
     long integer(String name, long min, long max) {
@@ -39,7 +51,24 @@ final class Settings {
         if (value < min || value > max) {
             throw wrong(name, allowed);
         }
+        // HOCON drops a fraction, and so reads 0.0001 as 0 and 1.000 as 1; "10d" is Java's way to write 10.0.
+        String typed = text(name).strip();
+        Optional<BigDecimal> exact = decimal(typed);
+        if (exact.filter(it -> it.compareTo(BigDecimal.valueOf(value)) == 0).isEmpty()
+                || THOUSANDS.matcher(typed).matches()) {
+            String asRate = exact.filter(it -> name.endsWith("millionths") && value == 0).map(rate -> "; " + typed
+                    + " as a rate is " + rate.movePointRight(6).stripTrailingZeros().toPlainString()).orElse("");
+            misread.accept(message(name, "a whole number", typed) + ", which is read as " + value + asRate);
+        }
         return value;
+    }
+
+    private static Optional<BigDecimal> decimal(String text) {
+        try {
+            return Optional.of(new BigDecimal(text));
+        } catch (NumberFormatException other) {
+            return Optional.empty();
+        }
     }
 
     boolean flag(String name) {
@@ -71,12 +100,21 @@ final class Settings {
         }
     }
 
-    /** A password is not repeated to whoever reads the error. */
     InvalidSetting wrong(String name, String allowed) {
-        ConfigValue value = config.getValue(name);
-        String got = name.contains("password") ? "" : ", got " + value.unwrapped();
-        return new InvalidSetting(path + "." + name + " must be " + allowed + got
-                + " (" + value.origin().description() + ")");
+        return new InvalidSetting(message(name, allowed, config.getValue(name).unwrapped()));
+    }
+
+    /** As {@link #wrong}, for what a release has accepted: see {@link NodeConfig#misread}. */
+    void misread(String name, String allowed) {
+        misread.accept(wrong(name, allowed).getMessage());
+    }
+
+    /** A password is not repeated to whoever reads the error. */
+    private String message(String name, String allowed, Object value) {
+        String got = name.contains("password") ? ""
+                : ", got " + PASSWORD_IN_URL.matcher(value.toString()).replaceAll("***");
+        return path + "." + name + " must be " + allowed + got
+                + " (" + config.getValue(name).origin().description() + ")";
     }
 
     private interface Reading<T> {

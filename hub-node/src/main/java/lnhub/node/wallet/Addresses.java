@@ -2,8 +2,10 @@ package lnhub.node.wallet;
 
 import java.util.Optional;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.PastedText;
 import org.bitcoinj.base.AddressParser;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.bitcoinj.base.Network;
 import org.bitcoinj.base.exceptions.AddressFormatException;
 import org.bitcoinj.script.Script;
 import org.bitcoinj.script.ScriptBuilder;
@@ -15,16 +17,34 @@ public record Addresses(BitcoinNetwork network) {
     private static final int LONGEST = 90;
 
     /** @throws IllegalArgumentException when it is no address of this network */
-    public Bytes script(String address) {
+    public Bytes script(String pasted) {
+        String address = PastedText.withoutScheme("bitcoin", pasted);
         if (address.length() > LONGEST) {
-            throw new IllegalArgumentException("not an address of " + network + ": it has " + address.length()
-                    + " characters, and " + LONGEST + " are the most");
+            throw wrong(address, "it has " + address.length() + " characters, and " + LONGEST + " are the most");
         }
         try {
             return Bytes.wrap(ScriptBuilder.createOutputScript(
                     AddressParser.getDefault(network).parseAddress(address)).program());
         } catch (AddressFormatException invalid) {
-            throw new IllegalArgumentException("not an address of " + network + ": " + invalid.getMessage(), invalid);
+            throw wrong(address, otherNetwork(address).map(other -> "it is for " + other).orElse(
+                    address.matches("(?i)(bc|tb|bcrt)1.*") ? "its checksum does not fit: it is mistyped or cut off"
+                            : invalid.getMessage()));
+        }
+    }
+
+    /** @param otherwise why, unless it is plainly something else */
+    private IllegalArgumentException wrong(String address, String otherwise) {
+        String why = address.matches("(?is)(lightning:|ln(bc|tb|url|o1)).*") ? "it is for a Lightning payment"
+                : address.contains("?") ? "it is a URI with parameters: give the part before the ?" : otherwise;
+        return new IllegalArgumentException("not an address of " + network + ": " + why);
+    }
+
+    private static Optional<String> otherNetwork(String address) {
+        try {
+            Network other = AddressParser.getDefault().parseAddress(address).network();
+            return Optional.of(other == BitcoinNetwork.TESTNET ? "testnet or signet" : other.toString());
+        } catch (AddressFormatException none) {
+            return Optional.empty();
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import lnhub.actors.chain.ChosenCoins;
+import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.RpcError;
 import lnhub.node.wallet.BitcoindWalletRpc.Listed;
@@ -145,7 +146,12 @@ final class BitcoindPayments {
             mostSat -= sumSat(confirmed.stream().filter(coin -> !spent.contains(coin.outPoint())
                     && FeeCoins.isCrumb(coin.script(), coin.amountSat())).toList());
             if (neededSat <= mostSat) {
-                return split(made, change, confirmed, order);
+                Made last = split(made, change, confirmed, order);
+                neededSat = order.amountSat + last.feeSat();
+                if (neededSat <= mostSat) {
+                    return last;
+                }
+                throw new InsufficientFunds(neededSat, mostSat, keptSat);
             }
         } catch (RpcError error) {
             if (SHORT.stream().noneMatch(error.getMessage()::contains)) {

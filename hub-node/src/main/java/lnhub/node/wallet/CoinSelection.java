@@ -37,8 +37,7 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
      * @throws InsufficientFunds when all of them, or the 500 largest, are not enough
      */
     static CoinSelection select(Purse purse, long amountSat, int scriptLength, int feeratePerKw, long keptSat) {
-        long mostSat = sumSat(purse.free.stream().filter(coin -> keptSat == 0
-                || !FeeCoins.isCrumb(coin.output().scriptPubkey(), coin.amountSat())).toList()) - keptSat;
+        long mostSat = mostSat(purse, keptSat);
         long neededSat;
         try {
             CoinSelection selection = purse.all ? all(purse.payers, amountSat, scriptLength, feeratePerKw)
@@ -51,6 +50,24 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
             neededSat = insufficient.neededSat();
         }
         throw lacking(neededSat, sumSat(purse.payers), mostSat, keptSat);
+    }
+
+    private static long mostSat(Purse purse, long keptSat) {
+        return sumSat(purse.free.stream().filter(coin -> keptSat == 0
+                || !FeeCoins.isCrumb(coin.output().scriptPubkey(), coin.amountSat())).toList()) - keptSat;
+    }
+
+    /**
+     * For the final transaction, whose fee has grown by splitting the change.
+     *
+     * @throws InsufficientFunds when less than {@code keptSat} would be left
+     */
+    CoinSelection keeping(Purse purse, long amountSat, long keptSat) {
+        long mostSat = mostSat(purse, keptSat);
+        if (amountSat + feeSat > mostSat) {
+            throw new InsufficientFunds(amountSat + feeSat, mostSat, keptSat);
+        }
+        return this;
     }
 
     /** The reserve is named only where it is what is in the way. @param mostSat all coins without it */

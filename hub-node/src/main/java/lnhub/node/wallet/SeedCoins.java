@@ -254,15 +254,15 @@ final class SeedCoins {
         reservedCoins.requireRoom();
         List<OwnOutput> free = free(reservedCoins.all());
         long reserveSat = feeReserve.getAsLong();
-        CoinSelection selection = CoinSelection.select(new CoinSelection.Purse(free, payers(free, choice),
-                !choice.coins().isEmpty()), amountSat, script.length(), feeratePerKw, reserveSat);
+        CoinSelection.Purse purse = new CoinSelection.Purse(free, payers(free, choice), !choice.coins().isEmpty());
+        CoinSelection selection = CoinSelection.select(purse, amountSat, script.length(), feeratePerKw, reserveSat);
         // Blocks take what waits in any order, and a rescan must not have to look past all the others' change.
         boolean crowded = reservedCoins.scripts().count() > WalletKeys.GAP / 2;
         List<Long> partsSat = crowded ? List.of() : SplitChange.parts(selection.changeSat(), free.stream()
                 .filter(coin -> !selection.coins().contains(coin)).mapToLong(OwnOutput::amountSat),
                 reserveSat, feeratePerKw);
         PaymentTransaction payment = PaymentTransaction.sign(
-                selection.without(partsSat, feeratePerKw), partsSat, keys,
+                selection.without(partsSat, feeratePerKw).keeping(purse, amountSat, reserveSat), partsSat, keys,
                 reservedCoins.scripts(), script, amountSat);
         reservedCoins.put(new WalletState.Funded(
                 payment.funded(), ChainTransaction.parse(payment.funded().signedTx()), Optional.empty()));

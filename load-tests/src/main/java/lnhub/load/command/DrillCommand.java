@@ -65,7 +65,7 @@ public final class DrillCommand implements Callable<Integer> {
     }
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new DrillCommand()).execute(arguments));
+        System.exit(new CommandLine(new DrillCommand()).setExpandAtFiles(false).execute(arguments));
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class FloodCommand implements Callable<Integer> {
     }
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new FloodCommand()).execute(arguments));
+        System.exit(new CommandLine(new FloodCommand()).setExpandAtFiles(false).execute(arguments));
     }
 
     @Override

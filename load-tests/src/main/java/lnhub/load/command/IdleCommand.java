@@ -32,7 +32,7 @@ public final class IdleCommand implements Callable<Integer> {
     }
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new IdleCommand()).execute(arguments));
+        System.exit(new CommandLine(new IdleCommand()).setExpandAtFiles(false).execute(arguments));
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class SweepCommand implements Callable<Integer> {
             flood.destroy();
             flood.onExit().join();
         }), "end the flood"));
-        System.exit(new CommandLine(new SweepCommand()).execute(arguments));
+        System.exit(new CommandLine(new SweepCommand()).setExpandAtFiles(false).execute(arguments));
     }
 
     @Override

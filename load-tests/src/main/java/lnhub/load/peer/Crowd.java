@@ -256,7 +256,7 @@ public final class Crowd implements AutoCloseable {
         return new Normal(new Funded(commitments, new Debts(Map.of(), Map.of(), Map.of(),
                 new RevokedQueue(0, List.of())), Optional.empty(), Optional.of(place), true, Optional.empty(),
                 Optional.empty(), Optional.empty(), Optional.empty(), place.blockHeight(), OptionalInt.empty(),
-                OptionalInt.empty()));
+                OptionalInt.empty(), Optional.empty()));
     }
 
     private static void await(String what, List<? extends CompletableFuture<?>> all) throws InterruptedException {

@@ -58,12 +58,12 @@ public final class ApiServer implements AutoCloseable {
      * @param rest for REST
      * @throws IOException when a port cannot be listened on
      */
-    public static ApiServer start(InetSocketAddress rpc, InetSocketAddress rest, NodeApi node, ServerAccess access)
-            throws IOException {
+    public static ApiServer start(InetSocketAddress rpc, InetSocketAddress rest, NodeApi node, ServerAccess access,
+            ProcessControl process) throws IOException {
         GrpcLog.install();
         ApiServer server = new ApiServer();
         try {
-            server.serve(rpc, rest, node, access);
+            server.serve(rpc, rest, node, access, process);
             return server;
         } catch (IOException | RuntimeException e) {
             server.close();
@@ -71,8 +71,8 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private void serve(InetSocketAddress rpc, InetSocketAddress rest, NodeApi node, ServerAccess access)
-            throws IOException {
+    private void serve(InetSocketAddress rpc, InetSocketAddress rest, NodeApi node, ServerAccess access,
+            ProcessControl process) throws IOException {
         ExecutorService handlers = Executors.newFixedThreadPool(
                 Math.max(2, Runtime.getRuntime().availableProcessors()),
                 Thread.ofPlatform().daemon().name("api-", 0).factory());
@@ -82,7 +82,7 @@ public final class ApiServer implements AutoCloseable {
         UnreadAnswers unread = new UnreadAnswers();
         HubMetrics metrics = new HubMetrics(node);
         ends.push(metrics::close);
-        List<ServerServiceDefinition> services = services(node, access, metrics)
+        List<ServerServiceDefinition> services = services(node, access, metrics, process)
                 .map(service -> ServerInterceptors.intercept(service, unread, check)).toList();
         SslContext tls = GrpcSslContexts.configure(SslContextBuilder.forServer(access.identity())).build();
         Server server = NettyServerBuilder.forAddress(rpc)
@@ -102,14 +102,16 @@ public final class ApiServer implements AutoCloseable {
         restAddress = gateway(rest, services, access, handlers);
     }
 
-    private static Stream<BindableService> services(NodeApi node, ServerAccess access, HubMetrics metrics) {
+    private static Stream<BindableService> services(NodeApi node, ServerAccess access, HubMetrics metrics,
+            ProcessControl process) {
         OpenStreams streams = new OpenStreams();
         return Stream.of(UnreadRequest.inAllOf(new StateService(node)),
-                new LightningService(node, new MacaroonCalls(access.bakery()), streams),
+                new LightningService(node, new MacaroonCalls(access.bakery()), streams, process.log()),
                 new RouterService(node, streams), new ChainNotifierService(node, streams),
                 // Some tools follow every open invoice by a stream, and begin them anew whenever they are looked at.
                 new InvoicesService(node, new OpenStreams()), new VersionService(node), new WalletKitService(node),
-                new PeersService(node), new SignerService(node), new HubService(node, metrics), new PageService(node));
+                new PeersService(node), new SignerService(node), new HubService(node, metrics),
+                new PageService(node, process.misreadSettings()));
     }
 
     /** It calls the services as any client does, but without a network in between. */

@@ -16,6 +16,7 @@ import lnhub.ops.lnrpc.ChannelOpenUpdate;
 import lnhub.ops.lnrpc.CloseStatusUpdate;
 import lnhub.ops.lnrpc.CommitmentType;
 import lnhub.ops.lnrpc.HTLC;
+import lnhub.ops.lnrpc.InstantUpdate;
 import lnhub.ops.lnrpc.ListChannelsRequest;
 import lnhub.ops.lnrpc.ListChannelsResponse;
 import lnhub.ops.lnrpc.OpenStatusUpdate;
@@ -151,6 +152,8 @@ final class ChannelMessages {
 
     static CloseStatusUpdate closing(CloseUpdate update) {
         return switch (update) {
+            case CloseUpdate.Begun begun -> CloseStatusUpdate.newBuilder()
+                    .setCloseInstant(InstantUpdate.newBuilder().setNumPendingHtlcs(begun.pendingHtlcs())).build();
             case CloseUpdate.Pending pending -> CloseStatusUpdate.newBuilder()
                     .setClosePending(PendingUpdate.newBuilder().setTxid(Messages.bytes(pending.closingTxid()))).build();
             case CloseUpdate.Closed closed -> CloseStatusUpdate.newBuilder()

@@ -101,7 +101,7 @@ final class ChannelRequests {
         return new CloseChannel(Requests.outPoint(request.getChannelPoint()), request.getForce(),
                 Requests.feeratePerKw(request.getSatPerVbyte(), request.getSatPerByte(), request.getTargetConf(),
                         feeWithin), Requests.optional(request.getDeliveryAddress()),
-                Requests.feeratePerKw(Math.min(request.getMaxFeePerVbyte(), MAX_PER_VBYTE), 0));
+                Requests.feeratePerKw(Math.min(request.getMaxFeePerVbyte(), MAX_PER_VBYTE), 0), request.getNoWait());
     }
 
     static Optional<OutPoint> scope(PolicyUpdateRequest request) {

@@ -36,7 +36,7 @@ final class HtlcMessages {
             case What.Failed failed -> message.setForwardFailEvent(ForwardFailEvent.getDefaultInstance());
             case What.Settled settled -> message.setSettleEvent(SettleEvent.newBuilder()
                     .setPreimage(Messages.bytes(settled.preimage())));
-            case What.Refused refused -> message.setLinkFailEvent(refusal(event, refused).setInfo(info(event)));
+            case What.Refused refused -> message.setLinkFailEvent(refusal(refused).setInfo(info(event)));
             case What.Ended ended -> message.setFinalHtlcEvent(FinalHtlcEvent.newBuilder()
                     .setSettled(ended.settled()).setOffchain(!ended.onChain()));
         }
@@ -64,11 +64,14 @@ final class HtlcMessages {
     }
 
     /** By the detail LNDg knows what a channel has lost for lack of balance. It looks at the balance itself, too. */
-    private static LinkFailEvent.Builder refusal(HtlcEvent event, What.Refused refused) {
+    private static LinkFailEvent.Builder refusal(What.Refused refused) {
         FailureCode code = PaymentMessages.code(refused.failureCode());
-        boolean lacksBalance = code == FailureCode.TEMPORARY_CHANNEL_FAILURE && event.outgoing().isPresent();
-        return LinkFailEvent.newBuilder().setWireFailure(code)
-                .setFailureDetail(lacksBalance ? FailureDetail.INSUFFICIENT_BALANCE : FailureDetail.NO_DETAIL)
-                .setFailureString(code.name().toLowerCase(Locale.ROOT));
+        return LinkFailEvent.newBuilder().setWireFailure(code).setFailureDetail(switch (refused.cause()) {
+            case OTHER -> FailureDetail.NO_DETAIL;
+            case PEER_OFFLINE -> FailureDetail.LINK_NOT_ELIGIBLE;
+            case ABOVE_MAXIMUM -> FailureDetail.HTLC_EXCEEDS_MAX;
+            case NO_SLOT -> FailureDetail.HTLC_ADD_FAILED;
+            case INSUFFICIENT_BALANCE -> FailureDetail.INSUFFICIENT_BALANCE;
+        }).setFailureString(code.name().toLowerCase(Locale.ROOT));
     }
 }

@@ -33,14 +33,10 @@ final class InvoiceMessages {
     }
 
     static AddInvoice toAdd(Invoice request) {
-        Requests.refuse(request, "fallback_addr", "route_hints", "features", "is_keysend", "is_amp",
-                "is_blinded");
+        Requests.refuse(request, "features", "is_keysend", "is_amp", "is_blinded");
         if (request.getMemoBytes().size() > MAX_DESCRIPTION_BYTES) {
             throw Requests.invalid("memo must be at most " + MAX_DESCRIPTION_BYTES + " bytes, got "
                     + request.getMemoBytes().size());
-        }
-        if (!request.getMemo().isEmpty() && !request.getDescriptionHash().isEmpty()) {
-            throw Requests.invalid("memo and description_hash are mutually exclusive");
         }
         if (!request.getRHash().isEmpty() && request.getRPreimage().isEmpty()) {
             throw Requests.invalid("r_hash is for hold invoices (AddHoldInvoice): give r_preimage or neither");
@@ -55,16 +51,17 @@ final class InvoiceMessages {
                 request.getMemo(), Requests.optional32("description_hash", request.getDescriptionHash()),
                 Requests.optional32("r_preimage", request.getRPreimage()),
                 Duration.ofSeconds(Requests.within("expiry", expiry, 1, (int) MAX_EXPIRY_SECONDS)),
-                Requests.optionalInt("cltv_expiry", request.getCltvExpiry(), 2016), request.getPrivate());
+                Requests.optionalInt("cltv_expiry", request.getCltvExpiry(), 2016), request.getPrivate(),
+                Requests.routeHints(request.getRouteHintsList()), Requests.optional(request.getFallbackAddr()));
     }
 
     /** It asks for the same as an invoice does, but for the preimage. */
     static AddInvoice toHold(AddHoldInvoiceRequest request) {
-        Requests.refuse(request, "fallback_addr", "route_hints");
+        Requests.refuse(request);
         return toAdd(Invoice.newBuilder().setMemo(request.getMemo()).setValue(request.getValue())
                 .setValueMsat(request.getValueMsat()).setDescriptionHash(request.getDescriptionHash())
                 .setExpiry(request.getExpiry()).setCltvExpiry(request.getCltvExpiry()).setPrivate(request.getPrivate())
-                .build());
+                .addAllRouteHints(request.getRouteHintsList()).setFallbackAddr(request.getFallbackAddr()).build());
     }
 
     static AddHoldInvoiceResp held(lnhub.actors.NodeApi.Invoice invoice) {
@@ -96,7 +93,9 @@ final class InvoiceMessages {
                 .setAmtPaidMsat(invoice.paidMsat()).setState(state(invoice.state()))
                 .putAllFeatures(Messages.features(invoice.features()))
                 .setPaymentAddr(Messages.bytes(invoice.paymentSecret()))
-                .setIsKeysend(invoice.paymentRequest().isEmpty())
+                .setIsKeysend(invoice.paymentRequest().isEmpty()).setPrivate(!invoice.routeHints().isEmpty())
+                .addAllRouteHints(invoice.routeHints().stream().map(InvoiceMessages::routeHint).toList())
+                .setFallbackAddr(invoice.fallbackAddress().orElse(""))
                 .addAllHtlcs(invoice.htlcs().stream().map(InvoiceMessages::htlc).toList());
         invoice.preimage().ifPresent(preimage -> message.setRPreimage(Messages.bytes(preimage)));
         invoice.settled().ifPresent(at -> message.setSettleDate(at.getEpochSecond()));

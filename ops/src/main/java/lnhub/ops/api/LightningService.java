@@ -4,9 +4,12 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import lnhub.actors.NodeApi;
 import lnhub.actors.NodeApi.CloseUpdate;
 import lnhub.actors.NodeApi.ForwardingQuery;
@@ -31,6 +34,8 @@ import lnhub.ops.lnrpc.ClosedChannelsRequest;
 import lnhub.ops.lnrpc.ClosedChannelsResponse;
 import lnhub.ops.lnrpc.ConnectPeerRequest;
 import lnhub.ops.lnrpc.ConnectPeerResponse;
+import lnhub.ops.lnrpc.DebugLevelRequest;
+import lnhub.ops.lnrpc.DebugLevelResponse;
 import lnhub.ops.lnrpc.DeleteMacaroonIDRequest;
 import lnhub.ops.lnrpc.DeleteMacaroonIDResponse;
 import lnhub.ops.lnrpc.FailedUpdate;
@@ -40,7 +45,6 @@ import lnhub.ops.lnrpc.ForwardingHistoryRequest;
 import lnhub.ops.lnrpc.ForwardingHistoryResponse;
 import lnhub.ops.lnrpc.GetInfoRequest;
 import lnhub.ops.lnrpc.GetInfoResponse;
-import lnhub.ops.lnrpc.InstantUpdate;
 import lnhub.ops.lnrpc.Invoice;
 import lnhub.ops.lnrpc.ListChannelsRequest;
 import lnhub.ops.lnrpc.ListChannelsResponse;
@@ -75,6 +79,7 @@ import lnhub.ops.lnrpc.StopResponse;
 import lnhub.ops.lnrpc.UpdateFailure;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
 import lnhub.ops.lnrpc.WalletBalanceResponse;
+import lnhub.protocol.units.ShortChannelId;
 
 /** lnd's main service: every method reads its request, asks the node, and writes the answer. */
 final class LightningService extends BackupService {
@@ -85,12 +90,14 @@ final class LightningService extends BackupService {
     private final NodeApi node;
     private final MacaroonCalls macaroons;
     private final OpenStreams streams;
+    private final ProcessControl.Log log;
 
-    LightningService(NodeApi node, MacaroonCalls macaroons, OpenStreams streams) {
+    LightningService(NodeApi node, MacaroonCalls macaroons, OpenStreams streams, ProcessControl.Log log) {
         super(node, streams);
         this.node = node;
         this.macaroons = macaroons;
         this.streams = streams;
+        this.log = log;
     }
 
     @Override
@@ -173,14 +180,9 @@ final class LightningService extends BackupService {
 
     @Override
     public void closeChannel(CloseChannelRequest request, StreamObserver<CloseStatusUpdate> caller) {
-        Answers.<CloseUpdate, CloseStatusUpdate>many(caller, updates -> {
-            NodeApi.CloseChannel close = ChannelRequests.close(request, Requests.knownFeeWithin(node));
-            if (request.getNoWait()) {
-                caller.onNext(CloseStatusUpdate.newBuilder()
-                        .setCloseInstant(InstantUpdate.getDefaultInstance()).build());
-            }
-            return node.closeChannel(close, updates);
-        }, update -> Optional.of(ChannelMessages.closing(update)));
+        Answers.<CloseUpdate, CloseStatusUpdate>many(caller,
+                updates -> node.closeChannel(ChannelRequests.close(request, Requests.knownFeeWithin(node)), updates),
+                update -> Optional.of(ChannelMessages.closing(update)));
     }
 
     @Override
@@ -276,16 +278,21 @@ final class LightningService extends BackupService {
             StreamObserver<ForwardingHistoryResponse> caller) {
         long offset = Integer.toUnsignedLong(request.getIndexOffset());
         Answers.one(caller, () -> {
-            Requests.refuse(request, "incoming_chan_ids", "outgoing_chan_ids");
+            Requests.refuse(request);
             long limit = request.getNumMaxEvents() == 0 ? DEFAULT_PAGE
                     : Math.min(Integer.toUnsignedLong(request.getNumMaxEvents()), MAX_PAGE);
             Instant end = request.getEndTime() == 0 ? Instant.now() : instant("end_time", request.getEndTime());
             return node.forwardingHistory(new ForwardingQuery(instant("start_time", request.getStartTime()), end,
-                    offset, (int) limit));
+                    offset, (int) limit, channels(request.getIncomingChanIdsList()),
+                    channels(request.getOutgoingChanIdsList())));
         }, page -> {
             ForwardingHistoryResponse history = GraphMessages.history(page.forwards(), offset);
             return request.getPeerAliasLookup() ? PeerAliases.in(history, node.network()) : history;
         });
+    }
+
+    private static Set<ShortChannelId> channels(List<Long> ids) {
+        return ids.stream().map(ShortChannelId::new).collect(Collectors.toSet());
     }
 
     private static Instant instant(String name, long seconds) {
@@ -318,6 +325,20 @@ final class LightningService extends BackupService {
     @Override
     public void checkMacaroonPermissions(CheckMacPermRequest request, StreamObserver<CheckMacPermResponse> caller) {
         Answers.one(caller, () -> CompletableFuture.completedStage(macaroons.check(request)), checked -> checked);
+    }
+
+    /** Of the process that is asked, until it ends. */
+    @Override
+    public void debugLevel(DebugLevelRequest request, StreamObserver<DebugLevelResponse> caller) {
+        Answers.one(caller, () -> {
+            Requests.refuse(request);
+            try {
+                return CompletableFuture.completedStage(
+                        request.getShow() ? String.join(" ", log.subsystems()) : log.set(request.getLevelSpec()));
+            } catch (IllegalArgumentException unknown) {
+                throw Requests.invalid(unknown.getMessage());
+            }
+        }, levels -> DebugLevelResponse.newBuilder().setSubSystems(levels).build());
     }
 
     /** Answers first: once the node stops there is nobody left to. */

@@ -14,6 +14,7 @@ import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import lnhub.ops.access.PlaintextClients;
 
 /**
  * Shows each connection to {@link Strangers}, and can let clients of this machine come without TLS, on the same port:
@@ -78,6 +79,7 @@ final class OptionalTls implements ProtocolNegotiator {
         protected void decode(ChannelHandlerContext client, ByteBuf in, List<Object> out) {
             boolean secure = in.getUnsignedByte(in.readerIndex()) == HANDSHAKE;
             if (stranger.isEmpty() || !secure && !(plaintextHere && isHere(client))) {
+                stranger.ifPresent(_ -> PlaintextClients.refused("gRPC", client.channel().remoteAddress()));
                 in.skipBytes(in.readableBytes());
                 client.close();
                 return;

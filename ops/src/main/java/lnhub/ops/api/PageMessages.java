@@ -130,7 +130,8 @@ final class PageMessages {
     // --- what failed ---
 
     private static List<Map.Entry<Reason, Long>> reasons(List<LiveForwards.Refusal> refusals) {
-        Map<Reason, Long> times = refusals.stream().map(refusal -> new Reason(RefusalWords.of(refusal.code()),
+        Map<Reason, Long> times = refusals.stream().map(refusal -> new Reason(
+                RefusalWords.of(refusal.code(), refusal.cause()),
                 refusal.outgoing().map(Htlc::channel).orElse(UNKNOWN)))
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
         return times.entrySet().stream().sorted(Comparator

@@ -37,7 +37,7 @@ final class PageService extends PageGrpc.PageImplBase {
 
     private final NodeApi node;
     private final InstantSource clock = InstantSource.system();
-    private final Checkup checkup = new Checkup(System::nanoTime);
+    private final Checkup checkup;
     private final LiveForwards live;
     private final Kept<NodeInfo> info;
     private final Kept<List<NodeMember>> members;
@@ -47,8 +47,9 @@ final class PageService extends PageGrpc.PageImplBase {
     private final Kept<Earned> earned;
     private final Kept<OverviewResponse> overview;
 
-    PageService(NodeApi node) {
+    PageService(NodeApi node, List<String> misreadSettings) {
         this.node = node;
+        this.checkup = new Checkup(System::nanoTime, misreadSettings);
         this.live = new LiveForwards(updates -> node.news().htlcs(updates), clock);
         this.info = Kept.light(node::info, System::nanoTime);
         this.members = Kept.light(node::members, System::nanoTime);

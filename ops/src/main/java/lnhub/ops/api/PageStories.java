@@ -114,7 +114,7 @@ record PageStories(NetworkApi network, List<Channel> channels, int height) {
     }
 
     private static PageRefusal refusal(Refusal refusal) {
-        return PageRefusal.newBuilder().setAtMs(refusal.atMs()).setWhy(RefusalWords.of(refusal.code()))
+        return PageRefusal.newBuilder().setAtMs(refusal.atMs()).setWhy(RefusalWords.of(refusal.code(), refusal.cause()))
                 .setAmount(refusal.outgoing().or(refusal::incoming).map(HtlcEvent.Htlc::amountMsat).orElse(0L) / 1000)
                 .build();
     }

@@ -19,6 +19,7 @@ import lnhub.ops.lnrpc.Failure.FailureCode;
 import lnhub.ops.lnrpc.FeeLimit;
 import lnhub.ops.lnrpc.HTLCAttempt;
 import lnhub.ops.lnrpc.HTLCAttempt.HTLCStatus;
+import lnhub.ops.lnrpc.MPPRecord;
 import lnhub.ops.lnrpc.Payment;
 import lnhub.ops.lnrpc.PaymentFailureReason;
 import lnhub.ops.lnrpc.QueryRoutesRequest;
@@ -27,6 +28,7 @@ import lnhub.ops.routerrpc.SendPaymentRequest;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.routing.path.RouteLimits;
 
 /** Payments and routes in lnd's messages. */
 final class PaymentMessages {
@@ -72,8 +74,7 @@ final class PaymentMessages {
      * ends at its timeout.
      */
     static SendPayment toSend(SendPaymentRequest request) {
-        Requests.refuse(request, "max_shard_size_msat", "amp",
-                "first_hop_custom_records");
+        Requests.refuse(request, "amp", "first_hop_custom_records");
         int timeout = request.getTimeoutSeconds() == 0 ? DEFAULT_TIMEOUT_SECONDS : request.getTimeoutSeconds();
         int parts = request.getMaxParts() == 0 ? DEFAULT_PARTS : request.getMaxParts();
         return new SendPayment(target(request),
@@ -83,7 +84,8 @@ final class PaymentMessages {
                 Requests.optionalInt("cltv_limit", request.getCltvLimit(), Integer.MAX_VALUE),
                 request.getOutgoingChanIdsList().stream().map(ShortChannelId::new).toList(),
                 !request.getNoInflightUpdates(), request.getAllowSelfPayment(), lastHop(request),
-                records(request.getDestCustomRecordsMap()));
+                records(request.getDestCustomRecordsMap()), request.getMaxShardSizeMsat() <= 0 ? Long.MAX_VALUE
+                        : request.getMaxShardSizeMsat());
     }
 
     static Map<Long, Bytes> records(Map<Long, ByteString> custom) {
@@ -124,13 +126,12 @@ final class PaymentMessages {
                 Requests.routeHints(request.getRouteHintsList()), RouteMessages.wishes(request));
     }
 
-    /** Unset means that a fee as high as the amount is fine, as lnd has it for this call. */
     private static long feeLimitMsat(FeeLimit limit, long amountMsat) {
         return switch (limit.getLimitCase()) {
             case FIXED -> Requests.feeLimitMsat(limit.getFixed(), 0);
             case FIXED_MSAT -> Requests.feeLimitMsat(0, limit.getFixedMsat());
             case PERCENT -> amountMsat / 100 * Requests.within("percent", limit.getPercent(), 0, 100);
-            case LIMIT_NOT_SET -> amountMsat;
+            case LIMIT_NOT_SET -> RouteLimits.defaultFeeMsat(amountMsat);
         };
     }
 
@@ -170,7 +171,7 @@ final class PaymentMessages {
 
     static HTLCAttempt attempt(Attempt attempt, lnhub.actors.NodeApi.Payment payment) {
         var message = HTLCAttempt.newBuilder().setAttemptId(attempt.id()).setStatus(status(attempt.status()))
-                .setRoute(route(attempt.route())).setAttemptTimeNs(Messages.nanos(attempt.started()));
+                .setRoute(route(attempt, payment)).setAttemptTimeNs(Messages.nanos(attempt.started()));
         attempt.resolved().ifPresent(at -> message.setResolveTimeNs(Messages.nanos(at)));
         attempt.failure().ifPresent(failure -> message.setFailure(failure(failure)));
         if (attempt.status() == AttemptStatus.SUCCEEDED) {
@@ -197,6 +198,16 @@ final class PaymentMessages {
                 .setFailureSourceIndex(failure.sourceIndex()).build();
     }
 
+    /** With what the onion tells the destination. */
+    private static Route route(Attempt attempt, lnhub.actors.NodeApi.Payment payment) {
+        Route.Builder route = route(attempt.route()).toBuilder();
+        var last = route.getHopsBuilder(route.getHopsCount() - 1);
+        payment.paymentSecret().ifPresent(secret -> last.setMppRecord(MPPRecord.newBuilder()
+                .setPaymentAddr(Messages.bytes(secret)).setTotalAmtMsat(payment.amountMsat())));
+        payment.records().forEach((type, value) -> last.putCustomRecords(type, Messages.bytes(value)));
+        return route.build();
+    }
+
     static Route route(lnhub.actors.NodeApi.Route route) {
         var message = Route.newBuilder().setTotalTimeLock(route.totalTimeLock())
                 .setTotalFees(route.totalFeesMsat() / 1000).setTotalFeesMsat(route.totalFeesMsat())
@@ -205,7 +216,8 @@ final class PaymentMessages {
             message.addHops(lnhub.ops.lnrpc.Hop.newBuilder().setChanId(hop.shortChannelId().value())
                     .setChanCapacity(hop.capacitySat()).setAmtToForward(hop.amountToForwardMsat() / 1000)
                     .setAmtToForwardMsat(hop.amountToForwardMsat()).setFee(hop.feeMsat() / 1000)
-                    .setFeeMsat(hop.feeMsat()).setExpiry(hop.expiry()).setPubKey(hop.nodeId().toHex()));
+                    .setFeeMsat(hop.feeMsat()).setExpiry(hop.expiry()).setPubKey(hop.nodeId().toHex())
+                    .setTlvPayload(true));
         }
         return message.build();
     }

@@ -139,15 +139,17 @@ final class PendingMessages {
                 .setClosingTxHash(Messages.txid(channel.closingTxid())).setRemotePubkey(channel.remoteNodeId().toHex())
                 .setCapacity(channel.capacitySat()).setCloseHeight(channel.closeHeight())
                 .setSettledBalance(channel.settledSat()).setCloseType(kind(channel.kind()))
-                .setOpenInitiator(initiator(channel.initiator())).setCloseInitiator(closer(channel.kind())).build();
+                .setOpenInitiator(initiator(channel.initiator())).setCloseInitiator(closer(channel))
+                .setChainHash(Messages.txid(channel.chainHash())).build();
     }
 
-    /** Who asked first for a close by agreement is not written down. */
-    private static Initiator closer(CloseKind kind) {
-        return switch (kind) {
+    private static Initiator closer(ClosedChannel channel) {
+        return switch (channel.kind()) {
             case LOCAL_FORCE -> Initiator.INITIATOR_LOCAL;
             case REMOTE_FORCE, BREACH -> Initiator.INITIATOR_REMOTE;
-            case COOPERATIVE, FUNDING_CANCELED -> Initiator.INITIATOR_UNKNOWN;
+            case COOPERATIVE ->
+                    channel.localShutdownFirst().map(PendingMessages::initiator).orElse(Initiator.INITIATOR_UNKNOWN);
+            case FUNDING_CANCELED -> Initiator.INITIATOR_UNKNOWN;
         };
     }
 

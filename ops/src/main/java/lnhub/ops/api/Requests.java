@@ -19,6 +19,7 @@ import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.PastedText;
 import lnhub.protocol.units.ShortChannelId;
 
 /** Reads the fields of requests; whatever does not fit is refused with the field's name and what is allowed. */
@@ -107,7 +108,7 @@ final class Requests {
 
     private static byte[] bytes(String name, String hex) {
         try {
-            return HexFormat.of().parseHex(hex);
+            return HexFormat.of().parseHex(PastedText.strip(hex));
         } catch (IllegalArgumentException e) {
             throw invalid(name + " must be hexadecimal");
         }
@@ -238,7 +239,8 @@ final class Requests {
     }
 
     /** Splits "host:port" or "[IPv6]:port"; without a port it is the Lightning Network's own, 9735. */
-    static String[] hostAndPort(String address) {
+    static String[] hostAndPort(String pasted) {
+        String address = PastedText.strip(pasted);
         int colon = address.lastIndexOf(':');
         boolean bareIpv6 = address.indexOf(':') != colon && !address.startsWith("[");
         if (colon < 0 || bareIpv6 || address.endsWith("]")) {

@@ -133,7 +133,7 @@ final class RouterService extends MissionControlService {
             if (!told && payment.status() == PaymentStatus.FAILED) {
                 updates.next(new NodeApi.Payment(payment.paymentHash(), Optional.empty(), payment.paymentRequest(),
                         payment.amountMsat(), 0, PaymentStatus.IN_FLIGHT, NodeApi.PaymentFailure.NONE,
-                        payment.created(), payment.index(), List.of()));
+                        payment.created(), payment.index(), List.of(), payment.paymentSecret(), payment.records()));
             }
             told = true;
             updates.next(payment);

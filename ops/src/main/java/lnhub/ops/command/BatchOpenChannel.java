@@ -29,7 +29,7 @@ final class BatchOpenChannel extends Verb {
     private int target;
     @Option(names = "--min_confs", description = "confirmations at least of the coins that pay (default: 1)")
     private int leastConfirmations;
-    @Option(names = "--label", description = "written beside the transaction")
+    @Option(names = "--label", description = "written beside the transaction", converter = Arguments.Verbatim.class)
     private String label = "";
 
     @Override

@@ -1,6 +1,8 @@
 package lnhub.ops.command;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,7 @@ final class ChannelVerbs {
         private Long baseFee;
         @Option(names = "--fee_rate_ppm", description = "the same, in millionths of the amount")
         private Long feeRate;
-        @Option(names = "--memo", description = "written beside the channel")
+        @Option(names = "--memo", description = "written beside the channel", converter = Arguments.Verbatim.class)
         private String memo = "";
         @Option(names = "--utxo", paramLabel = "TXID:INDEX", description = "a coin that pays: all that are named do")
         private List<String> coins = List.of();
@@ -89,8 +91,7 @@ final class ChannelVerbs {
             OpenChannelRequest request = request(key);
             ByteString base = base();
             if (connect != null) {
-                node.lightning().connectPeer(ConnectPeerRequest.newBuilder().setAddr(
-                        LightningAddress.newBuilder().setPubkey(key).setHost(connect)).build());
+                connect(node, key);
             }
             if (!psbt) {
                 return follow(node.lightning().openChannel(request));
@@ -98,6 +99,17 @@ final class ChannelVerbs {
             try (PsbtOpening opening = PsbtOpening.begin(
                     node, request, base, !noPublish, System.in, this::progress)) {
                 return follow(opening);
+            }
+        }
+
+        private void connect(NodeClient node, String key) {
+            try {
+                node.lightning().connectPeer(ConnectPeerRequest.newBuilder().setAddr(LightningAddress.newBuilder()
+                        .setPubkey(key).setHost(connect.substring(connect.indexOf('@') + 1))).build());
+            } catch (StatusRuntimeException refused) {
+                if (refused.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
+                    throw refused;
+                }
             }
         }
 
@@ -167,13 +179,15 @@ final class ChannelVerbs {
         private boolean privateOnly;
         @Option(names = "--peer", paramLabel = "PUBKEY", description = "only those with this peer")
         private String peer;
+        @Option(names = "--skip_peer_alias_lookup", description = "leave peer_alias empty")
+        private boolean withoutAliases;
 
         @Override
         int ask(NodeClient node) {
             return print(node.lightning().listChannels(ListChannelsRequest.newBuilder()
                     .setActiveOnly(activeOnly).setInactiveOnly(inactiveOnly).setPublicOnly(publicOnly)
                     .setPrivateOnly(privateOnly).setPeer(peer == null ? ByteString.EMPTY : bytes("--peer", peer))
-                    .build()));
+                    .setPeerAliasLookup(!withoutAliases).build()));
         }
     }
 

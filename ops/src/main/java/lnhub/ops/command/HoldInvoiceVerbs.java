@@ -22,9 +22,9 @@ final class HoldInvoiceVerbs {
         private Long amount;
         @Option(names = "--amt_msat", description = "millisatoshi")
         private long amountMsat;
-        @Option(names = "--memo", description = "what it is for")
+        @Option(names = "--memo", description = "what it is for", converter = Arguments.Verbatim.class)
         private String memo = "";
-        @Option(names = "--description_hash", paramLabel = "HEX", description = "instead of the memo")
+        @Option(names = "--description_hash", paramLabel = "HEX", description = "in the invoice instead of the memo")
         private String descriptionHash = "";
         @Option(names = "--expiry", paramLabel = "SECONDS", description = "default: 86400, a day")
         private long expiry;

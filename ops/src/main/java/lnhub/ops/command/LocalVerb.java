@@ -73,7 +73,7 @@ abstract class LocalVerb implements Callable<Integer> {
     }
 
     /** The first that was given. lncli takes many values either as an argument or as a flag. */
-    final String either(String argument, String flag, String name) {
+    final <T> T either(T argument, T flag, String name) {
         if (argument == null && flag == null) {
             throw wrong(name + " is missing");
         }

@@ -34,10 +34,11 @@ final class LookupVerbs {
 
     @Command(name = "getchaninfo", description = "Show what is known of a channel of the network.")
     static final class GetChanInfo extends Verb {
-        @Parameters(arity = "0..1", paramLabel = "CHAN_ID", description = "as listchannels prints it")
-        private String id;
-        @Option(names = "--chan_id", description = "as listchannels prints it")
-        private String idFlag;
+        @Parameters(arity = "0..1", paramLabel = "CHAN_ID", description = "as listchannels prints it",
+                converter = Arguments.ChannelId.class)
+        private Long id;
+        @Option(names = "--chan_id", description = "as listchannels prints it", converter = Arguments.ChannelId.class)
+        private Long idFlag;
         @Option(names = "--chan_point", paramLabel = "TXID:INDEX", description = "its funding output instead")
         private String chanPoint;
 
@@ -47,17 +48,9 @@ final class LookupVerbs {
             if (id == null && idFlag == null && chanPoint != null) {
                 request.setChanPoint(chanPoint);
             } else {
-                request.setChanId(chanId(either(id, idFlag, "CHAN_ID")));
+                request.setChanId(either(id, idFlag, "CHAN_ID"));
             }
             return print(node.lightning().getChanInfo(request.build()));
-        }
-
-        private long chanId(String text) {
-            try {
-                return Long.parseUnsignedLong(text);
-            } catch (NumberFormatException e) {
-                throw wrong("CHAN_ID must be a number, got " + text);
-            }
         }
     }
 
@@ -78,9 +71,9 @@ final class LookupVerbs {
 
     @Command(name = "signmessage", description = "Sign a text as this node.")
     static final class SignMessage extends Verb {
-        @Parameters(arity = "0..1", paramLabel = "MSG")
+        @Parameters(arity = "0..1", paramLabel = "MSG", converter = Arguments.Verbatim.class)
         private String text;
-        @Option(names = "--msg")
+        @Option(names = "--msg", converter = Arguments.Verbatim.class)
         private String textFlag;
 
         @Override
@@ -92,11 +85,11 @@ final class LookupVerbs {
 
     @Command(name = "verifymessage", description = "Tell which node has signed a text.")
     static final class VerifyMessage extends Verb {
-        @Parameters(arity = "0..1", index = "0", paramLabel = "MSG")
+        @Parameters(arity = "0..1", index = "0", paramLabel = "MSG", converter = Arguments.Verbatim.class)
         private String text;
         @Parameters(arity = "0..1", index = "1", paramLabel = "SIGNATURE")
         private String signature;
-        @Option(names = "--msg")
+        @Option(names = "--msg", converter = Arguments.Verbatim.class)
         private String textFlag;
         @Option(names = "--sig")
         private String signatureFlag;

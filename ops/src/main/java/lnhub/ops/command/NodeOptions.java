@@ -1,5 +1,8 @@
 package lnhub.ops.command;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Struct;
+import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -14,8 +17,8 @@ import picocli.CommandLine.ParameterException;
 final class NodeOptions {
     private static final int DEFAULT_PORT = 10_009;
 
-    @Option(names = "--rpcserver", paramLabel = "HOST:PORT", defaultValue = "127.0.0.1:10009",
-            description = "where the node's API listens (default: ${DEFAULT-VALUE})")
+    @Option(names = "--rpcserver", paramLabel = "HOST:PORT", description = "where the node's API listens (default: what"
+            + " node.json in the data folder says, or else 127.0.0.1:10009)")
     private String rpcServer;
     @Option(names = {"--data-folder", "--lnddir"}, paramLabel = "FOLDER",
             defaultValue = "${env:HUB_DATA_FOLDER:-data}", description = "the node's data folder, with its certificate"
@@ -31,8 +34,27 @@ final class NodeOptions {
     private Path macaroon;
 
     NodeClient connect(CommandSpec command) throws IOException {
+        if (rpcServer == null) {
+            rpcServer = inNodeFile().orElse("127.0.0.1:" + DEFAULT_PORT);
+        }
         InetSocketAddress address = address(command);
         return isPlaintext() ? NodeClient.plaintext(address) : new NodeClient(address, access());
+    }
+
+    /** A process writes there where it listens. If that is on all addresses, the certificate has loopback's. */
+    private Optional<String> inNodeFile() throws IOException {
+        Path file = folder.resolve("node.json");
+        if (!Files.isReadable(file)) {
+            return Optional.empty();
+        }
+        Struct.Builder json = Struct.newBuilder();
+        try {
+            JsonFormat.parser().merge(Files.readString(file), json);
+        } catch (InvalidProtocolBufferException damaged) {
+            throw new IOException(file + " is damaged: say with --rpcserver where the node listens", damaged);
+        }
+        return Optional.ofNullable(json.getFieldsMap().get("rpc"))
+                .map(rpc -> rpc.getStringValue().replaceFirst("^(0\\.0\\.0\\.0|\\[[0:]+]):", "127.0.0.1:"));
     }
 
     /** A node of this machine may let us in without files; see {@code hub.rpc.plaintext-here}. */

@@ -5,6 +5,7 @@ import java.util.Map;
 import lnhub.ops.hubrpc.StatsRequest;
 import lnhub.ops.lnrpc.AddressType;
 import lnhub.ops.lnrpc.ConnectPeerRequest;
+import lnhub.ops.lnrpc.DebugLevelRequest;
 import lnhub.ops.lnrpc.GetInfoRequest;
 import lnhub.ops.lnrpc.GetStateRequest;
 import lnhub.ops.lnrpc.LightningAddress;
@@ -90,7 +91,7 @@ final class NodeVerbs {
         private List<String> coins = List.of();
         @Option(names = "--min_confs", description = "confirmations at least of the coins that pay", defaultValue = "1")
         private int minConfs;
-        @Option(names = "--label", description = "written beside the payment")
+        @Option(names = "--label", description = "written beside the payment", converter = Arguments.Verbatim.class)
         private String label = "";
 
         @Override
@@ -142,6 +143,22 @@ final class NodeVerbs {
         @Override
         int ask(NodeClient node) {
             return print(node.hub().stats(StatsRequest.getDefaultInstance()));
+        }
+    }
+
+    @Command(name = "debuglevel", description = "Change what goes into the log of a process, until it ends.")
+    static final class DebugLevel extends Verb {
+        @Parameters(arity = "0..1", paramLabel = "LEVEL", description = "as --level")
+        private String level;
+        @Option(names = "--level", description = "trace, debug, info, warn, error or off, or like info,peer=debug")
+        private String levelFlag;
+        @Option(names = "--show", description = "list the subsystems instead")
+        private boolean show;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.lightning().debugLevel(DebugLevelRequest.newBuilder().setShow(show)
+                    .setLevelSpec(show ? "" : either(level, levelFlag, "--level")).build()));
         }
     }
 

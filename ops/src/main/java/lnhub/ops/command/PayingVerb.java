@@ -6,7 +6,8 @@ import picocli.CommandLine.Option;
 /** Pays on chain under a name, so that whoever has got no answer can ask again. */
 abstract class PayingVerb extends Verb {
     @Option(names = "--request-id", paramLabel = "ID", description = "your name for this payment: repeated with the"
-            + " same one the command finds the first payment and makes no second (default: a new one)")
+            + " same one the command finds the first payment and makes no second (default: a new one)",
+            converter = Arguments.Verbatim.class)
     private String requestId = UUID.randomUUID().toString();
 
     @Override

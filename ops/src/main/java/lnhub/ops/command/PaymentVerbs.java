@@ -1,10 +1,14 @@
 package lnhub.ops.command;
 
 import com.google.protobuf.ByteString;
+import java.io.Console;
+import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import lnhub.ops.json.MessageJson;
 import lnhub.ops.lnrpc.Invoice;
 import lnhub.ops.lnrpc.PayReq;
 import lnhub.ops.lnrpc.PayReqString;
@@ -16,6 +20,7 @@ import lnhub.ops.routerrpc.TrackPaymentRequest;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes32;
+import lnhub.routing.path.RouteLimits;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,11 +38,11 @@ final class PaymentVerbs {
         private Long amount;
         @Option(names = "--amt_msat", description = "millisatoshi")
         private long amountMsat;
-        @Option(names = "--memo", description = "what it is for")
+        @Option(names = "--memo", description = "what it is for", converter = Arguments.Verbatim.class)
         private String memo = "";
         @Option(names = "--preimage", paramLabel = "HEX", description = "32 bytes; without it one is made")
         private String preimage = "";
-        @Option(names = "--description_hash", paramLabel = "HEX", description = "instead of the memo")
+        @Option(names = "--description_hash", paramLabel = "HEX", description = "in the invoice instead of the memo")
         private String descriptionHash = "";
         @Option(names = "--expiry", paramLabel = "SECONDS", description = "default: 86400, a day")
         private long expiry;
@@ -45,6 +50,8 @@ final class PaymentVerbs {
         private long cltvExpiryDelta;
         @Option(names = "--private", description = "add routing hints for unannounced channels")
         private boolean hints;
+        @Option(names = "--fallback_addr", paramLabel = "ADDR", description = "where to pay on chain instead")
+        private String fallback = "";
 
         @Override
         int ask(NodeClient node) {
@@ -53,7 +60,8 @@ final class PaymentVerbs {
                     .setValue(sat == null ? 0 : sat).setValueMsat(amountMsat)
                     .setRPreimage(bytes("--preimage", preimage))
                     .setDescriptionHash(bytes("--description_hash", descriptionHash))
-                    .setExpiry(expiry).setCltvExpiry(cltvExpiryDelta).setPrivate(hints).build()));
+                    .setExpiry(expiry).setCltvExpiry(cltvExpiryDelta).setPrivate(hints)
+                    .setFallbackAddr(fallback).build()));
         }
     }
 
@@ -87,8 +95,6 @@ final class PaymentVerbs {
 
     /** What payinvoice and sendpayment share. */
     abstract static class Pay extends Verb {
-        private static final long SMALL_MSAT = 1_000_000;
-
         @Option(names = "--fee_limit", paramLabel = "SAT", description = "default: 5 %% of the amount, of up to"
                 + " 1000 sat all of it")
         private Long feeLimitSat;
@@ -97,7 +103,8 @@ final class PaymentVerbs {
         @Option(names = "--timeout", paramLabel = "TIME", description = "how long to try, such as 90, 90s or 5m"
                 + " (default: 60s)")
         private String timeout = "0";
-        @Option(names = "--outgoing_chan_id", paramLabel = "CHAN_ID", description = "one that may be the first")
+        @Option(names = "--outgoing_chan_id", paramLabel = "CHAN_ID", description = "one that may be the first",
+                converter = Arguments.ChannelId.class)
         private List<Long> outgoing = List.of();
         @Option(names = "--last_hop", paramLabel = "PUBKEY", description = "with whom a payment to itself comes back")
         private String lastHop = "";
@@ -108,16 +115,49 @@ final class PaymentVerbs {
         private Map<Long, String> data = Map.of();
         @Option(names = "--max_parts", description = "into how many parts to split at most (default: 16)")
         private int maxParts;
+        @Option(names = "--max_shard_size_sat", paramLabel = "SAT", description = "the most that one part may bring")
+        private long maxPartSat;
+        @Option(names = "--max_shard_size_msat", paramLabel = "MSAT", description = "the same in millisatoshi")
+        private long maxPartMsat;
         @Option(names = "--cltv_limit", paramLabel = "BLOCKS")
         private int cltvLimit;
-        @Option(names = {"-f", "--force"}, description = "accepted as lncli has it: nothing is asked anyway")
+        @Option(names = {"-f", "--force"}, description = "pay an invoice without asking, even at a terminal")
         private boolean force;
         @Option(names = "--json", description = "accepted as lncli has it: the answer always is JSON")
         private boolean json;
         @Option(names = "--inflight_updates", description = "print every change, not only the last")
         private boolean inFlightUpdates;
 
+        /** @param amountSat for an invoice without an amount */
+        final int payInvoice(NodeClient node, SendPaymentRequest.Builder request, String invoice, long amountSat) {
+            PayReq decoded = node.lightning().decodePayReq(PayReqString.newBuilder().setPayReq(invoice).build());
+            long amountMsat = decoded.getNumMsat() != 0 ? decoded.getNumMsat() : amountSat * 1000;
+            Console person = System.console();
+            if (!force && amountMsat > 0 && person != null && person.isTerminal()
+                    && !isConfirmed(person, decoded, amountMsat)) {
+                progress("nothing was paid");
+                return 1;
+            }
+            return pay(node, request.setPaymentRequest(invoice), amountMsat);
+        }
+
+        /** As JSON, in which a stranger's description cannot move the cursor. */
+        private boolean isConfirmed(Console person, PayReq invoice, long amountMsat) {
+            Map<String, Object> shown = new LinkedHashMap<>();
+            shown.put("amount_sat", BigDecimal.valueOf(amountMsat).divide(BigDecimal.valueOf(1000)));
+            shown.put("fee_limit_sat", feeLimitMsat(amountMsat) / 1000);
+            shown.put("payee", invoice.getDestination());
+            shown.put("description", invoice.getDescription());
+            progress(MessageJson.lncli(shown));
+            String answer = person.readLine("Confirm payment (yes/no): ");
+            return answer != null && answer.strip().matches("(?i)y|yes");
+        }
+
         final int pay(NodeClient node, SendPaymentRequest.Builder request, long amountMsat) {
+            if (maxPartSat != 0 && maxPartMsat != 0) {
+                throw wrong("either --max_shard_size_sat or --max_shard_size_msat can be given, and not both");
+            }
+            request.setMaxShardSizeMsat(maxPartSat * 1000 + maxPartMsat);
             data.forEach((type, value) -> request.putDestCustomRecords(type, bytes("--data", value)));
             return last(node.router().sendPaymentV2(request.setFeeLimitMsat(feeLimitMsat(amountMsat))
                     .setTimeoutSeconds(seconds("--timeout", timeout)).setMaxParts(maxParts).setCltvLimit(cltvLimit)
@@ -132,8 +172,7 @@ final class PaymentVerbs {
             if (feeLimitPercent != null) {
                 return amountMsat / 100 * feeLimitPercent;
             }
-            return feeLimitSat != null ? feeLimitSat * 1000
-                    : amountMsat <= SMALL_MSAT ? amountMsat : amountMsat / 20;
+            return feeLimitSat != null ? feeLimitSat * 1000 : RouteLimits.defaultFeeMsat(amountMsat);
         }
 
         final int last(Iterator<Payment> updates) {
@@ -158,10 +197,8 @@ final class PaymentVerbs {
 
         @Override
         int ask(NodeClient node) {
-            String request = either(payReq, payReqFlag, "PAY_REQ");
-            PayReq decoded = node.lightning().decodePayReq(PayReqString.newBuilder().setPayReq(request).build());
-            long amountMsat = decoded.getNumMsat() != 0 ? decoded.getNumMsat() : amountSat * 1000;
-            return pay(node, SendPaymentRequest.newBuilder().setPaymentRequest(request).setAmt(amountSat), amountMsat);
+            return payInvoice(node, SendPaymentRequest.newBuilder().setAmt(amountSat),
+                    either(payReq, payReqFlag, "PAY_REQ"), amountSat);
         }
     }
 
@@ -193,9 +230,7 @@ final class PaymentVerbs {
             var request = SendPaymentRequest.newBuilder().setAmt(amountSat).setFinalCltvDelta(finalCltvDelta)
                     .setPaymentAddr(bytes("--pay_addr", paymentSecret));
             if (payReq != null) {
-                PayReq decoded = node.lightning().decodePayReq(PayReqString.newBuilder().setPayReq(payReq).build());
-                return pay(node, request.setPaymentRequest(payReq),
-                        decoded.getNumMsat() != 0 ? decoded.getNumMsat() : amountSat * 1000);
+                return payInvoice(node, request, payReq, amountSat);
             }
             ByteString dest = bytes("--dest", either(destination, null, "--dest or --pay_req"));
             if (keysend && paymentHash != null) {

@@ -28,7 +28,7 @@ final class PeersVerbs {
         private List<String> added = new ArrayList<>();
         @Option(names = "--address_remove", paramLabel = "HOST:PORT", description = "announce it no more")
         private List<String> removed = new ArrayList<>();
-        @Option(names = "--alias", description = "the node's name")
+        @Option(names = "--alias", description = "the node's name", converter = Arguments.Verbatim.class)
         private String alias = "";
         @Option(names = "--color", paramLabel = "#RRGGBB", description = "the node's colour")
         private String color = "";

@@ -38,7 +38,8 @@ final class RouteVerbs {
         @Option(names = "--hops", paramLabel = "PUBKEYS", split = ",", required = true,
                 description = "node ids, from a peer of this node to the destination")
         private List<String> hops;
-        @Option(names = "--outgoing_chan_id", paramLabel = "CHAN_ID", description = "the first channel")
+        @Option(names = "--outgoing_chan_id", paramLabel = "CHAN_ID", description = "the first channel",
+                converter = Arguments.ChannelId.class)
         private long outgoing;
         @Option(names = "--payment_addr", paramLabel = "HEX", description = "of the invoice that will be paid")
         private String paymentAddress = "";
@@ -120,7 +121,8 @@ final class RouteVerbs {
         private long amount;
         @Option(names = "--pay_req", paramLabel = "INVOICE", description = "instead of both")
         private String invoice = "";
-        @Option(names = "--outgoing_chan_id", paramLabel = "CHAN_ID", description = "one that may be the first")
+        @Option(names = "--outgoing_chan_id", paramLabel = "CHAN_ID", description = "one that may be the first",
+                converter = Arguments.ChannelId.class)
         private List<Long> outgoing = List.of();
 
         @Override

@@ -2,6 +2,7 @@ package lnhub.ops.command;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import lnhub.ops.lnrpc.ChannelGraphRequest;
 import lnhub.ops.lnrpc.FeeLimit;
@@ -42,7 +43,8 @@ final class RoutingVerbs {
         private int finalCltvDelta;
         @Option(names = "--cltv_limit", paramLabel = "BLOCKS", description = "from now until the first HTLC expires")
         private int cltvLimit;
-        @Option(names = "--outgoing_chan_id", paramLabel = "CHAN_ID", description = "one that may be the first")
+        @Option(names = "--outgoing_chan_id", paramLabel = "CHAN_ID", description = "one that may be the first",
+                converter = Arguments.ChannelId.class)
         private List<Long> outgoing = List.of();
         @Option(names = "--ignore_pair", paramLabel = "FROM:TO", description = "nodes between which it must not go")
         private List<String> ignored = List.of();
@@ -103,6 +105,9 @@ final class RoutingVerbs {
 
     @Command(name = "updatechanpolicy", description = "Change the fees and limits of one channel or of all.")
     static final class UpdateChanPolicy extends Verb {
+        /** From a tenth of the amount on, millionths or percent were meant. */
+        private static final double UNLIKELY_RATE = 0.1;
+
         @Parameters(arity = "0..1", index = "0", paramLabel = "BASE_FEE_MSAT")
         private Long baseFee;
         @Parameters(arity = "0..1", index = "1", paramLabel = "FEE_RATE", description = "0.000001: one millionth")
@@ -151,6 +156,10 @@ final class RoutingVerbs {
             } else {
                 request.setChanPoint(channelPoint(chanPoint));
             }
+            if (rate != null && (rate >= UNLIKELY_RATE || rate > 0 && Math.round(rate * 1e6) == 0)) {
+                progress(String.format(Locale.ROOT, "warning: --fee_rate is a fraction of the amount, so this asks for"
+                        + " %,d ppm; --fee_rate_ppm takes millionths", Math.round(rate * 1e6)));
+            }
             var answer = node.lightning().updateChannelPolicy(request.build());
             print(answer);
             return answer.getFailedUpdatesCount() == 0 ? 0 : 1;
@@ -172,6 +181,14 @@ final class RoutingVerbs {
         private int indexOffset;
         @Option(names = "--max_events", description = "how many at most (default: 100, up to 50000)")
         private int maxEvents;
+        @Option(names = "--incoming_chan_ids", paramLabel = "CHAN_ID", split = ",",
+                description = "only those that came by one of these", converter = Arguments.ChannelId.class)
+        private List<Long> incoming = List.of();
+        @Option(names = "--outgoing_chan_ids", paramLabel = "CHAN_ID", split = ",",
+                description = "only those that left by one of these", converter = Arguments.ChannelId.class)
+        private List<Long> outgoing = List.of();
+        @Option(names = "--skip_peer_alias_lookup", description = "leave the peers' aliases empty")
+        private boolean withoutAliases;
 
         @Override
         int ask(NodeClient node) {
@@ -179,7 +196,8 @@ final class RoutingVerbs {
             String to = end != null ? end : endFlag;
             return print(node.lightning().forwardingHistory(ForwardingHistoryRequest.newBuilder()
                     .setStartTime(time(from == null ? "-1d" : from)).setEndTime(to == null ? 0 : time(to))
-                    .setIndexOffset(indexOffset).setNumMaxEvents(maxEvents).build()));
+                    .setIndexOffset(indexOffset).setNumMaxEvents(maxEvents).addAllIncomingChanIds(incoming)
+                    .addAllOutgoingChanIds(outgoing).setPeerAliasLookup(!withoutAliases).build()));
         }
 
         private long time(String text) {

@@ -31,7 +31,7 @@ final class TransactionVerbs {
         private int target;
         @Option(names = "--min_confs", description = "confirmations at least of the coins that pay", defaultValue = "1")
         private int leastConfirmations;
-        @Option(names = "--label", description = "written beside the payment")
+        @Option(names = "--label", description = "written beside the payment", converter = Arguments.Verbatim.class)
         private String label = "";
 
         @Override
@@ -52,7 +52,7 @@ final class TransactionVerbs {
     static final class PublishTx extends Verb {
         @Parameters(paramLabel = "TX_HEX", description = "all of it, in hexadecimal")
         private String transaction;
-        @Option(names = "--label", description = "written beside it")
+        @Option(names = "--label", description = "written beside it", converter = Arguments.Verbatim.class)
         private String label = "";
 
         @Override
@@ -66,7 +66,8 @@ final class TransactionVerbs {
     static final class LabelTx extends Verb {
         @Parameters(index = "0", paramLabel = "TXID")
         private String txid;
-        @Parameters(index = "1", paramLabel = "LABEL", description = "up to 500 characters")
+        @Parameters(index = "1", paramLabel = "LABEL", description = "up to 500 characters",
+                converter = Arguments.Verbatim.class)
         private String label;
         @Option(names = "--overwrite", description = "instead of the label that it has")
         private boolean overwrite;

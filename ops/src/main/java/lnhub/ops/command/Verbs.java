@@ -44,6 +44,6 @@ public final class Verbs {
                 new MissionControlVerbs.SetMcCfg(),
                 new WalletVerbs.ListUnspent(), new WalletVerbs.ListChainTxns(), new WalletVerbs.Wallet(),
                 new PeersVerbs.Peers(),
-                new NodeVerbs.Stats(), new NodeVerbs.Stop());
+                new NodeVerbs.Stats(), new NodeVerbs.DebugLevel(), new NodeVerbs.Stop());
     }
 }

@@ -9,8 +9,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import lnhub.protocol.units.ShortChannelId;
 
 /**
  * Messages as lnd writes them: the proto's own field names, empty fields included, 64-bit integers as strings. lncli
@@ -19,6 +21,8 @@ import java.util.function.Consumer;
 public final class MessageJson {
     private static final int INDENT = 4;
     private static final int PIECE = 1 << 16;
+    /** To these lncli adds the short channel id in both of its forms. */
+    private static final Set<String> WITH_SCID = Set.of("lnrpc.Channel", "lnrpc.ChannelCloseSummary");
 
     private final StringBuilder out = new StringBuilder();
     private final boolean forPeople;
@@ -78,6 +82,7 @@ public final class MessageJson {
         switch (value) {
             case List<?> several -> array(several, depth, this::plain);
             case Number number -> out.append(number);
+            case Field field -> field(field, depth);
             default -> string(value.toString());
         }
     }
@@ -101,7 +106,17 @@ public final class MessageJson {
     }
 
     private void message(Message message, int depth) {
-        object(fields(message), depth, this::field);
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields(message).forEach((name, field) -> {
+            fields.put(name, field);
+            if (forPeople && name.equals("chan_id")
+                    && WITH_SCID.contains(message.getDescriptorForType().getFullName())) {
+                long id = (Long) message.getField(field.descriptor);
+                fields.put("scid", Long.toUnsignedString(id));
+                fields.put("scid_str", new ShortChannelId(id).toString());
+            }
+        });
+        object(fields, depth, this::plain);
     }
 
     private void field(Field field, int depth) {

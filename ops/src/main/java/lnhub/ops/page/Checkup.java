@@ -23,6 +23,7 @@ public final class Checkup {
     private static final int SOON = 6;
 
     private final LongSupplier nanoTime;
+    private final List<String> misreadSettings;
     private Optional<Long> behindSince = Optional.empty();
 
     /**
@@ -39,13 +40,16 @@ public final class Checkup {
     }
 
     /** @param nanoTime only goes forward */
-    public Checkup(LongSupplier nanoTime) {
+    public Checkup(LongSupplier nanoTime, List<String> misreadSettings) {
         this.nanoTime = nanoTime;
+        this.misreadSettings = misreadSettings;
     }
 
     /** What somebody must do comes first. No two have the same first sentence. */
     public synchronized List<Finding> findings(Facts facts) {
         List<Finding> findings = new ArrayList<>();
+        misreadSettings.stream().distinct().forEach(fault -> findings.add(new Finding(true,
+                "A setting is wrong: " + fault + ".", "Correct it, and restart the hub.")));
         facts.info().ifPresent(info -> chain(info, findings));
         facts.members().forEach(member -> process(member, findings));
         claims(facts, findings);

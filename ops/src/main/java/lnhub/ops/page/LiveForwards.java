@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import lnhub.actors.HtlcEvent;
+import lnhub.actors.HtlcEvent.Cause;
 import lnhub.actors.HtlcEvent.Htlc;
 import lnhub.actors.HtlcEvent.What;
 import lnhub.actors.NodeApi.Subscription;
@@ -50,7 +51,7 @@ public final class LiveForwards implements Updates<HtlcEvent> {
      * @param code     as BOLT 4 has it; {@link RefusalWords#FURTHER_ON} when another node has refused it
      * @param outgoing where it went, or was to go; empty: to this node
      */
-    public record Refusal(int code, Optional<Htlc> incoming, Optional<Htlc> outgoing, long atMs) {
+    public record Refusal(int code, Cause cause, Optional<Htlc> incoming, Optional<Htlc> outgoing, long atMs) {
     }
 
     /** How many forwards ended in this second. @param at since 1970 */
@@ -140,8 +141,9 @@ public final class LiveForwards implements Updates<HtlcEvent> {
         switch (event.what()) {
             case What.Offered offered when forward -> offered(event);
             case What.Settled settled when forward -> settled(event);
-            case What.Failed failed when forward -> refused(RefusalWords.FURTHER_ON, event);
-            case What.Refused refused when event.incoming().isPresent() -> refused(refused.failureCode(), event);
+            case What.Failed failed when forward -> refused(RefusalWords.FURTHER_ON, Cause.OTHER, event);
+            case What.Refused refused when event.incoming().isPresent() ->
+                    refused(refused.failureCode(), refused.cause(), event);
             default -> { }
         }
     }
@@ -171,10 +173,10 @@ public final class LiveForwards implements Updates<HtlcEvent> {
     }
 
     /** What a channel refuses may be told by the other one, too. */
-    private void refused(int code, HtlcEvent event) {
+    private void refused(int code, Cause cause, HtlcEvent event) {
         event.outgoing().map(Place::of).ifPresent(offeredMs::remove);
         Refusal before = refusals.put(Place.of(event.incoming().orElseThrow()),
-                new Refusal(code, event.incoming(), event.outgoing(), event.atMs()));
+                new Refusal(code, cause, event.incoming(), event.outgoing(), event.atMs()));
         if (before == null) {
             second(event.atMs()).ifPresent(second -> second.failed++);
         }

@@ -1,6 +1,7 @@
 package lnhub.ops.page;
 
 import java.util.Map;
+import lnhub.actors.HtlcEvent;
 
 /** Why a payment failed, for people. Codes are those of BOLT 4, "Failure Messages". */
 public final class RefusalWords {
@@ -13,7 +14,7 @@ public final class RefusalWords {
 
     private static final Map<Integer, String> WORDS = Map.ofEntries(
             Map.entry(FURTHER_ON, "Refused by a node further on"),
-            Map.entry(UPDATE | 7, "Not enough balance on our side, or too many payments under way"),
+            Map.entry(UPDATE | 7, "The channel could not take it just then"),
             Map.entry(PERM | 8, "The channel is closing"),
             Map.entry(PERM | 10, "The hub has no such channel, or its peer is away"),
             Map.entry(UPDATE | 11, "Smaller than the channel carries"),
@@ -30,6 +31,16 @@ public final class RefusalWords {
             Map.entry(23, "Meant for this node, and its other parts did not come"));
 
     private RefusalWords() {
+    }
+
+    public static String of(int code, HtlcEvent.Cause cause) {
+        return switch (cause) {
+            case OTHER -> of(code);
+            case PEER_OFFLINE -> "The next peer is offline, or its channel is not in use";
+            case ABOVE_MAXIMUM -> "Larger than the channel carries";
+            case NO_SLOT -> "Too many payments under way";
+            case INSUFFICIENT_BALANCE -> "Not enough balance on our side";
+        };
     }
 
     /** @param code may be any: other nodes make them, too */

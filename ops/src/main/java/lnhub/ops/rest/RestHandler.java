@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.net.InetSocketAddress;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.ops.access.AccessCheck;
+import lnhub.ops.access.PlaintextClients;
 import lnhub.ops.access.UnreadAnswers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +71,7 @@ final class RestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         String path = request.uri().split("\\?", 2)[0];
         Optional<HttpObject> file = PageFiles.find(request.method(), path);
         if (isWithoutTls(client) && !PageFiles.isForPage(request, path)) {
+            PlaintextClients.refused("REST", client.channel().remoteAddress());
             refuse(client, Status.INVALID_ARGUMENT.withDescription("Client sent an HTTP request to an HTTPS server."));
             return;
         }
@@ -143,6 +146,9 @@ final class RestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext client, Throwable cause) {
+        if (cause.getCause() instanceof NotSslRecordException) {
+            PlaintextClients.refused("REST", client.channel().remoteAddress());
+        }
         LOG.debug("a client of the REST API failed", cause);
         client.close();
     }

@@ -96,7 +96,8 @@ class AccessTest extends ApiFixture {
     @Test
     void aPortThatIsTakenKeepsNobodyFromRunning() throws Exception {
         try (ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids());
-                ApiServer second = ApiServer.start(TestAccess.ANY_PORT, server.restAddress(), node, access)) {
+                ApiServer second = ApiServer.start(TestAccess.ANY_PORT, server.restAddress(), node, access,
+                        TestAccess.PROCESS)) {
             assertThat(second.restAddress().getPort()).isNotIn(0, server.restAddress().getPort());
         }
     }
@@ -107,7 +108,8 @@ class AccessTest extends ApiFixture {
         assertStatus(() -> plaintext(server).getInfo(GetInfoRequest.getDefaultInstance()),
                 Status.Code.UNAVAILABLE, "");
         try (ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true);
-                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access)) {
+                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access,
+                        TestAccess.PROCESS)) {
             assertThat(plaintext(open).getInfo(GetInfoRequest.getDefaultInstance()).getIdentityPubkey()).isNotEmpty();
             visitor.ifPresent(ManagedChannel::shutdownNow);
             visitor = Optional.of(TestAccess.channel(open.address(),

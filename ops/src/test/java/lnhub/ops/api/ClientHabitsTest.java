@@ -45,7 +45,7 @@ class ClientHabitsTest extends ApiFixture {
         node.news().tell(new NodeApi.Invoice(FakeNode.HASH, Optional.of(FakeNode.PREIMAGE), Bytes32.ZEROES, 1_000,
                 "", Optional.empty(), "", Instant.ofEpochSecond(9), Duration.ZERO, 18,
                 NodeApi.InvoiceState.SETTLED, 1_000, Optional.of(Instant.ofEpochSecond(9)), 1, 1, Features.EMPTY,
-                List.of()));
+                List.of(), List.of(), Optional.empty()));
         assertThat(invoices.next().getIsKeysend()).isTrue();
     }
 

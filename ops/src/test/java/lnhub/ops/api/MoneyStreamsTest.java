@@ -89,7 +89,8 @@ class MoneyStreamsTest extends ApiFixture {
     @Test
     void aForwardThatAChannelCannotCarrySaysSo() throws Exception {
         var events = follow();
-        node.news().tell(event(Optional.of(IN), Optional.of(OUT), new What.Refused(0x1000 | 7)));
+        node.news().tell(event(Optional.of(IN), Optional.of(OUT),
+                new What.Refused(0x1000 | 7, HtlcEvent.Cause.INSUFFICIENT_BALANCE)));
         var refused = events.next().getLinkFailEvent();
         assertThat(refused.getWireFailure()).isEqualTo(FailureCode.TEMPORARY_CHANNEL_FAILURE);
         assertThat(refused.getFailureDetail()).isEqualTo(FailureDetail.INSUFFICIENT_BALANCE);

@@ -36,6 +36,7 @@ import lnhub.ops.lnrpc.PeerEventSubscription;
 import lnhub.ops.routerrpc.RouterGrpc;
 import lnhub.ops.routerrpc.TrackPaymentsRequest;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -78,7 +79,7 @@ class OpenStreamsTest extends ApiFixture {
                 new ChannelEvent.Opened(node.channels().toCompletableFuture().join().getFirst()),
                 new ChannelEvent.Active(funding, true), new ChannelEvent.Active(funding, false),
                 new ChannelEvent.Closed(new ClosedChannel(funding, Optional.of(FakeNode.SCID), FakeNode.PEER, 50_000,
-                        funding.txid(), 120, 0, CloseKind.REMOTE_FORCE, true)),
+                        funding.txid(), 120, 0, CloseKind.REMOTE_FORCE, true, Optional.empty(), Bytes32.ZEROES)),
                 new ChannelEvent.Resolved(funding, true), new ChannelEvent.Resolved(funding, false));
         told.forEach(node.news()::tell);
         List<ChannelEventUpdate> heard = new ArrayList<>();

@@ -39,7 +39,7 @@ class PageMessagesTest {
     }
 
     private static Refusal refusal(int code, int channel) {
-        return new Refusal(code, Optional.empty(),
+        return new Refusal(code, HtlcEvent.Cause.OTHER, Optional.empty(),
                 Optional.of(new HtlcEvent.Htlc(new ShortChannelId(channel), 0, 1, 1)), 0);
     }
 

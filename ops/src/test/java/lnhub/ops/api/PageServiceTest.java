@@ -47,7 +47,7 @@ class PageServiceTest {
     @BeforeEach
     void start() throws Exception {
         ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true).pageHere(true);
-        server = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access);
+        server = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access, TestAccess.PROCESS);
         api = NettyChannelBuilder.forAddress(server.address()).usePlaintext().build();
     }
 
@@ -124,7 +124,7 @@ class PageServiceTest {
     void withoutTlsThereIsNothingButThePage() throws Exception {
         assertThat(get(400, "/v1/getinfo").path("message").asText()).contains("HTTPS");
         try (ApiServer closed = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node,
-                TestAccess.open(folder, "seed", new TestAccess.Ids()))) {
+                TestAccess.open(folder, "seed", new TestAccess.Ids()), TestAccess.PROCESS)) {
             assertThatThrownBy(() -> get(200, closed, "/")).isInstanceOf(IOException.class);
         }
     }

@@ -107,7 +107,8 @@ class VerbsAccessTest extends VerbsFixture {
                 "127.0.0.1:" + server.address().getPort())).isEqualTo(1);
         assertThat(err.toString()).contains("there is no " + nowhere);
         try (ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true);
-                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access)) {
+                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access,
+                        TestAccess.PROCESS)) {
             assertThat(plain("getinfo", "--data-folder", nowhere, "--rpcserver",
                     "127.0.0.1:" + open.address().getPort())).as(err.toString()).isZero();
         }

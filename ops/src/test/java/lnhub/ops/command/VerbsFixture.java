@@ -55,7 +55,8 @@ abstract class VerbsFixture {
         CommandLine hub = new CommandLine(new Root());
         Verbs.all().forEach(hub::addSubcommand);
         hub.addSubcommand(Verbs.clusterStatus());
-        return hub.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true)).execute(arguments);
+        return Arguments.readAsTyped(hub).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true))
+                .execute(arguments);
     }
 
     JsonNode json(String... arguments) throws Exception {

@@ -18,7 +18,7 @@ class CheckupTest {
     private static final WalletBalance RICH = new WalletBalance(1_000_000, 0, 0, 10_000);
 
     private long nanos;
-    private final Checkup checkup = new Checkup(() -> nanos);
+    private final Checkup checkup = new Checkup(() -> nanos, List.of());
 
     private static NodeInfo info(boolean synced) {
         NodeInfo info = new FakeNode().info().toCompletableFuture().join();

@@ -62,7 +62,7 @@ class PageInBrowserTest {
 
     private ApiServer serve(FakeNode node) throws IOException {
         return ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node,
-                TestAccess.open(folder, "seed", new TestAccess.Ids()).pageHere(true));
+                TestAccess.open(folder, "seed", new TestAccess.Ids()).pageHere(true), TestAccess.PROCESS);
     }
 
     @BeforeEach

@@ -148,7 +148,8 @@ final class FormerChannels {
             Optional<Bytes> remoteShutdown, int openedAtHeight) {
         Funded now() {
             return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                    localShutdown, remoteShutdown, openedAtHeight, OptionalInt.empty(), OptionalInt.empty());
+                    localShutdown, remoteShutdown, openedAtHeight, OptionalInt.empty(), OptionalInt.empty(),
+                    Optional.empty());
         }
     }
 
@@ -165,7 +166,21 @@ final class FormerChannels {
             Optional<Bytes> remoteShutdown, int openedAtHeight, OptionalInt highestClosingPerKw) {
         Funded now() {
             return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                    localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, OptionalInt.empty());
+                    localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, OptionalInt.empty(),
+                    Optional.empty());
+        }
+    }
+
+    /** Before it knew who had asked for a mutual close. */
+    record FundedV3(Commitments commitments, Debts debts, Optional<Bytes> fundingTx,
+            Optional<ShortChannelId> shortChannelId, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
+            Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown,
+            Optional<Bytes> remoteShutdown, int openedAtHeight, OptionalInt highestClosingPerKw,
+            OptionalInt chosenClosingPerKw) {
+        Funded now() {
+            return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
+                    localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
+                    Optional.empty());
         }
     }
 
@@ -199,6 +214,7 @@ final class FormerChannels {
         table.former(Debts.class, 1, DebtsV1.class, DebtsV1::now);
         table.former(Funded.class, 1, FundedV1.class, FundedV1::now);
         table.former(Funded.class, 2, FundedV2.class, FundedV2::now);
+        table.former(Funded.class, 3, FundedV3.class, FundedV3::now);
         table.former(Event.ShutdownDecided.class, 1, ShutdownDecidedV1.class, ShutdownDecidedV1::now);
         table.former(Event.ShutdownDecided.class, 2, ShutdownDecidedV2.class, ShutdownDecidedV2::now);
         table.former(PublishedClaim.class, 1, PublishedClaimV1.class, PublishedClaimV1::now);

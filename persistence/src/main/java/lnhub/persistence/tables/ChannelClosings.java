@@ -17,7 +17,7 @@ public final class ChannelClosings {
     private static final Table TABLE = Table.of("channel_closing", "entity_id VARCHAR(255), revision BIGINT, "
             + "funding_txid VARBINARY(32), funding_index INTEGER, peer VARBINARY(33), short_channel_id BIGINT, "
             + "capacity_sat BIGINT, initiator BOOLEAN, kind VARCHAR(64), txid VARBINARY(32), height INTEGER, "
-            + "settled_sat BIGINT, ended BOOLEAN", "entity_id");
+            + "settled_sat BIGINT, ended BOOLEAN, local_shutdown_first BOOLEAN", "entity_id");
     private static final String COLUMNS = TABLE.list();
 
     /**
@@ -30,10 +30,11 @@ public final class ChannelClosings {
      * @param height     of that transaction's block, 0 before it is known
      * @param settledSat what that transaction pays to our wallet
      * @param ended      whether the channel is over for good
+     * @param localShutdownFirst whether we asked for a cooperative close before the peer did, if that is known
      */
     public record Closing(String entityId, long revision, OutPoint funding, PublicKey peer,
             Optional<ShortChannelId> shortChannelId, long capacitySat, boolean initiator, String kind, Bytes32 txid,
-            int height, long settledSat, boolean ended) {
+            int height, long settledSat, boolean ended, Optional<Boolean> localShutdownFirst) {
     }
 
     private final DataSource dataSource;
@@ -49,7 +50,7 @@ public final class ChannelClosings {
                 closing.peer().unsafeArray(),
                 closing.shortChannelId().map(ShortChannelId::value).orElse(null), closing.capacitySat(),
                 closing.initiator(), closing.kind(), closing.txid().unsafeArray(), closing.height(),
-                closing.settledSat(), closing.ended()));
+                closing.settledSat(), closing.ended(), closing.localShutdownFirst().orElse(null)));
     }
 
     public Optional<Closing> get(String entityId) throws SQLException {
@@ -103,6 +104,7 @@ public final class ChannelClosings {
         return new Closing(row.getString(1), row.getLong(2),
                 new OutPoint(Bytes32.wrap(row.getBytes(3)), row.getInt(4)), PublicKey.wrap(row.getBytes(5)),
                 shortChannelId, row.getLong(7), row.getBoolean(8), row.getString(9), Bytes32.wrap(row.getBytes(10)),
-                row.getInt(11), row.getLong(12), row.getBoolean(13));
+                row.getInt(11), row.getLong(12), row.getBoolean(13),
+                Optional.ofNullable(row.getObject(14, Boolean.class)));
     }
 }

@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javax.sql.DataSource;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
@@ -134,6 +135,13 @@ public final class ChannelDirectory {
     public List<Listing> inState(String state) throws SQLException {
         return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM channel_directory WHERE closed = FALSE AND state = ?",
                 ChannelDirectory::read, state);
+    }
+
+    /** The entity ids of the channels, open and closed, that have one of these ids. Reads the table. */
+    public List<String> withIds(Set<ShortChannelId> ids) throws SQLException {
+        return ids.isEmpty() ? List.of() : Sql.query(dataSource, "SELECT entity_id FROM channel_directory "
+                + "WHERE short_channel_id IN (?" + ", ?".repeat(ids.size() - 1) + ")", row -> row.getString(1),
+                ids.stream().map(ShortChannelId::value).toArray());
     }
 
     public Optional<Listing> get(String entityId) throws SQLException {

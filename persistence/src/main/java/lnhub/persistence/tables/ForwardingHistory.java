@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.persistence.tables.HistoryPlaces.Place;
 import lnhub.protocol.units.Bytes32;
@@ -126,6 +127,31 @@ public final class ForwardingHistory {
             places.add(new Place(fromMs, offset + page.size(), page.getLast().resolvedMs(), numbers.getLast()));
         }
         return page;
+    }
+
+    /**
+     * The same of those that came and went by certain channels. Reads the span from its beginning.
+     *
+     * @param incoming our references of the channels; empty: any. Likewise {@code outgoing}
+     */
+    public List<Forward> page(long fromMs, long toMs, long offset, int limit, List<Bytes32> incoming,
+            List<Bytes32> outgoing) throws SQLException {
+        if (incoming.isEmpty() && outgoing.isEmpty()) {
+            return page(fromMs, toMs, offset, limit);
+        }
+        Sql.requireLimit(limit, MAX_LIMIT);
+        readTo(toMs);
+        List<Object> parameters = new ArrayList<>(List.of(fromMs, toMs));
+        Stream.concat(incoming.stream(), outgoing.stream()).map(Bytes32::unsafeArray).forEach(parameters::add);
+        parameters.addAll(List.of(offset, limit));
+        return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM forwarding WHERE resolved_ms >= ? AND resolved_ms < ?"
+                + among("incoming_channel", incoming) + among("outgoing_channel", outgoing)
+                + " ORDER BY resolved_ms, number OFFSET ? ROWS FETCH NEXT ? ROWS ONLY", ForwardingHistory::read,
+                parameters.toArray());
+    }
+
+    private static String among(String column, List<Bytes32> channels) {
+        return channels.isEmpty() ? "" : " AND " + column + " IN (?" + ", ?".repeat(channels.size() - 1) + ")";
     }
 
     /** From now on nothing is stored before {@code toMs}, as far as that is not in the future. */

@@ -21,6 +21,8 @@ public final class Ledger {
     private static final int SLICE = 500;
     /** Of what does not end by itself. */
     public static final long NEVER = Long.MAX_VALUE;
+    /** Of what succeeded long before it was listed, and is no news to whoever follows those that succeed. */
+    public static final long UNNUMBERED = -1;
 
     private static final Table TABLE = Table.of("ledger", "kind SMALLINT, payment_hash VARBINARY(32), revision BIGINT, "
             + "number BIGINT, success BIGINT, state SMALLINT, begun_ms BIGINT, listed_ms BIGINT, ends_ms BIGINT, "
@@ -60,10 +62,13 @@ public final class Ledger {
         }
     }
 
-    /** @param number 1, 2, ... @param success the same among those that succeeded, 0 until then */
+    /**
+     * @param number 1, 2, ...
+     * @param success the same among those that succeeded; 0 until then, {@link #UNNUMBERED} if it gets none
+     */
     public record Row(long number, long success, long revision, long begunMs, long listedMs, byte[] record) {
         public boolean has(Entry entry) {
-            return !entry.follows(revision, success > 0);
+            return !entry.follows(revision, success != 0);
         }
     }
 
@@ -104,12 +109,18 @@ public final class Ledger {
 
     /** Adds or replaces, in this order; may be repeated. @return the rows that are there now */
     public List<Row> put(List<Entry> entries) throws SQLException {
+        return put(entries, Set.of());
+    }
+
+    /** @param unnumbered the payment hashes of those that get no number among those that succeeded */
+    public List<Row> put(List<Entry> entries, Set<Bytes32> unnumbered) throws SQLException {
         return Sql.transaction(dataSource, connection -> {
             Last last = Sql.query(connection, "SELECT number, success, listed_ms FROM ledger_last WHERE kind = ? "
                     + "FOR UPDATE", row -> new Last(row.getLong(1), row.getLong(2), row.getLong(3)), kind).getFirst();
             List<Row> rows = new ArrayList<>();
             for (Entry entry : entries) {
-                Row row = put(connection, entry, last);
+                Row row = put(connection, entry, last,
+                        unnumbered.contains(entry.paymentHash()) ? UNNUMBERED : last.success() + 1);
                 last = new Last(Math.max(last.number(), row.number()), Math.max(last.success(), row.success()),
                         Math.max(last.listedMs(), row.listedMs()));
                 rows.add(row);
@@ -120,14 +131,14 @@ public final class Ledger {
         });
     }
 
-    private Row put(Connection connection, Entry entry, Last last) throws SQLException {
+    private Row put(Connection connection, Entry entry, Last last, long nextSuccess) throws SQLException {
         Optional<Row> known = find(connection, entry.paymentHash());
         if (known.isPresent() && known.get().has(entry)) {
             return known.get();
         }
         Row place = known.filter(row -> row.begunMs() == entry.begunMs()).orElseGet(() -> new Row(last.number() + 1, 0,
                 0, 0, Math.max(last.listedMs(), entry.begunMs()), entry.record()));
-        long success = place.success() == 0 && entry.state() == State.SUCCEEDED ? last.success() + 1 : place.success();
+        long success = place.success() == 0 && entry.state() == State.SUCCEEDED ? nextSuccess : place.success();
         long revision = Math.max(entry.revision(), known.map(Row::revision).orElse(0L));
         Row row = new Row(place.number(), success, revision, entry.begunMs(), place.listedMs(), entry.record());
         Sql.put(connection, TABLE, kind, entry.paymentHash().unsafeArray(), row.revision(), row.number(), success,

@@ -22,7 +22,7 @@ public final class Schema {
             "009-history.sql", "010-gap.sql", "011-macaroon.sql", "012-ledger.sql",
             "013-wallet-transactions.sql", "014-success.sql", "015-learned.sql", "016-deaf.sql",
             "017-inbound.sql", "018-program.sql", "019-snapshot.sql", "020-writer.sql", "021-deletion.sql",
-            "022-replacement.sql", "023-runs.sql", "024-accepted.sql");
+            "022-replacement.sql", "023-runs.sql", "024-accepted.sql", "025-backlog.sql");
 
     /** The version this build writes. */
     public static final int VERSION = MIGRATIONS.size();

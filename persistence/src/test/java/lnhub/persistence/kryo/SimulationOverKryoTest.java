@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.ChannelState;
@@ -81,7 +82,7 @@ class SimulationOverKryoTest {
         return live.with(new Funded(funded.commitments(), debts, funded.fundingTx(), funded.shortChannelId(),
                 funded.remoteReady(), funded.remoteAlias(), funded.remoteHalf(), funded.localShutdown(),
                 funded.remoteShutdown(), funded.openedAtHeight(), funded.highestClosingPerKw(),
-                funded.chosenClosingPerKw()));
+                funded.chosenClosingPerKw(), Optional.empty()));
     }
 
     private static void isNoticed(UnaryOperator<Event.Recorded> events, UnaryOperator<ChannelState> snapshots) {

@@ -68,7 +68,7 @@ class OperatorTablesTest {
             assertThat(closings.get("channel-3")).isEmpty();
             assertThat(closings.get(new OutPoint(TXID, FUNDING.index()))).isEmpty();
             closings.put(new Closing("channel-4", 1, new OutPoint(TXID, 4), PEER, Optional.empty(), 5, true, "BREACH",
-                    TXID, 0, 0, false));
+                    TXID, 0, 0, false, Optional.empty()));
             assertThat(closings.get(new OutPoint(TXID, 4))).map(Closing::entityId).contains("channel-4");
         }
     }
@@ -76,6 +76,6 @@ class OperatorTablesTest {
     private static Closing closing(int n, long revision, String kind, int height, boolean ended) {
         return new Closing("channel-" + n, revision, FUNDING, PEER,
                 n == 1 ? Optional.of(ShortChannelId.of(100, 1, 0)) : Optional.empty(), 1_000_000, true, kind, TXID,
-                height, 999_000, ended);
+                height, 999_000, ended, Optional.empty());
     }
 }

@@ -83,8 +83,14 @@ public sealed interface Command {
      *
      * @param feeratePerKw what we offer first, if we pay; empty: as the chain estimates
      * @param highestPerKw what we do not go beyond then, whatever the peer wants; empty: as always
+     * @param deliveryScript where it pays us; empty: where the channel was opened to
      */
-    record Close(OptionalInt feeratePerKw, OptionalInt highestPerKw) implements Command {
+    record Close(OptionalInt feeratePerKw, OptionalInt highestPerKw, Optional<Bytes> deliveryScript)
+            implements Command {
+        public Close(OptionalInt feeratePerKw, OptionalInt highestPerKw) {
+            this(feeratePerKw, highestPerKw, Optional.empty());
+        }
+
         public Close() {
             this(OptionalInt.empty());
         }
@@ -261,5 +267,9 @@ public sealed interface Command {
 
     /** What the peer's init offers that matters to a channel. */
     record PeerFeatures(boolean anySegwit, boolean upfrontShutdown, boolean largeChannels, boolean anchors) {
+        /** A channel that is opened with these sends an empty upfront_shutdown_script, which binds us to none. */
+        public PeerFeatures withoutUpfrontShutdown() {
+            return new PeerFeatures(anySegwit, false, largeChannels, anchors);
+        }
     }
 }

@@ -23,6 +23,7 @@ public final class CommitmentFeerate {
     /** A difference of less is not worth a round of signatures. */
     private static final int WORTHWHILE_PERCENT = 10;
     private static final int BLOCKS_OF_A_WEEK = 1008;
+    private static final int BLOCKS_OF_SLOWEST_ESTIMATE = 100;
     /** Of the mempool's minimum, what at most a transaction pays that may wait for a week. */
     private static final long CREDIBLE_PERCENT = 250;
     /**
@@ -42,6 +43,15 @@ public final class CommitmentFeerate {
         int needed = needed(format, context);
         return format == CommitmentFormat.ANCHORS
                 ? Math.max(Math.min(context.feeratePerKw(), HIGHEST_WITH_ANCHORS), needed) : needed;
+    }
+
+    /**
+     * For open_channel. Core Lightning refuses one that pays less than half of its estimate for 100 blocks, though it
+     * takes any update_fee that mempools do: the rate is lowered to what is wanted once the channel is open.
+     */
+    static int opening(CommitmentFormat format, Context context) {
+        int accepted = withMargin(context.feerates().feerateWithin(BLOCKS_OF_SLOWEST_ESTIMATE) / 2);
+        return Math.max(wanted(format, context), Math.min(accepted, context.policy().maxFeeratePerKw()));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 
@@ -20,15 +21,46 @@ import lnhub.protocol.units.ShortChannelId;
  * @param openedAtHeight block height when the channel was made
  * @param highestClosingPerKw the most that the operator lets a mutual close pay
  * @param chosenClosingPerKw what the operator wants it to pay
+ * @param localShutdownFirst whether we wanted to close before the peer did; empty while neither does, and where a
+ *     snapshot is too old to tell
  */
 public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundingTx,
         Optional<ShortChannelId> shortChannelId, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
         Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown, Optional<Bytes> remoteShutdown,
-        int openedAtHeight, OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw) {
+        int openedAtHeight, OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw,
+        Optional<Boolean> localShutdownFirst) {
     /** So many blocks deep a block's reward can be spent (Bitcoin's consensus rules). */
     static final int COINBASE_MATURITY = 100;
     /** What is so deep is taken to stay. */
     private static final int REORGANISED_BLOCKS = 6;
+
+    public Funded {
+        if (localShutdownFirst.isEmpty() && localShutdown.isPresent() != remoteShutdown.isPresent()) {
+            localShutdownFirst = Optional.of(localShutdown.isPresent());
+        }
+    }
+
+    /** Where a mutual close pays us. */
+    public Bytes deliveryScript() {
+        return localShutdown.orElse(params().closeScript());
+    }
+
+    /** A peer fails a channel whose shutdown has another script than it may (BOLT 2, "Closing Initiation"). */
+    public Optional<String> whyNotDeliveredTo(Bytes script) {
+        if (script.equals(deliveryScript())) {
+            return Optional.empty();
+        }
+        if (localShutdown.isPresent()) {
+            return Optional.of("the channel is being closed to another address already");
+        }
+        if (params().local().upfrontShutdownScript().isPresent()) {
+            return Optional.of("the channel was opened with an upfront shutdown script, and can be closed only to that"
+                    + " address: leave the delivery address out");
+        }
+        return ShutdownScript.isAcceptable(script, params().anySegwit()) ? Optional.empty()
+                : Optional.of("the delivery address must be P2WPKH or P2WSH, or taproot where the peer has"
+                        + " option_shutdown_anysegwit");
+    }
 
     public ChannelParams params() {
         return commitments.params();
@@ -36,7 +68,8 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
 
     Funded with(Commitments commitments) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
+                localShutdownFirst);
     }
 
     Funded shown() {
@@ -45,7 +78,8 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
 
     Funded with(Debts debts) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
+                localShutdownFirst);
     }
 
     /** Our funding transaction while it is not deep: not yet, or after a reorganisation not any more. */
@@ -60,29 +94,32 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
 
     Funded confirmed(ShortChannelId id) {
         return new Funded(commitments, debts, fundingTx, Optional.of(id), remoteReady, remoteAlias,
-                remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
+                remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
+                localShutdownFirst);
     }
 
     Funded remoteReady(Event.ChannelReadyReceived event) {
         return new Funded(commitments.withRemoteNextPoint(event.nextPoint()), debts, fundingTx, shortChannelId, true,
                 event.alias(), remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw,
-                chosenClosingPerKw);
+                chosenClosingPerKw, localShutdownFirst);
     }
 
     Funded announced(Event.AnnouncementSigned half) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, Optional.of(half),
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
+                localShutdownFirst);
     }
 
     Funded shutdownDecided(Event.ShutdownDecided decided) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
                 Optional.of(decided.script()), remoteShutdown, openedAtHeight, decided.highestPerKw(),
-                decided.chosenPerKw());
+                decided.chosenPerKw(), localShutdownFirst);
     }
 
     Funded shutdownReceived(Bytes script) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, Optional.of(script), openedAtHeight, highestClosingPerKw, chosenClosingPerKw);
+                localShutdown, Optional.of(script), openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
+                localShutdownFirst);
     }
 
     /** A fundee has nothing but the peer's word that there will be a funding transaction. */

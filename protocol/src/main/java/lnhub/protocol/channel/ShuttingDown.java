@@ -1,6 +1,7 @@
 package lnhub.protocol.channel;
 
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
@@ -24,6 +25,10 @@ final class ShuttingDown {
     /** The operator wants to close. Its rate and limit are recorded; the limit may change until a fee is agreed. */
     static Decision close(Live state, Command.Close close, Link link) {
         Funded funded = state.funded();
+        Optional<String> undeliverable = close.deliveryScript().flatMap(funded::whyNotDeliveredTo);
+        if (undeliverable.isPresent()) {
+            return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(undeliverable.get())));
+        }
         if (funded.localShutdown().isPresent()) {
             return close.highestPerKw().isEmpty() || close.highestPerKw().equals(funded.highestClosingPerKw())
                     ? Decision.none(link) : Decision.recorded(link, new Event.ShutdownDecided(
@@ -40,8 +45,8 @@ final class ShuttingDown {
 
     /** Recorded first: neither a lost connection nor a crash loses what the operator wants. */
     private static Live decide(Live state, Command.Close close, DecisionDraft draft) {
-        Event event = new Event.ShutdownDecided(state.funded().params().closeScript(), close.highestPerKw(),
-                close.feeratePerKw());
+        Event event = new Event.ShutdownDecided(close.deliveryScript().orElse(state.funded().deliveryScript()),
+                close.highestPerKw(), close.feeratePerKw());
         draft.event(event);
         draft.link(draft.link().shutdown(Link.ShutdownDue.SOON));
         return (Live) state.apply(event);

@@ -105,7 +105,7 @@ public record Unfunded() implements ChannelState {
                 open.closeScript());
         OpeningTerms terms = new OpeningTerms(open.ref(), open.remoteNodeId(), open.temporaryChannelId(), true,
                 open.announce(), open.format(), open.fundingSat(), open.pushMsat(),
-                CommitmentFeerate.wanted(open.format(), context), local,
+                CommitmentFeerate.opening(open.format(), context), local,
                 Optional.empty(), Optional.empty(), 0, open.closeScript(), open.feeratePerKw(), coins);
         return Decision.of(link.with(Optional.of(terms)), new Effect.Send(Opening.open(terms, context)));
     }
@@ -260,6 +260,7 @@ public record Unfunded() implements ChannelState {
 
     private static Funded funded(Commitments first, Event.Opened opened, Optional<Bytes> tx) {
         return new Funded(first, Debts.NONE, tx, Optional.empty(), false, Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty(), opened.height(), OptionalInt.empty(), OptionalInt.empty());
+                Optional.empty(), Optional.empty(), opened.height(), OptionalInt.empty(), OptionalInt.empty(),
+                Optional.empty());
     }
 }

@@ -50,6 +50,17 @@ final class UnilateralClose {
                 new Effect.Send(Channel.error(state.funded().params().channelId(), reason)));
     }
 
+    /**
+     * The operator closes by force. A peer that still uses the channel is told, or its HTLCs would hang there until a
+     * block has our commitment (BOLT 1, "The error and warning Messages"). Any other hears it when it comes back.
+     */
+    static Decision asked(Live state, Link link, Context context, String reason) {
+        Decision closed = close(state, link, context, reason);
+        boolean inUse = state instanceof AwaitingReady || state instanceof Normal || state instanceof NegotiatingClose;
+        return inUse && link.isUp() ? closed.and(Decision.of(closed.link(),
+                new Effect.Send(Channel.error(state.funded().params().channelId(), reason)))) : closed;
+    }
+
     /** The peer has failed the channel: BOLT 1 leaves us no choice but to do so too, where it means what it says. */
     static Decision peerFailed(Live state, Link link, Context context, String text) {
         boolean settled = state.funded().commitments().isQuiet() && !link.hasProposals();

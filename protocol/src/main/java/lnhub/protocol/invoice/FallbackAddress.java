@@ -1,5 +1,6 @@
 package lnhub.protocol.invoice;
 
+import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -17,6 +18,19 @@ public record FallbackAddress(int version, Bytes program) {
             throw new IllegalArgumentException("no fallback address has version " + version + " and "
                     + program.length() + " bytes");
         }
+    }
+
+    /** @throws IllegalArgumentException when no address stands for the script */
+    public static FallbackAddress ofScript(Bytes script) {
+        if (ShutdownScript.isOfOldKind(script)) {
+            return script.length() == 25 ? new FallbackAddress(P2PKH, script.slice(3, 23))
+                    : new FallbackAddress(P2SH, script.slice(2, 22));
+        }
+        if (!ShutdownScript.isAcceptable(script, true)) {
+            throw new IllegalArgumentException("no address stands for this script");
+        }
+        // OP_0, or OP_1 to OP_16 from 0x51 on.
+        return new FallbackAddress(script.at(0) == 0 ? 0 : script.at(0) - 0x50, script.slice(2, script.length()));
     }
 
     /** Witness programs as BIP 141 defines them; hashes are RIPEMD-160's. */

@@ -10,6 +10,8 @@ final class Field {
     static final int DESCRIPTION = 13;
     static final int PAYMENT_SECRET = 16;
     static final int PAYEE = 19;
+    /** lnd's, in bLIP 39. */
+    static final int BLINDED_PATH = 20;
     static final int DESCRIPTION_HASH = 23;
     static final int MIN_FINAL_CLTV_EXPIRY_DELTA = 24;
     static final int PAYMENT_METADATA = 27;

@@ -23,6 +23,7 @@ import lnhub.protocol.wire.Features;
 final class InvoiceReader {
     /** Numbers beyond this many words are refused. */
     private static final int MAX_NUMBER_WORDS = 12;
+    private static final int BLINDED_PATHS_REQUIRED = 262;
 
     private final byte[] words;
     private Bytes32 paymentHash;
@@ -36,6 +37,7 @@ final class InvoiceReader {
     private Features features;
     private Bytes paymentMetadata;
     private PublicKey payee;
+    private boolean blinded;
 
     /** @param words without the signature */
     InvoiceReader(byte[] words) {
@@ -49,6 +51,8 @@ final class InvoiceReader {
     Invoice read(InvoicePrefix prefix, Bytes32 signedHash, byte[] signed) throws MalformedInvoice {
         readFields();
         require(paymentHash != null, "no payment hash");
+        require(!blinded || paymentSecret != null && (features == null || !features.isSet(BLINDED_PATHS_REQUIRED)),
+                "it must be paid over blinded paths, which this node cannot do: ask for an invoice without them");
         require(paymentSecret != null, "no payment secret");
         require(description == null || descriptionHash == null, "both a description and a description hash");
         require(description != null || descriptionHash != null, "neither a description nor a description hash");
@@ -92,6 +96,7 @@ final class InvoiceReader {
                     paymentMetadata == null ? Bytes.wrap(Words.toBytes(words, from, to)) : paymentMetadata;
             case Field.PAYEE -> payee = payee == null && to - from == Field.KEY_WORDS
                     ? key(Words.toBytes(words, from, to)) : payee;
+            case Field.BLINDED_PATH -> blinded = true;
             default -> { }
         }
     }

@@ -15,6 +15,22 @@ public record ShortChannelId(long value) implements Comparable<ShortChannelId> {
         return new ShortChannelId(((long) blockHeight << 40) | ((long) txIndex << 16) | outputIndex);
     }
 
+    /**
+     * @param text as lnd's number, as 112x3x0 or as 112:3:0
+     * @throws IllegalArgumentException when it is none of these
+     */
+    public static ShortChannelId parse(String text) {
+        String[] parts = PastedText.strip(text).split("[xX:]", -1);
+        try {
+            return parts.length == 3
+                    ? of(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2]))
+                    : new ShortChannelId(Long.parseUnsignedLong(PastedText.strip(text)));
+        } catch (NumberFormatException other) {
+            throw new IllegalArgumentException("a channel id must be a number, or like 112x3x0 or 112:3:0, got " + text,
+                    other);
+        }
+    }
+
     public int blockHeight() {
         return (int) (value >>> 40);
     }

@@ -24,4 +24,9 @@ public record RouteLimits(long maxFeeMsat, int maxCltvExpiryDelta, int maxHops) 
     public static RouteLimits ofFee(long maxFeeMsat) {
         return new RouteLimits(maxFeeMsat, DEFAULT_MAX_CLTV_EXPIRY_DELTA, MAX_HOPS);
     }
+
+    /** The fee limit for who names none, as lnd has it: 5 % of the amount, and all of it up to 1,000 sat. */
+    public static long defaultFeeMsat(long amountMsat) {
+        return amountMsat <= 1_000_000 ? amountMsat : amountMsat / 20;
+    }
 }

@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import lnhub.node.config.LogLevels;
 import lnhub.node.sandbox.demo.SimulatedNetwork.Fault;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.ops.access.KeyIds;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.ProcessControl;
 import lnhub.ops.command.NodeClient;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
@@ -71,7 +73,8 @@ class DemoStepsTest {
                 Path data = Files.createDirectories(folder.resolve(alias));
                 ApiServer server = ApiServer.start(anyPort, anyPort, new SimulatedNode(simulated, alias, id),
                         ServerAccess.open(data, "regtest", ServerNames.of(List.of(), false),
-                                purpose -> Hashes.sha256(id.toArray()), new NoKeyIds()));
+                                purpose -> Hashes.sha256(id.toArray()), new NoKeyIds()),
+                        new ProcessControl(List.of(), new LogLevels()));
                 servers.add(server);
                 nodes.add(new DemoNode(alias, id, new InetSocketAddress("127.0.0.1", 9_735), server.address(), data,
                         NodeClient.of(server.address(), data)));

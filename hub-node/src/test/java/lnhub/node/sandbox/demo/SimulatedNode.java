@@ -340,7 +340,8 @@ final class SimulatedNode implements NodeApi {
             network.invoices.add(paymentHash);
             return now(new Invoice(paymentHash, Optional.empty(), Bytes32.ZEROES, request.amountMsat(), "",
                     Optional.empty(), alias + " " + paymentHash + " " + request.amountMsat(), TIME, request.expiry(),
-                    18, InvoiceState.OPEN, 0, Optional.empty(), invoices, 0, Features.EMPTY, List.of()));
+                    18, InvoiceState.OPEN, 0, Optional.empty(), invoices, 0, Features.EMPTY, List.of(),
+                    List.of(), Optional.empty()));
         }
     }
 
@@ -374,7 +375,7 @@ final class SimulatedNode implements NodeApi {
         boolean paid = result instanceof Long;
         return new Payment(hash, paid ? Optional.of(Bytes32.ZEROES) : Optional.empty(), Optional.empty(), amountMsat,
                 paid ? (Long) result : 0, paid ? PaymentStatus.SUCCEEDED : PaymentStatus.FAILED,
-                paid ? PaymentFailure.NONE : (PaymentFailure) result, TIME, 1, List.of());
+                paid ? PaymentFailure.NONE : (PaymentFailure) result, TIME, 1, List.of(), Optional.empty(), Map.of());
     }
 
     @Override

@@ -78,7 +78,7 @@ async function look() {
 async function tell() {
   const wanted = location.hash.slice(1);
   const story = byId('story');
-  if (!/^(channel\/\d+|peer\/[0-9a-f]{66})$/.test(wanted)) {
+  if (!/^(channel\/[\dx:]+|peer\/[0-9a-f]{66})$/.test(wanted)) {
     story.close();
     return;
   }

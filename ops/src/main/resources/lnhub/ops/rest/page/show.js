@@ -5,11 +5,18 @@ const sat = value => `${number(value)} sat`;
 
 const FEW = 12;
 
+/** A short channel id as block, transaction and output (BOLT 7). */
+export function scid(id, separator = 'x') {
+  const bits = BigInt(id);
+  return [bits >> 40n, (bits >> 16n) & 0xFFFFFFn, bits & 0xFFFFn].join(separator);
+}
+
 /** The first line: whether everything is well, and if not, what is to be done. */
 function verdict(told) {
   const needed = told.findings.filter(finding => finding.needed).length;
   const words = needed === 0 ? 'All is well.' : needed === 1 ? 'One thing needs you.' : `${needed} things need you.`;
-  say(byId('verdict'), words);
+  say(byId('verdict'), told.findings.some(finding => finding.what.startsWith('A setting is wrong'))
+      ? `A setting is wrong. ${words}` : words);
   document.body.dataset.state = needed === 0 ? 'well' : 'needed';
   document.title = needed === 0 ? told.alias || 'hub' : `(${needed}) ${told.alias}`;
   say(byId('node'), [told.alias, told.network, `block ${number(told.block_height)}`].filter(Boolean).join(' \u00b7 '));
@@ -64,6 +71,7 @@ export function channels(place, all) {
     const cells = item.firstChild.children;
     item.firstChild.classList.toggle('away', !channel.active);
     say(cells[0], peer(channel.peer_alias, channel.pub_key) + (channel.active ? '' : ' (away)'));
+    item.firstChild.title = `channel ${scid(channel.chan_id)}`;
     say(cells[1], number(channel.local));
     liquidity(cells[2], channel);
     say(cells[3], number(channel.remote));
@@ -77,7 +85,8 @@ function allChannels(told) {
   find.hidden = told.channels.length <= FEW;
   const wanted = find.hidden ? '' : find.value.trim().toLowerCase();
   const found = told.channels.filter(channel =>
-    `${channel.peer_alias} ${channel.pub_key}`.toLowerCase().includes(wanted));
+    `${channel.peer_alias} ${channel.pub_key} ${channel.chan_id} ${scid(channel.chan_id)} ${scid(channel.chan_id, ':')}`
+        .toLowerCase().includes(wanted));
   channels(byId('channels'), found);
   const others = told.all.channels - told.channels.length;
   const rest = others > 0 ? `The ${number(told.channels.length)} that earned most in ${told.days.length} days. `
@@ -102,7 +111,7 @@ export function lines(place, all, key, fill, none) {
 function refusals(told) {
   lines(byId('refusals'), told.refusals, refusal => `${refusal.why} ${refusal.chan_id}`, refusal => ({
     what: refusal.why, figure: `${number(refusal.times)}\u00d7`,
-    more: refusal.chan_id === '0' ? '' : `to ${refusal.peer_alias || 'channel ' + refusal.chan_id}`}),
+    more: refusal.chan_id === '0' ? '' : `to ${refusal.peer_alias || 'channel ' + scid(refusal.chan_id)}`}),
   'None since somebody looks.');
 }
 

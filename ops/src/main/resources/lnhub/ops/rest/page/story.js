@@ -1,14 +1,16 @@
 import * as charts from './charts.js';
 import {blocks, byId, count, fee, make, number, peer, say, time} from './dom.js';
-import {channels, lines} from './show.js';
+import {channels, lines, scid} from './show.js';
 
 const asks = policy => policy ? `${fee(+policy.base_msat)} sat and ${number(policy.rate_ppm)} millionths`
     + (policy.disabled ? ', but is switched off' : '') : 'has not said yet';
 
 function facts(story, height) {
   const {channel} = story;
-  const rows = [['Capacity', `${number(channel.capacity)} sat`], ['We ask', asks(story.ours)],
-    ['The peer asks', asks(story.theirs)], ['Sent in all', `${number(story.sent)} sat`],
+  const rows = [['Channel id', `${scid(channel.chan_id)} \u00b7 ${channel.chan_id}`],
+    ['Channel point', story.channel_point], ['Capacity', `${number(channel.capacity)} sat`],
+    ['We ask', asks(story.ours)], ['The peer asks', asks(story.theirs)],
+    ['Sent in all', `${number(story.sent)} sat`],
     ['Received in all', `${number(story.received)} sat`],
     ['Came in by it', count(+story.brought, 'forward', 'forwards')],
     ['Opened', `block ${number(story.opened_height)}, ${number(height - story.opened_height)} blocks ago`],

@@ -1,0 +1,35 @@
+package lnhub.actors.api;
+
+import java.util.List;
+import java.util.Optional;
+import lnhub.actors.NodeApi;
+import lnhub.protocol.invoice.FallbackAddress;
+import lnhub.protocol.invoice.Invoice;
+import org.bitcoinj.base.BitcoinNetwork;
+import org.bitcoinj.base.LegacyAddress;
+import org.bitcoinj.base.SegwitAddress;
+
+/** The hints and the fallback address of a BOLT 11 invoice, in the words of the API. */
+public final class InvoiceFields {
+    private InvoiceFields() {
+    }
+
+    public static List<List<NodeApi.RouteHint>> routeHints(Invoice invoice) {
+        return invoice.routingHints().stream().map(hint -> hint.hops().stream()
+                .map(hop -> new NodeApi.RouteHint(hop.nodeId(), hop.shortChannelId(), hop.feeBaseMsat(),
+                        hop.feeProportionalMillionths(), hop.cltvExpiryDelta())).toList()).toList();
+    }
+
+    /** The most preferred one. */
+    public static Optional<String> fallbackAddress(Invoice invoice) {
+        BitcoinNetwork network = InvoiceCalls.bitcoin(invoice.network());
+        return invoice.fallbackAddresses().stream().findFirst().map(fallback -> {
+            byte[] program = fallback.program().toArray();
+            return switch (fallback.version()) {
+                case FallbackAddress.P2PKH -> LegacyAddress.fromPubKeyHash(network, program).toBase58();
+                case FallbackAddress.P2SH -> LegacyAddress.fromScriptHash(network, program).toBase58();
+                default -> SegwitAddress.fromProgram(network, fallback.version(), program).toBech32();
+            };
+        });
+    }
+}

@@ -1,0 +1,60 @@
+package lnhub.node.config;
+
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import java.io.File;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Includes files as HOCON does, and reports those that are missing, which HOCON skips without a word. */
+final class Includes implements ConfigIncluder, ConfigIncluderFile {
+    private final Consumer<String> missing;
+    private final Optional<ConfigIncluder> standard;
+
+    Includes(Consumer<String> missing) {
+        this(missing, Optional.empty());
+    }
+
+    private Includes(Consumer<String> missing, Optional<ConfigIncluder> standard) {
+        this.missing = missing;
+        this.standard = standard;
+    }
+
+    /** The parser calls this with its own includer, once more for each nested file. */
+    @Override
+    public ConfigIncluder withFallback(ConfigIncluder fallback) {
+        return standard.isPresent() ? this : new Includes(missing, Optional.of(fallback));
+    }
+
+    @Override
+    public ConfigObject include(ConfigIncludeContext context, String name) {
+        return checked(name, context.parseOptions(),
+                options -> standard.orElseThrow().include(context.setParseOptions(options), name));
+    }
+
+    @Override
+    public ConfigObject includeFile(ConfigIncludeContext context, File file) {
+        return checked(file.toString(), context.parseOptions(),
+                options -> ConfigFactory.parseFileAnySyntax(file, options).root());
+    }
+
+    private ConfigObject checked(String name, ConfigParseOptions options,
+            Function<ConfigParseOptions, ConfigObject> parse) {
+        ConfigObject included = parse.apply(options);
+        if (included.isEmpty()) {
+            try {
+                parse.apply(options.setAllowMissing(false));
+            } catch (ConfigException.IO absent) {
+                missing.accept("the included file \"" + name + "\" is missing or cannot be read, so its settings are"
+                        + " not in force: correct the path, or remove the include");
+            }
+        }
+        return included;
+    }
+}

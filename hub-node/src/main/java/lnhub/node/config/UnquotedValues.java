@@ -1,0 +1,49 @@
+package lnhub.node.config;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds values without quotes that HOCON ends too early. No message repeats a value: it may be a password. */
+final class UnquotedValues {
+    /** After a number or a keyword a # is a comment; only in these settings can it be part of the value. */
+    private static final String FREE_TEXT = "alias|color|user|password|data-folder|cookie-file|url|rpc-url";
+    /** What may stand before the key: no comment, and only whole quoted strings. */
+    private static final String BEFORE = "^(?:[^\"#/]|/(?!/)|\"[^\"]*\")*?(?<![\\w-])";
+    /** A # with space on both sides begins a comment, as does a // after a space. */
+    private static final Pattern CUT_SHORT = Pattern.compile(BEFORE + "(" + FREE_TEXT + ")\\s*[=:]"
+            + "[^\"#${},]*?(?:(?<=\\S)(#|//)|(#)[^\\s#])");
+    private static final Pattern COMMAS = Pattern.compile(BEFORE + "([\\w-]+)\\s*[=:]\\s*\\d+,\\d");
+    /** Longer lines are not written by hand, and would overflow the stack of the matcher. */
+    private static final int MAX_LINE = 500;
+
+    private UnquotedValues() {
+    }
+
+    /** A message for each line in which a comment begins inside a value. */
+    static Stream<String> cutShort(Path file, String text) {
+        return find(file, text, CUT_SHORT, found -> "has an unquoted "
+                + Objects.requireNonNullElse(found.group(2), "#") + ", which begins a comment: put the value in quotes,"
+                + " as in " + found.group(1) + " = \"...\"");
+    }
+
+    /** A message for each line in which a number has a comma, which ends a setting. */
+    static Stream<String> withCommas(Path file, String text) {
+        return find(file, text, COMMAS, _ -> "has a comma in its number: write a whole number with digits only");
+    }
+
+    private static Stream<String> find(Path file, String text, Pattern pattern, Function<Matcher, String> fault) {
+        List<String> lines = text.lines().toList();
+        return IntStream.range(0, lines.size()).boxed().flatMap(index -> {
+            Matcher line = pattern.matcher(lines.get(index));
+            return lines.get(index).length() <= MAX_LINE && line.find()
+                    ? Stream.of(line.group(1) + " (" + file + ": " + (index + 1) + ") " + fault.apply(line))
+                    : Stream.empty();
+        });
+    }
+}

@@ -1,0 +1,59 @@
+package lnhub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import lnhub.ops.command.Arguments;
+import lnhub.ops.command.Verbs;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** Types commands to a node that runs in this process. */
+record Cli(HubNode node) {
+    /** What a command has left behind. */
+    record Result(int status, String out, String err) {
+    }
+
+    @Command(name = "hub")
+    private static final class Root {
+    }
+
+    /** @param line words with single spaces between them */
+    Result run(String line) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        CommandLine hub = new CommandLine(new Root());
+        Verbs.all().forEach(hub::addSubcommand);
+        Stream<String> target = Stream.of("--rpcserver=" + NodeFile.text(node.grpcAddress()),
+                "--data-folder=" + node.dataFolder());
+        int status = Arguments.readAsTyped(hub).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true))
+                .execute(Stream.concat(target, Arrays.stream(line.split(" "))).toArray(String[]::new));
+        return new Result(status, out.toString(), err.toString());
+    }
+
+    /** The answer to a command that must succeed. */
+    JsonNode ask(String line) {
+        Result result = run(line);
+        assertThat(result.status()).as("%s: %s", line, result).isZero();
+        try {
+            return new ObjectMapper().readTree(result.out());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    String invoice(String options) {
+        return ask("addinvoice " + options).path("payment_request").asText();
+    }
+
+    String uri() {
+        return node.nodeId() + "@" + NodeFile.text(node.lightningAddress());
+    }
+}

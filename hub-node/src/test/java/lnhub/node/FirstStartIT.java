@@ -1,0 +1,83 @@
+package lnhub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import lnhub.node.command.Hub;
+import lnhub.node.config.NodeConfig;
+import lnhub.node.sandbox.processes.LocalPostgres;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A start that would make a node by mistake is refused; one of a node that has run is not. */
+@Tag("ci")
+@Timeout(600)
+class FirstStartIT {
+    private static final String MISREAD = "relay.fee-proportional-millionths = 0.0001\n";
+
+    @TempDir
+    private Path folder;
+
+    private static void assertRefused(Path config, String why) throws IOException {
+        assertThatThrownBy(() -> Await.get(HubNode.start(NodeConfig.read(config)))).hasStackTraceContaining(why);
+        try (Stream<Path> written = Files.list(config.getParent())) {
+            assertThat(written).containsExactly(config);
+        }
+    }
+
+    @Test
+    void aMisreadSettingStopsOnlyANewNode() throws Exception {
+        try (TestNetwork network = new TestNetwork(folder)) {
+            assertRefused(network.configure("hub", MISREAD), "as a rate is 100");
+            network.stop(network.start("hub"));
+            HubNode again = network.start(network.configure("hub", MISREAD));
+            assertThat(again.assembly().actors().directory().policy(new ChannelRef(Bytes32.ZEROES))
+                    .feeProportionalMillionths()).as("as it did").isZero();
+            try (HttpClient browser = HttpClient.newHttpClient()) {
+                HttpRequest page = HttpRequest.newBuilder(URI.create("http://localhost:" + again.restAddress().getPort()
+                        + "/hub/overview")).build();
+                assertThat(new ObjectMapper().readTree(browser.send(page, HttpResponse.BodyHandlers.ofString()).body())
+                        .at("/findings/0/what").asText()).startsWith("A setting is wrong").contains("millionths");
+            }
+        }
+    }
+
+    @Test
+    void aSecondProcessNeedsTheSeed() throws Exception {
+        try (TestNetwork network = new TestNetwork(folder); LocalPostgres postgres = new LocalPostgres(folder)) {
+            String cluster = ReleaseStore.journal(postgres.database()) + "cluster.enabled = true\n";
+            assertRefused(network.configure("first", cluster + MISREAD), "as a rate is 100");
+            HubNode first = network.start(network.configure("first", cluster));
+            assertRefused(network.configure("second", cluster), "the database belongs to node " + first.nodeId());
+            network.stop(first);
+        }
+    }
+
+    /** In a process of its own, since the folder is relative to where that is started. */
+    @Test
+    void aFolderCalledTildeKeepsItsSeed() throws Exception {
+        Path literal = Files.createDirectories(folder.resolve("~/hub"));
+        Files.writeString(literal.resolve("seed.txt"), "");
+        Files.writeString(folder.resolve("node.conf"), "hub { data-folder = \"~/hub\", chain.user = u }");
+        Process check = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+                System.getProperty("java.class.path"), Hub.class.getName(), "config", "check", "node.conf")
+                .directory(folder.toFile()).redirectErrorStream(true).start();
+        assertThat(new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("warning: hub.data-folder", "with its data in " + literal.toRealPath());
+        assertThat(check.waitFor()).isZero();
+    }
+}

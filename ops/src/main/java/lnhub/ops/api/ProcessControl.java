@@ -1,0 +1,22 @@
+package lnhub.ops.api;
+
+import java.util.List;
+
+/**
+ * What the API shows and changes of the process that serves it, as opposed to the node.
+ *
+ * @param misreadSettings a message for each setting that the process runs with although it is wrong
+ */
+public record ProcessControl(List<String> misreadSettings, Log log) {
+    /** The levels of the process's log. */
+    public interface Log {
+        List<String> subsystems();
+
+        /**
+         * @param levels a level for all, or a list like "info,peer=debug"
+         * @return the level of each subsystem afterwards
+         * @throws IllegalArgumentException saying what is allowed; nothing is changed then
+         */
+        String set(String levels);
+    }
+}
