@@ -1,0 +1,100 @@
+package lnhub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Clock;
+import java.util.Iterator;
+import java.util.List;
+import lnhub.node.sandbox.chain.RegtestChain;
+import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.node.sandbox.processes.LocalPostgres;
+import lnhub.ops.command.NodeClient;
+import lnhub.ops.lnrpc.Invoice;
+import lnhub.ops.lnrpc.InvoiceSubscription;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What each release stored opens whole: see {@link ReleaseStore} for what is in the stores. */
+@Tag("ci")
+@Timeout(600)
+class UpgradeIT {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2289e63", "88f44a83"})
+    void onH2(String release) throws Exception {
+        ReleaseStore.unzip(release + "-h2.zip", folder);
+        openListAndPay("");
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @ValueSource(strings = {"2289e63", "88f44a83"})
+    void onPostgres(String release) throws Exception {
+        ReleaseStore.unzip(release + "-postgres.zip", folder);
+        try (LocalPostgres postgres = new LocalPostgres(folder)) {
+            LocalCluster.Database database = postgres.database();
+            try (Connection connection = DriverManager.getConnection(database.url(), database.user(),
+                    database.password()); Statement restore = connection.createStatement()) {
+                restore.execute(Files.readString(folder.resolve(ReleaseStore.DUMP)));
+            }
+            openListAndPay(ReleaseStore.journal(database));
+        }
+    }
+
+    private void openListAndPay(String journal) throws IOException {
+        try (TestNetwork network = new TestNetwork(folder,
+                RegtestChain.open(folder.resolve(ReleaseStore.CHAIN), Clock.systemUTC()))) {
+            Cli hub = new Cli(network.start(network.configure("hub", journal)));
+            requireLists(hub);
+            Cli alice = new Cli(network.start("alice"));
+            Cli bob = new Cli(network.start("bob"));
+            for (Cli peer : List.of(alice, bob)) {
+                peer.ask("connect " + hub.uri());
+                network.awaitUsable(peer.node(), 1);
+            }
+            network.awaitUsable(hub.node(), 2);
+            assertThat(hub.ask("listchannels").path("channels")).hasSize(2);
+            assertThat(hub.ask("payinvoice " + bob.invoice("800")).path("payment_index").asLong()).isEqualTo(4);
+            requireOnlyNewPaymentsAreNews(hub, alice);
+        }
+    }
+
+    private static void requireLists(Cli hub) {
+        JsonNode invoices = hub.ask("listinvoices").path("invoices");
+        assertThat(invoices).map(each -> each.path("value").asLong()).isEqualTo(ReleaseStore.INVOICES);
+        assertThat(invoices).map(each -> each.path("settle_index").asLong()).containsExactly(1L, 0L, 2L);
+        assertThat(invoices).allSatisfy(each ->
+                assertThat(each.path("memo").asText()).isEqualTo("for " + each.path("value").asText()));
+        assertThat(hub.ask("listpayments").path("payments")).map(each -> each.path("value_sat").asLong())
+                .isEqualTo(ReleaseStore.PAYMENTS);
+        assertThat(hub.ask("fwdinghistory --start_time 1").path("forwarding_events"))
+                .map(each -> each.path("amt_out").asLong()).containsExactly(ReleaseStore.FORWARD_SAT);
+    }
+
+    /** The subscriber goes on behind the last paid invoice that it knows. */
+    private static void requireOnlyNewPaymentsAreNews(Cli hub, Cli payer) {
+        String request = hub.invoice("900");
+        try (NodeClient client = hub.node().client()) {
+            Iterator<Invoice> news = client.lightning().subscribeInvoices(
+                    InvoiceSubscription.newBuilder().setAddIndex(4).setSettleIndex(2).build());
+            hub.ask("listinvoices").path("invoices")
+                    .forEach(each -> hub.ask("lookupinvoice " + each.path("r_hash").asText()));
+            payer.ask("payinvoice " + request);
+            Invoice first = news.next();
+            assertThat(first.getValue()).isEqualTo(900);
+            assertThat(first.getSettleIndex()).isEqualTo(3);
+        }
+    }
+}
