@@ -19,6 +19,7 @@ import lnhub.ops.command.NodeClient;
 import lnhub.ops.lnrpc.Invoice;
 import lnhub.ops.lnrpc.InvoiceSubscription;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,29 @@ class UpgradeIT {
                 restore.execute(Files.readString(folder.resolve(ReleaseStore.DUMP)));
             }
             openListAndPay(ReleaseStore.journal(database));
+        }
+    }
+
+    /** As if 88f44a83 had been run on a store of 2289e63: it has listed later invoices, but not the first. */
+    @Test
+    void whatAReleaseLeftUnlistedIsAppendedAndNoNews() throws Exception {
+        ReleaseStore.unzip("88f44a83-h2.zip", folder);
+        try (Connection connection = DriverManager.getConnection("jdbc:h2:" + folder.resolve("hub/hub"), "sa", "");
+                Statement forget = connection.createStatement()) {
+            assertThat(forget.executeUpdate("DELETE FROM ledger WHERE kind = 2 AND number = 1")).isEqualTo(1);
+        }
+        try (TestNetwork network = new TestNetwork(folder,
+                RegtestChain.open(folder.resolve(ReleaseStore.CHAIN), Clock.systemUTC()))) {
+            Cli hub = new Cli(network.start("hub"));
+            assertThat(hub.ask("listinvoices").path("invoices"))
+                    .map(each -> each.path("value").asText() + " " + each.path("settle_index").asText())
+                    .containsExactly("1000 0", "2000 2", "3000 0");
+            try (NodeClient client = hub.node().client()) {
+                Iterator<Invoice> news = client.lightning().subscribeInvoices(
+                        InvoiceSubscription.newBuilder().setAddIndex(3).setSettleIndex(2).build());
+                hub.invoice("900");
+                assertThat(news.next().getValue()).isEqualTo(900);
+            }
         }
     }
 

@@ -54,7 +54,7 @@ final class SplitSearch {
     List<Route> run() {
         long missing = wanted.amountMsat();
         // Equal parts, so that the last is not too small for a channel to carry.
-        long fewest = Math.ceilDiv(missing, wanted.order().limits().maxPartMsat());
+        long fewest = Math.max(1, Math.ceilDiv(missing, wanted.order().limits().maxPartMsat()));
         if (fewest > wanted.maxPaths()) {
             return List.of();
         }

@@ -291,8 +291,19 @@ class StreamsTest extends HubFixture {
         hub.api.closeChannel(closeAt(1, true, 300), closing);
         closing.expectRefused(Code.INVALID_ARGUMENT, "fixed by its signatures");
         hub.api.closeChannel(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(),
-                Optional.of("bcrt10014" + "cd".repeat(20)), OptionalInt.empty(), false), closing);
-        closing.expectRefused(Code.FAILED_PRECONDITION, "agreed when it is opened");
+                Optional.of("bcrt10013" + "cd".repeat(19)), OptionalInt.empty(), false), closing);
+        closing.expectRefused(Code.FAILED_PRECONDITION, "must be P2WPKH or P2WSH");
+    }
+
+    @Test
+    void whoDoesNotWaitHearsAtOnceThatTheCloseHasBegun() throws Exception {
+        hub.show(1, TestStates.normal(1));
+        Bytes elsewhere = Bytes.fromHex("0014" + "cd".repeat(20));
+        hub.api.closeChannel(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(),
+                Optional.of("bcrt1" + elsewhere.toHex()), OptionalInt.empty(), true), closing);
+        closing.expect(new CloseUpdate.Begun(0));
+        assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())
+                .isEqualTo(new Command.Close(OptionalInt.empty(), OptionalInt.empty(), Optional.of(elsewhere)));
     }
 
     @Test

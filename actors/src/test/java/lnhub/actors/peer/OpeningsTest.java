@@ -83,7 +83,7 @@ class OpeningsTest {
     @Test
     void aProgramOfTheOperatorsMayNameAnotherAddress() {
         assertThat(openings.judge(TestStates.PEER, ANY)).isCompletedWithValue(
-                new Verdict.Accepted(FundeeTerms.AS_ALWAYS, Optional.of(script())));
+                new Verdict.Accepted(FundeeTerms.AS_ALWAYS, Optional.of(script()), false));
         Verdict other = new Verdict.Accepted(FundeeTerms.AS_ALWAYS, Optional.of(Bytes.EMPTY));
         Openings decided = new Openings((peer, message) -> CompletableFuture.completedFuture(other), this::newScript,
                 channels, known::equals, () -> now, HEAP_BYTES);

@@ -2,6 +2,7 @@ package lnhub.node.command;
 
 import com.typesafe.config.Config;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
@@ -74,7 +75,7 @@ final class StartCommand implements Callable<Integer> {
 
     private int run(RunningNode node, Path folder) throws IOException, InterruptedException {
         new NodeFile(node.nodeId(), node.lightningAddress(), node.grpcAddress(), node.restAddress(),
-                ProcessHandle.current().pid(), folder).write();
+                ProcessHandle.current().pid(), Files.createDirectories(folder)).write();
         // Standard output may be a full pipe.
         Thread.ofPlatform().daemon().start(() -> sayWhere(node)).join(Duration.ofSeconds(STOP_SECONDS));
         int status = await(node);

@@ -167,6 +167,9 @@ public record NodeConfig(
         try {
             return of(Settings.at(config, "hub", misread::add), misread, warnings);
         } catch (Settings.InvalidSetting wrong) {
+            if (misread.isEmpty()) {
+                throw wrong;
+            }
             // A setting is often missing because it was misread.
             misread.add(wrong.getMessage());
             throw new IllegalArgumentException(String.join("\n", misread), wrong);

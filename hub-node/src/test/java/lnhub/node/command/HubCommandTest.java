@@ -94,7 +94,6 @@ class HubCommandTest {
 
     @Test
     void startsTellsWhereItListensAndCleansUp() throws IOException {
-        Files.createDirectories(folder.resolve("data"));
         terminated.complete(null);
         assertThat(run((config, _) -> {
             started.set(config);

@@ -264,6 +264,19 @@ abstract class WalletContract extends StuckCoinsContract {
         assertThat(get(wallet.utxos())).hasSize(8).allMatch(coin -> coin.output().amountSat() >= 50_000);
     }
 
+    /** The outputs that the change is split into have a fee too. */
+    @Test
+    void theFeeReserveIsLeftByTheFinalTransaction() throws Exception {
+        deposit(2_400_997);
+        wallet.feeReserve(() -> 300_000);
+        // With a single change output this would leave some 400 sat more than the reserve.
+        long amountSat = 2_400_997 - 300_000 - 2_000;
+        assertThatThrownBy(() -> get(wallet.fund(FUNDING, amountSat, 2_500)))
+                .hasCauseInstanceOf(InsufficientFunds.class);
+        FundedTransaction funded = get(wallet.fund(FUNDING, amountSat - 1_000, 2_500));
+        assertThat(2_400_997 - (amountSat - 1_000) - funded.feeSat()).isBetween(300_000L, 300_500L);
+    }
+
     @Test
     void refusesWhatCannotWork() throws Exception {
         deposit(1_000_000);

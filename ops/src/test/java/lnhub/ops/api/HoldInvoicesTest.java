@@ -10,6 +10,7 @@ import lnhub.ops.FakeNode;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceRequest;
 import lnhub.ops.invoicesrpc.CancelInvoiceMsg;
 import lnhub.ops.invoicesrpc.SettleInvoiceMsg;
+import lnhub.ops.lnrpc.HopHint;
 import lnhub.ops.lnrpc.RouteHint;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
@@ -40,8 +41,8 @@ class HoldInvoicesTest extends ApiFixture {
         assertThatThrownBy(() -> invoices.addHoldInvoice(request.toBuilder().setValue(5).build()))
                 .hasMessageContaining("mutually exclusive");
         assertThatThrownBy(() -> invoices.addHoldInvoice(request.toBuilder()
-                .addRouteHints(RouteHint.getDefaultInstance()).build()))
-                .hasMessageContaining("route_hints is not supported");
+                .addRouteHints(RouteHint.newBuilder().addHopHints(HopHint.getDefaultInstance())).build()))
+                .hasMessageContaining("node_id must be a compressed public key");
     }
 
     /** ln-service tells these refusals apart by lnd's words. */

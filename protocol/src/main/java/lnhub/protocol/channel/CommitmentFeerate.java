@@ -47,7 +47,7 @@ public final class CommitmentFeerate {
 
     /**
      * For open_channel. Core Lightning refuses one that pays less than half of its estimate for 100 blocks, though it
-     * takes any update_fee that mempools do: the rate is lowered to what is wanted once the channel is open.
+     * takes any update_fee that mempools do: once the channel is open, {@link #due} lowers it as usual.
      */
     static int opening(CommitmentFormat format, Context context) {
         int accepted = withMargin(context.feerates().feerateWithin(BLOCKS_OF_SLOWEST_ESTIMATE) / 2);
