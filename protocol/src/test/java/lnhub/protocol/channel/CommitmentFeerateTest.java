@@ -114,6 +114,8 @@ class CommitmentFeerateTest {
     void channelsWithAnchorsOpenAtTenSatoshiPerByteAtMost() {
         Pair dear = new Pair();
         dear.alice.node.feeratePerKw = 100_000;
+        // While the slow estimate is low: OperatorOrdersTest has the other case.
+        dear.alice.node.laterPerKw = 2_500;
         dear.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 500);
         assertThat(dear.bob.commitments().feeratePerKw()).isEqualTo(2_500);
     }
