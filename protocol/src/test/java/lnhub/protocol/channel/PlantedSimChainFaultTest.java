@@ -25,7 +25,7 @@ class PlantedSimChainFaultTest {
             case NO_DEPTH -> 2_000_195;
             case NO_RECORDS -> 2_000_201;
             case URGENT_BY_HEIGHT -> 2_000_213;
-            case KEEPS_COINS -> 2_000_214;
+            case KEEPS_COINS -> 2_000_234;
             case SPENT_COIN -> 2_000_239;
             case HASTY -> 2_000_299;
             case NONE, FORGETS_LOSS -> throw new IllegalArgumentException("not planted here");
