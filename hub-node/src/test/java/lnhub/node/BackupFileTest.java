@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -124,6 +125,26 @@ class BackupFileTest {
         Files.writeString(folder.resolve(BackupFile.NAME), "=ab?");
         keep("c", "=cab");
         requireAside("=ab?");
+    }
+
+    @Test
+    void eachNewLossIsWarnedOfOnce() {
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        Logger log = (Logger) LoggerFactory.getLogger(BackupFile.class);
+        log.addAppender(lines);
+        try (BackupFile file = BackupFile.keep(folder, new Letters("a"))) {
+            for (int lost : new int[] {0, 2, 2, 0, 1, 3}) {
+                file.next(new ChannelBackupApi.Backups(List.of(), Letters.of("a"), lost));
+                CompletableFuture<Void> written = new CompletableFuture<>();
+                file.whenRead(() -> written.complete(null));
+                assertThat(written).succeedsWithin(Duration.ofMinutes(1));
+            }
+        } finally {
+            log.detachAppender(lines);
+        }
+        assertThat(lines.list).filteredOn(line -> line.getMessage().contains("the database does not know"))
+                .<Object>extracting(line -> line.getArgumentArray()[1]).containsExactly(2, 1, 3);
     }
 
     /** It may be a link to another machine's disk: then no other file hangs, and warns. */
