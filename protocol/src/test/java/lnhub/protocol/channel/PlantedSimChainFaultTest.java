@@ -24,7 +24,7 @@ class PlantedSimChainFaultTest {
             case FORGOTTEN_UNDOING -> 2_000_188;
             case NO_DEPTH -> 2_000_195;
             case NO_RECORDS -> 2_000_201;
-            case URGENT_BY_HEIGHT -> 2_000_213;
+            case URGENT_BY_HEIGHT -> 2_000_242;
             case KEEPS_COINS -> 2_000_234;
             case SPENT_COIN -> 2_000_239;
             case HASTY -> 2_000_299;
