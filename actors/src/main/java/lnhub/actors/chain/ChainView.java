@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import lnhub.protocol.channel.Context;
 import org.slf4j.Logger;
@@ -49,7 +50,7 @@ public final class ChainView implements Context.Feerates {
     private volatile boolean feeRatesAreCurrent = true;
     private volatile boolean lacksFeeRates;
     private volatile LongUnaryOperator claimSat = ownWeight -> 0;
-    private volatile LongUnaryOperator allEndsPerKw = ownWeight -> 0;
+    private volatile LongSupplier admittedWeight = () -> 0;
 
     /**
      * @param tip           the chain's tip at this moment
@@ -192,8 +193,8 @@ public final class ChainView implements Context.Feerates {
     }
 
     @Override
-    public long allEndsPerKw(long ownWeight) {
-        return allEndsPerKw.applyAsLong(ownWeight);
+    public long admittedWeight() {
+        return admittedWeight.getAsLong();
     }
 
     /**
@@ -204,10 +205,10 @@ public final class ChainView implements Context.Feerates {
         return lacksFeeRates;
     }
 
-    /** Who answers {@link #claimSat} and {@link #allEndsPerKw}. */
-    public void claimsMayCost(LongUnaryOperator sat, LongUnaryOperator perKw) {
+    /** Who answers {@link #claimSat} and {@link #admittedWeight}. */
+    public void claimsMayCost(LongUnaryOperator sat, LongSupplier weight) {
         claimSat = sat;
-        allEndsPerKw = perKw;
+        admittedWeight = weight;
     }
 
     /** The chain was asked and has nothing new. While it catches up itself no block counts as one that was followed. */

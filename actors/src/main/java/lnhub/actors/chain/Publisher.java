@@ -1,7 +1,6 @@
 package lnhub.actors.chain;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -91,52 +90,22 @@ public final class Publisher {
         }
     }
 
-    /**
-     * A claim: the wallet signs its own inputs first, and a commitment that it pays for goes with it.
-     *
-     * @return whether it was refused, and its coins are known to be kept in vain; never fails
-     */
-    public CompletionStage<Boolean> publish(Publication publication) {
-        if (!underWay.add(publication)) {
-            return CompletableFuture.completedStage(false);
+    /** A claim: the wallet signs its own inputs first, and a commitment that it pays for goes with it. */
+    public void publish(Publication publication) {
+        if (underWay.add(publication)) {
+            CompletionStage<Bytes> signed = publication.coins()
+                    ? wallet.signFeeInputs(publication.transaction(), publication.parent())
+                    : CompletableFuture.completedFuture(publication.transaction());
+            told(publication.transaction(), signed.thenCompose(transaction -> publication.parent()
+                    .map(parent -> chain.publishPackage(List.of(parent, transaction)))
+                    .orElseGet(() -> chain.publish(transaction)))).toCompletableFuture()
+                    .completeOnTimeout(null, ANSWER_SECONDS, TimeUnit.SECONDS)
+                    .thenRun(() -> underWay.remove(publication));
         }
-        CompletableFuture<Void> answered = new CompletableFuture<>();
-        answered.completeOnTimeout(null, ANSWER_SECONDS, TimeUnit.SECONDS).thenRun(() -> underWay.remove(publication));
-        return handOver(publication).whenComplete((refused, never) -> answered.complete(null));
     }
 
-    private CompletionStage<Boolean> handOver(Publication publication) {
-        CompletionStage<Bytes> signed = publication.coins()
-                ? wallet.signFeeInputs(publication.transaction(), publication.parent())
-                : CompletableFuture.completedFuture(publication.transaction());
-        CompletionStage<Published> answer = signed.thenCompose(transaction -> publication.parent()
-                .map(parent -> chain.publishPackage(List.of(parent, transaction)))
-                .orElseGet(() -> chain.publish(transaction)));
-        return told(publication.transaction(), answer).thenCompose(logged -> answer)
-                .thenCompose(published -> published instanceof Published.Rejected && publication.coins()
-                        ? keepsCoinsInVain(publication) : CompletableFuture.completedStage(false))
-                .exceptionally(unknown -> false);
-    }
-
-    /**
-     * What was refused may have been meant to replace another claim, which still waits with these coins. But whoever
-     * has seen a claim for something else, whose coins were given back, can publish that again: the wallet would go on
-     * offering such a coin, however many others it has.
-     */
-    private CompletionStage<Boolean> keepsCoinsInVain(Publication refused) {
-        OutPoint first = ChainTransaction.parse(refused.transaction()).inputs().getFirst().outPoint();
-        return chain.unconfirmedSpends(Set.copyOf(refused.walletInputs())).thenCompose(spends -> spends.isEmpty()
-                ? areUnspent(refused.walletInputs()) : CompletableFuture.completedStage(
-                        spends.stream().anyMatch(spend -> spend.inputSpending(first).isEmpty())));
-    }
-
-    private CompletionStage<Boolean> areUnspent(List<OutPoint> coins) {
-        CompletionStage<Boolean> all = CompletableFuture.completedStage(true);
-        for (OutPoint coin : coins) {
-            all = all.thenCompose(so -> so ? chain.spendableOutput(coin).thenApply(Optional::isPresent)
-                    : CompletableFuture.completedStage(false));
-        }
-        return all;
+    public Chain chain() {
+        return chain;
     }
 
     private CompletionStage<Void> told(Bytes transaction, CompletionStage<Published> answer) {

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.sweep.ChannelSweeps;
+import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -65,7 +66,7 @@ public interface Wallet extends AutoCloseable {
 
     /**
      * A funded transaction may be published now, and the mempool has no room for it. From now on it counts as
-     * published: its change is unconfirmed, and is paid for when a claim lacks it. To publish it again stays the
+     * published: its change is unconfirmed. To publish it again stays the
      * caller's. An unknown txid is ignored.
      */
     CompletionStage<Void> adopt(Bytes32 txid);
@@ -101,30 +102,12 @@ public interface Wallet extends AutoCloseable {
     CompletionStage<Optional<FundedTransaction>> sent(Bytes32 request, Bytes scriptPubkey);
 
     /**
-     * Locks, over restarts too, confirmed P2WPKH coins that shall pay the fee of claims which cannot pay their own
-     * (BOLT 3: HTLC transactions and commitments with anchors). What they bring, less the fee of spending them, is at
-     * least {@code amountSat}. Asked again with the same purpose it answers with the same coins first, in the same
-     * order, even while an unconfirmed transaction spends them (it is to be replaced, or published again), and adds
-     * others only when they do not suffice. When all that are free do not either, it answers with all that there are. A
-     * coin that a block has spent is left out, and comes back when that block is abandoned; six blocks deep it is
-     * forgotten. What nobody has asked for in six blocks and half an hour is free again. This may use the fee reserve.
-     * Where coins are lacking, those that were given back and still wait in the mempool are brought back for a later
-     * request.
+     * Hands the sweeper a channel's claims that the wallet must pay for (BOLT 3: HTLC transactions and commitments with
+     * anchors). A channel repeats this with each look; a list that is not repeated for two minutes is forgotten.
      *
-     * <p>Fails with {@link InsufficientFunds} when there is not one.
-     *
-     * @param purpose names who needs them: whatever the caller finds again after a restart
-     * @param worthSat what may be lost soon without them: the more, the more is paid to hurry change that they wait in
+     * @return what this channel is to publish. Its UTXOs are kept from payments, and may be the fee reserve
      */
-    CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat);
-
-    /** The same where nothing is lost soon. */
-    default CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return reserveForFees(purpose, amountSat, feeratePerKw, 0);
-    }
-
-    /** The same for what can wait: where coins are lacking no fee is paid to bring any back. */
-    CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw);
+    CompletionStage<List<SweepOrder>> sweep(ChannelSweeps sweeps);
 
     /**
      * Signs the inputs that have no witness yet and spend coins of the wallet, with SIGHASH_ALL; so all else in the
@@ -134,15 +117,6 @@ public interface Wallet extends AutoCloseable {
      * @param parent an unconfirmed transaction whose outputs to the wallet count as its coins, though nobody has it
      */
     CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent);
-
-    /** The coins of that purpose that nothing spends are free again. An unknown purpose is ignored. */
-    CompletionStage<Void> releaseFees(Bytes32 purpose);
-
-    /**
-     * The same for some of them, which a replacement has left. One that the mempool spends stays kept: the replacement
-     * is not there yet, or was refused. Those of other purposes are ignored.
-     */
-    CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> coins);
 
     /**
      * Keeps coins that are confirmed and free out of everything else, over restarts too, until some moment. Asked again
@@ -178,7 +152,7 @@ public interface Wallet extends AutoCloseable {
      * From now on {@link #fund} and {@link #send} leave at least so much of the coins that are confirmed and free; what
      * would leave less fails with {@link InsufficientFunds}. The change of that one transaction counts as left, though
      * it must confirm first, or a wallet with one large coin could never use it. Coins that are kept for fees already
-     * do not count. Only {@link #reserveForFees} goes below it.
+     * do not count. Only {@link #sweep} goes below it.
      *
      * @param sat asked each time, since it grows with the channels, of which a wallet knows nothing; must not block
      */

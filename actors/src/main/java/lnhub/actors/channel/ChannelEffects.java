@@ -199,10 +199,6 @@ final class ChannelEffects {
         onChain.stop();
     }
 
-    void giveBackAgain() {
-        onChain.giveBackAgain();
-    }
-
     /** Nothing is left of this channel that its peer could speak of. */
     void ended(PublicKey remoteNodeId) {
         entities.peer(remoteNodeId).tell(new PeerCommand.Ended(ref));
@@ -254,9 +250,7 @@ final class ChannelEffects {
             case Effect.WatchFunding watch -> onChain.run(watch);
             case Effect.WatchOutputs watch -> onChain.run(watch);
             case Effect.FindWallet find -> onChain.run(find);
-            case Effect.ReserveCoins reserve -> onChain.run(reserve);
-            case Effect.ReleaseCoins release -> onChain.run(release);
-            case Effect.ReleaseLeftCoins left -> onChain.run(left);
+            case Effect.RequestSweeps request -> onChain.run(request);
             case Effect.StoreRevoked store -> onChain.run(store);
             case Effect.FindRevokedHtlcs find -> onChain.run(find);
             case Effect.ForgetRevoked forget -> onChain.run(forget);

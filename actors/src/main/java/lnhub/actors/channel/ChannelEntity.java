@@ -178,7 +178,6 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     private Effect<Event.Recorded, ChannelState> look(ChannelState state) {
         effects.registerAgain(state);
-        effects.giveBackAgain();
         unheard.askAgain();
         pulse.looked(isIdle(state));
         return decide(state, unheard.takeDueError(link).orElseGet(Command.PayDebts::new));

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.persistence.tables.WakeTable;
-import lnhub.protocol.channel.CoinTurns;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.units.ChannelRef;
 
@@ -26,7 +25,6 @@ public final class LocalChannelEntities {
     private final Map<ChannelRef, WakeTable.Sleeper> fallenAsleep = new ConcurrentHashMap<>();
     private final AtomicLong incarnations = new AtomicLong(NOBODY);
     private final WakingOrder waking = new WakingOrder();
-    private final CoinTurns coinTurns = new CoinTurns();
     private final Reflection reflection = new Reflection();
     private final HtlcMemory htlcs = new HtlcMemory(Runtime.getRuntime().maxMemory());
     private volatile long lastNanos = System.nanoTime();
@@ -39,10 +37,6 @@ public final class LocalChannelEntities {
     /** Those that {@link Sleepers} has not written down yet. */
     Map<ChannelRef, WakeTable.Sleeper> fallenAsleep() {
         return fallenAsleep;
-    }
-
-    CoinTurns coinTurns() {
-        return coinTurns;
     }
 
     Reflection reflection() {

@@ -25,8 +25,7 @@ final class Pulse {
     Pulse(TimerScheduler<ChannelCommand> timers, Duration tick, Consumer<Boolean> sleeps) {
         this.sleeps = sleeps;
         this.timers = timers;
-        // Channels that woke up together would stay in step. One that has the wallet's coins for a moment at each look
-        // would then always have them when another one asks.
+        // Channels that woke up together would stay in step.
         this.tick = tick.minusNanos(ThreadLocalRandom.current().nextLong(1 + tick.toNanos() / SPREAD));
     }
 

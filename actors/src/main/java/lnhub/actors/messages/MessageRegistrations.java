@@ -9,6 +9,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
@@ -62,6 +63,13 @@ public final class MessageRegistrations {
     private record CloseV2(OptionalInt feeratePerKw) {
         Command.Close now() {
             return new Command.Close(feeratePerKw);
+        }
+    }
+
+    private record OfferV2(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry,
+            Bytes onion, long untilMs) {
+        Offer now() {
+            return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, untilMs, 0);
         }
     }
 
@@ -143,16 +151,18 @@ public final class MessageRegistrations {
         table.register(629, Command.RevokedStored.class, 1);
         table.register(630, Command.RevokedForgotten.class, 1);
         table.register(631, Command.CaughtUp.class, 1);
-        table.register(632, Command.CoinsReserved.class, 1);
-        table.register(695, Command.ClaimRefused.class, 1);
+        // 632 and 695 are retired.
+        table.register(958, Command.SweepsOrdered.class, 1);
+        table.register(959, SweepOrder.class, 1);
         table.register(633, Command.NewBlock.class, 1);
         table.register(848, Command.FundingWithdrawn.class, 1);
         table.register(879, Command.FundingFound.class, 1);
     }
 
     private static void fromOtherChannels(KryoRegistry.Builder table) {
-        table.register(640, Offer.class, 2);
+        table.register(640, Offer.class, 3);
         table.former(Offer.class, 1, OfferV1.class, OfferV1::now);
+        table.former(Offer.class, 2, OfferV2.class, OfferV2::now);
         table.register(641, Command.OfferHtlc.class, 1);
         table.register(642, Command.UpstreamExpiring.class, 2);
         table.former(Command.UpstreamExpiring.class, 1, UpstreamExpiringV1.class, UpstreamExpiringV1::now);

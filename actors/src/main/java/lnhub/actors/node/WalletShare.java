@@ -45,8 +45,6 @@ final class WalletShare {
     private volatile long walletSat = UNKNOWN;
     /** What it had when it answered last, whether or not all channels were counted. */
     private volatile long heardSat = UNKNOWN;
-    /** Whether all channels have been awake once: only from then on it is known what they were promised. */
-    private volatile boolean wasCounted;
     private volatile int sharing = 1;
     private volatile int expected;
     private volatile int here = 1;
@@ -78,7 +76,7 @@ final class WalletShare {
      */
     Runnable follow(ChainView view, Wallet wallet, BooleanSupplier counted) {
         view.claimsMayCost(ownWeight -> of(ownWeight, view.feerateWithin(FeePolicy.SECURITY_DELAY)),
-                this::allEndsPerKw);
+                channels::promisedWeight);
         view.onBlock(tip -> askForBlock(wallet, view, counted));
         return () -> {
             count();
@@ -208,7 +206,6 @@ final class WalletShare {
         scarce = now;
         silentSince = OptionalInt.empty();
         expected = 0;
-        wasCounted = true;
         heardSat = allSat;
         walletSat = allSat;
     }
@@ -217,12 +214,6 @@ final class WalletShare {
     void count() {
         sharing = channels.withAnchors();
         here = channels.withAnchorsHere();
-    }
-
-    private long allEndsPerKw(long ownWeight) {
-        long allSat = walletSat;
-        return Math.max(0, allSat == UNKNOWN && wasCounted ? heardSat : allSat) * 1000
-                / Math.max(ownWeight, channels.promisedWeight());
     }
 
     /** Never 0 when it is known. @param ownWeight what the channel counts in {@link NodeChannels#claimWeight} */

@@ -37,7 +37,7 @@ final class AttemptOnion {
         PaymentOrder order = run.order();
         RouteHop first = attempt.hops().getFirst();
         return new Offer(new Origin.Local(order.paymentHash(), attempt.number()), 0, first.amountMsat(),
-                order.paymentHash(), first.cltvExpiry(), build(order, attempt).onion(), run.untilMs());
+                order.paymentHash(), first.cltvExpiry(), build(order, attempt).onion(), run.untilMs(), 0);
     }
 
     private static BuiltOnion build(PaymentOrder order, AttemptStarted attempt) {

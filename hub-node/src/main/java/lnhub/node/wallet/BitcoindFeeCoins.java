@@ -5,6 +5,7 @@ import static lnhub.node.wallet.BitcoindWallet.await;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +16,6 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes32;
 
 /** Finds coins of bitcoind's wallet for the fees of claims. For one thread at a time. */
 final class BitcoindFeeCoins {
@@ -23,54 +23,51 @@ final class BitcoindFeeCoins {
     private final BitcoindWalletRpc rpc;
     private final ReservedCoins reservedCoins;
     private final BitcoindLocks locks;
-    private final StuckCoins stuck;
     private final BitcoindSpends spends;
-    /** Of what waits, the outputs that are ours: each costs a call. */
-    private final Map<Bytes32, Set<OutPoint>> ownOutputs = new HashMap<>();
 
     BitcoindFeeCoins(Chain chain, BitcoindWalletRpc rpc, ReservedCoins reservedCoins, BitcoindLocks locks,
-            StuckCoins stuck, BitcoindSpends spends) {
+            BitcoindSpends spends) {
         this.chain = chain;
         this.rpc = rpc;
         this.reservedCoins = reservedCoins;
         this.locks = locks;
-        this.stuck = stuck;
         this.spends = spends;
     }
 
-    /** As {@link lnhub.actors.chain.Wallet#reserveForFees}. @param bringsBack false: only what is free */
-    List<FeeInput> reserve(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat, boolean bringsBack)
-            throws InterruptedException {
-        FeeCoinSelection.checkRequest(amountSat, feeratePerKw);
+    /** As {@link lnhub.actors.wallet.FeeUtxos#feeUtxos}. */
+    List<FeeInput> utxos() throws InterruptedException {
         locks.set();
-        Set<OutPoint> inChain = inChain(reservedCoins.feeCoins(purpose));
-        List<FeeInput> all = new ArrayList<>(reservedCoins.fees(purpose));
-        all.removeIf(coin -> !inChain.contains(coin.outPoint()));
-        List<FeeInput> free = new ArrayList<>(locks.freeForFees());
-        if (!FeeCoins.isEnough(all, free, amountSat, feeratePerKw)) {
-            free.addAll(ofDisplaced());
-        }
-        boolean lacks = !FeeCoins.isEnough(all, free, amountSat, feeratePerKw);
-        boolean anew = all.isEmpty();
-        // Without the coins that it still spends, a claim is taken for gone, and is not outbid.
-        if (lacks || anew) {
-            List<ChainTransaction> waiting = spends.waiting(await(chain.tip()));
-            List<FeeInput> again = payingFor(purpose, waiting);
-            // Those of a claim that was displaced are free.
-            again.removeAll(free);
-            // What is spent cannot be locked.
-            reservedCoins.keep(purpose, again);
-            all.addAll(again);
-            if (lacks && bringsBack) {
-                stuck.bringBack(purpose, amountSat, feeratePerKw,
-                        rpc.idle(waiting, StuckCoins.leftAlone(reservedCoins), stuck::isGivenUp));
-                stuck.change().hurry(amountSat, worthSat, change(waiting), reservedCoins);
+        Set<FeeInput> all = new LinkedHashSet<>(locks.freeForFees());
+        all.addAll(ofDisplaced());
+        for (FeeInput kept : reservedCoins.fees()) {
+            if (await(chain.unspentOutput(kept.outPoint())).isPresent()) {
+                all.add(kept);
             }
         }
-        List<FeeInput> missing = FeeCoinSelection.missing(all, free, amountSat, feeratePerKw, anew);
-        locks.keep(purpose, missing);
-        all.addAll(missing);
         return List.copyOf(all);
+    }
+
+    /**
+     * As {@link lnhub.actors.wallet.FeeUtxos#keepForFees}. bitcoind takes coins for spent by a claim that its mempool
+     * has dropped, until that is abandoned: another claim may need them before the next block.
+     */
+    Set<OutPoint> keep(List<FeeInput> wanted) throws InterruptedException {
+        Set<OutPoint> taken = reservedCoins.all();
+        taken.removeAll(reservedCoins.feeCoins());
+        taken.retainAll(outPoints(wanted));
+        if (!taken.isEmpty()) {
+            taken.removeAll(outPoints(utxos()));
+        }
+        List<FeeInput> released =
+                locks.keepForFees(wanted.stream().filter(coin -> !taken.contains(coin.outPoint())).toList());
+        if (!released.isEmpty()) {
+            spends.givenBack(outPoints(released), await(chain.tip()));
+        }
+        return taken;
+    }
+
+    private static Set<OutPoint> outPoints(List<FeeInput> coins) {
+        return coins.stream().map(FeeInput::outPoint).collect(Collectors.toSet());
     }
 
     /** The other coins of what a rival has kept out of the mempool. Had bitcoind seen it, it would offer them. */
@@ -112,20 +109,6 @@ final class BitcoindFeeCoins {
         return false;
     }
 
-    /** Also that of payments which no mempool has taken yet: bitcoind knows nothing of them. */
-    private List<StuckChange.Change> change(List<ChainTransaction> waiting) throws InterruptedException {
-        List<ChainTransaction> all = new ArrayList<>(waiting);
-        all.addAll(unseenPayments());
-        ownOutputs.keySet().retainAll(all.stream().map(ChainTransaction::txid).collect(Collectors.toSet()));
-        for (ChainTransaction tx : all) {
-            if (!ownOutputs.containsKey(tx.txid())) {
-                ownOutputs.put(tx.txid(), change(tx).keySet());
-            }
-        }
-        return all.stream().flatMap(tx -> StuckChange.Change.of(tx, ownOutputs.get(tx.txid())::contains).stream())
-                .toList();
-    }
-
     /** What the wallet publishes with each block, bitcoind has never had, and a block can still take. */
     List<ChainTransaction> unseenPayments() throws InterruptedException {
         List<ChainTransaction> possible = new ArrayList<>();
@@ -156,60 +139,5 @@ final class BitcoindFeeCoins {
             }
         }
         return change;
-    }
-
-    void release(Bytes32 purpose) throws InterruptedException {
-        stuck.givenBack(purpose);
-        free(purpose, reservedCoins.feeCoins(purpose));
-    }
-
-    void releaseLeft(Bytes32 purpose, List<OutPoint> coins) throws InterruptedException {
-        Set<OutPoint> unspent = new HashSet<>();
-        for (OutPoint coin : coins) {
-            await(chain.spendableOutput(coin)).ifPresent(there -> unspent.add(coin));
-        }
-        unspent.retainAll(reservedCoins.feeCoins(purpose));
-        free(purpose, unspent);
-    }
-
-    /**
-     * bitcoind takes coins for spent by a claim that its mempool has dropped, until that is abandoned. Another claim
-     * may need them before the next block.
-     */
-    private void free(Bytes32 purpose, Set<OutPoint> released) throws InterruptedException {
-        if (!released.isEmpty()) {
-            locks.release(purpose, released);
-            spends.givenBack(released, await(chain.tip()));
-        }
-    }
-
-    /** Coins in blocks that nobody has reserved, and that the claim with this purpose spends while it is in none. */
-    private List<FeeInput> payingFor(Bytes32 purpose, List<ChainTransaction> waiting) throws InterruptedException {
-        Set<OutPoint> spent = new HashSet<>();
-        Set<OutPoint> funded = reservedCoins.spent();
-        for (ChainTransaction claim : waiting.stream().filter(tx -> FeeCoins.isFor(purpose, tx)).toList()) {
-            List<OutPoint> inputs = claim.inputs().stream().skip(1).map(ChainTransaction.Input::outPoint).toList();
-            // The coin of a payment or a funding only where the claim has taken its place in the mempool.
-            boolean hasAll = inputs.stream().noneMatch(funded::contains)
-                    || await(chain.unmined(claim.txid())).isPresent();
-            inputs.stream().filter(coin -> hasAll || !funded.contains(coin)).forEach(spent::add);
-        }
-        spent.removeAll(reservedCoins.promised());
-        List<FeeInput> coins = new ArrayList<>();
-        for (OutPoint input : spent) {
-            await(chain.unspentOutput(input)).filter(coin -> FeeCoins.isP2wpkh(coin.scriptPubkey()))
-                    .ifPresent(coin -> coins.add(FeeCoinSelection.of(input, coin.amountSat())));
-        }
-        return coins;
-    }
-
-    Set<OutPoint> inChain(Set<OutPoint> coins) throws InterruptedException {
-        Set<OutPoint> found = new HashSet<>();
-        for (OutPoint coin : coins) {
-            if (await(chain.unspentOutput(coin)).isPresent()) {
-                found.add(coin);
-            }
-        }
-        return found;
     }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Wallet.FundedTransaction;
@@ -189,26 +188,26 @@ final class BitcoindLocks {
         reservedCoins.remove(txid);
     }
 
-    void keep(Bytes32 purpose, List<FeeInput> coins) throws InterruptedException {
-        if (!coins.isEmpty()) {
-            reservedCoins.requireHeld();
-            known = false;
-            rpc.lock(coins.stream().map(FeeInput::outPoint).toList());
-            reservedCoins.keep(purpose, coins);
+    /** @return as {@link ReservedCoins#keepForFees} */
+    List<FeeInput> keepForFees(List<FeeInput> coins) throws InterruptedException {
+        if (new HashSet<>(coins).equals(new HashSet<>(reservedCoins.fees()))) {
+            return List.of();
         }
-    }
-
-    /**
-     * See there; what is free now is not unlocked yet. It is free also where that could not be stored. The locks are
-     * compared anew even if nothing is: bitcoind may have carried out a call after it was given up.
-     */
-    void forgetFees(Predicate<OutPoint> inChain, int tipHeight) {
         known = false;
-        reservedCoins.forgetFees(inChain, tipHeight);
+        List<FeeInput> released = reservedCoins.keepForFees(coins);
+        set();
+        return released;
+    }
+
+    /** Also where nothing has changed: bitcoind may have carried out a call after it was given up. */
+    void setAnew() throws InterruptedException {
+        known = false;
+        set();
     }
 
     /**
-     * See {@link Stranded}, and as above. bitcoind's wallet knows of a conflict only where it has the very transaction
+     * See {@link Stranded}; what is free now is not unlocked yet.
+     * bitcoind's wallet knows of a conflict only where it has the very transaction
      * that was replaced: not of a commitment, nor of what came before a deposit.
      */
     void forgetStranded(Chain chain, int tipHeight) throws InterruptedException {
@@ -273,12 +272,5 @@ final class BitcoindLocks {
         reservedCoins.leased().end(name, coins);
         known = false;
         set();
-    }
-
-    void release(Bytes32 purpose, Set<OutPoint> coins) throws InterruptedException {
-        if (!reservedCoins.release(purpose, coins::contains).isEmpty()) {
-            known = false;
-            set();
-        }
     }
 }

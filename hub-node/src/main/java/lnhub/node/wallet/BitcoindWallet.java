@@ -1,6 +1,7 @@
 package lnhub.node.wallet;
 
 import java.io.UncheckedIOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,10 +20,14 @@ import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.wallet.FeeUtxos;
+import lnhub.actors.wallet.Sweeper;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.sandbox.chain.Coin;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.sweep.ChannelSweeps;
+import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -36,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * ({@link ReservedCoins}): unpublished transactions, and coins kept for fees. These are locked in bitcoind, over its
  * restarts too; other locks are the traces of a crash and are removed. So nothing else may use that wallet.
  */
-public final class BitcoindWallet implements Wallet {
+public final class BitcoindWallet implements Wallet, FeeUtxos {
     private static final Logger LOG = LoggerFactory.getLogger(BitcoindWallet.class);
 
     private final Chain chain;
@@ -45,7 +50,7 @@ public final class BitcoindWallet implements Wallet {
     private final ReservedCoins reservedCoins;
     private final BitcoindLocks locks;
     private final BitcoindPayments payments;
-    private final StuckCoins stuck;
+    private final Sweeper sweeper;
     private final BitcoindSpends spends;
     private final BitcoindFeeCoins fees;
     /** What is chosen for one transaction must be locked before the next one is made. */
@@ -61,10 +66,9 @@ public final class BitcoindWallet implements Wallet {
         this.locks = new BitcoindLocks(reservedCoins, rpc);
         this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong(),
                 address -> reservedCoins.scripts().anyMatch(addresses.script(address)::equals));
-        this.stuck = new StuckCoins(chain, StuckCoins.fenced(reservedCoins::requireHeld, this::signFeeInputs),
-                coins -> turn.run(() -> rpc.areOwn(coins)));
+        this.sweeper = new Sweeper(chain, this, InstantSource.system(), Sweeper.FIRST_ROUND_AFTER);
         this.spends = new BitcoindSpends(rpc, reservedCoins);
-        this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, stuck, spends);
+        this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, spends);
     }
 
     /**
@@ -105,7 +109,7 @@ public final class BitcoindWallet implements Wallet {
     private final class Follower implements BlockListener {
         @Override
         public CompletionStage<?> connected(Block block) {
-            stuck.newBlock();
+            sweeper.newBlock();
             turn.stepUnlessWaiting(this, BitcoindWallet.this::tidy).whenComplete((done, failure) -> {
                 if (failure != null && !turn.isOver()) {
                     LOG.warn("bitcoind's wallet will be looked at again with the next block: {}", failure.getMessage());
@@ -136,8 +140,7 @@ public final class BitcoindWallet implements Wallet {
         Tip tip = await(chain.tip());
         locks.forgetStranded(chain, tip.height());
         spends.abandonLostClaims(tip);
-        locks.forgetFees(fees.inChain(reservedCoins.feeCoins())::contains, tip.height());
-        locks.set();
+        locks.setAnew();
         lost.forEach(this::publishAgain);
     }
 
@@ -327,13 +330,18 @@ public final class BitcoindWallet implements Wallet {
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int perKw, long worthSat) {
-        return turn.run(() -> fees.reserve(purpose, amountSat, perKw, worthSat, true));
+    public CompletionStage<List<SweepOrder>> sweep(ChannelSweeps sweeps) {
+        return sweeper.sweep(sweeps);
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return turn.run(() -> fees.reserve(purpose, amountSat, feeratePerKw, 0, false));
+    public CompletionStage<List<FeeInput>> feeUtxos() {
+        return turn.run(fees::utxos);
+    }
+
+    @Override
+    public CompletionStage<Set<OutPoint>> keepForFees(List<FeeInput> utxos) {
+        return turn.run(() -> fees.keep(utxos));
     }
 
     @Override
@@ -343,16 +351,6 @@ public final class BitcoindWallet implements Wallet {
             Bytes signed = rpc.sign(transaction, parent.map(ChainTransaction::parse));
             return spends.signed(WitnessSigning.complete(tx, WitnessSigning.parse(signed)));
         });
-    }
-
-    @Override
-    public CompletionStage<Void> releaseFees(Bytes32 purpose) {
-        return turn.step(() -> fees.release(purpose));
-    }
-
-    @Override
-    public CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> coins) {
-        return turn.step(() -> fees.releaseLeft(purpose, coins));
     }
 
     @Override

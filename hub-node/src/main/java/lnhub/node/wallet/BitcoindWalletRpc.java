@@ -16,14 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainException.Kind;
-import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.node.bitcoind.RpcError;
@@ -312,24 +309,6 @@ final class BitcoindWalletRpc implements AutoCloseable {
     boolean isOwn(Bytes script) throws InterruptedException {
         Optional<String> address = new Addresses(config.network()).address(script);
         return address.isPresent() && call("getaddressinfo", address.get()).path("ismine").asBoolean();
-    }
-
-    boolean areOwn(List<Unspent> coins) throws InterruptedException {
-        for (Unspent coin : coins) {
-            if (!isOwn(coin.scriptPubkey())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Those transactions that are none of these, and are given up or pay the wallet alone. */
-    List<ChainTransaction> idle(List<ChainTransaction> all, Predicate<ChainTransaction> without,
-            Predicate<ChainTransaction> givenUp) throws InterruptedException {
-        Set<OutPoint> own = new HashSet<>();
-        unlocked(false).stream().filter(coin -> coin.confirmations() == 0).forEach(coin -> own.add(coin.outPoint()));
-        return all.stream().filter(tx -> !without.test(tx) && (givenUp.test(tx)
-                || IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint).allMatch(own::contains))).toList();
     }
 
     /** @return false where the mempool or a block has the transaction, or the wallet has never seen it */

@@ -7,15 +7,11 @@ import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
-import lnhub.actors.chain.FeeRates;
-import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Unspent;
-import lnhub.node.bitcoind.BitcoinRules;
-import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 
-/** What is asked of a wallet for the fees of claims; {@link FeeCoins} chooses. */
+/** Coins of a wallet as inputs that pay the fees of claims. */
 final class FeeCoinSelection {
 
     private FeeCoinSelection() {
@@ -27,33 +23,6 @@ final class FeeCoinSelection {
 
     static List<FeeInput> of(List<WalletLedger.OwnOutput> coins) {
         return coins.stream().map(coin -> of(coin.outPoint(), coin.amountSat())).toList();
-    }
-
-    /** @throws IllegalArgumentException when the request cannot be meant */
-    static void checkRequest(long amountSat, int feeratePerKw) {
-        if (amountSat <= 0 || amountSat > BitcoinRules.MAX_MONEY_SAT) {
-            throw new IllegalArgumentException("a fee of " + amountSat + " sat: must be positive, at most all bitcoin");
-        }
-        if (feeratePerKw < FeeRates.FLOOR_PER_KW || feeratePerKw > PaymentTransaction.MAX_FEERATE_PER_KW) {
-            throw new IllegalArgumentException("a fee rate of " + feeratePerKw + " sat per 1000 weight units: must be "
-                    + FeeRates.FLOOR_PER_KW + " to " + PaymentTransaction.MAX_FEERATE_PER_KW);
-        }
-    }
-
-    /**
-     * As {@link FeeCoins#missing}.
-     *
-     * @param anew whether none was kept when it asked: then as {@link FeeCoins#missingAnew}
-     * @throws InsufficientFunds when there is not a single coin
-     */
-    static List<FeeInput> missing(List<FeeInput> kept, List<FeeInput> free, long amountSat, int feeratePerKw,
-            boolean anew) {
-        List<FeeInput> missing = anew ? FeeCoins.missingAnew(kept, free, amountSat, feeratePerKw)
-                : FeeCoins.missing(kept, free, amountSat, feeratePerKw);
-        if (kept.isEmpty() && missing.isEmpty()) {
-            throw new InsufficientFunds(amountSat, 0);
-        }
-        return missing;
     }
 
     /**

@@ -1,13 +1,9 @@
 package lnhub.node.wallet;
 
 import java.io.UncheckedIOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,43 +28,27 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What a wallet's coins are reserved for: transactions that it made and that are not buried yet, and the fees of
- * claims, by purpose. Each change is stored before it counts; one that could not be stored did not happen. For one
+ * claims. Each change is stored before it counts; one that could not be stored did not happen. For one
  * thread at a time.
  */
 final class ReservedCoins {
     /** What is so deep needs no reservation any more: the chain itself says that its coins are spent. */
     static final int BURIED = 6;
     private static final Logger LOG = LoggerFactory.getLogger(ReservedCoins.class);
-    /**
-     * Whoever needs coins for fees asks for them every few seconds. So nobody has to see to it that they are given
-     * back, whatever dies or is away just then: that only makes them free sooner. After a start blocks come in seconds,
-     * while thousands of channels still wake up: then time has to pass, too.
-     */
-    private static final int IDLE_BLOCKS = 6;
-    private static final Duration IDLE = Duration.ofMinutes(30);
-    /** After so many blocks time does not matter. */
+    /** A transaction that has lacked a coin for so many blocks is given up. */
     static final int ABANDONED = 144;
     private static final int MAX_FUNDED = 10_000;
-    private static final int MAX_PURPOSES = 10_000;
     /** The oldest give way. */
     private static final int MAX_SIGNED = 5_000;
 
     private final WalletState state;
     private final Supplier<WalletState.Own> own;
     private final Map<Bytes32, Funded> funded = new LinkedHashMap<>();
-    private final Map<Bytes32, List<FeeInput>> fees = new LinkedHashMap<>();
     private final PaidRequests paid;
     private final LeasedCoins leased;
     private final SequencedSet<Bytes32> signed = new LinkedHashSet<>();
-    /** The height at which a coin kept for fees was first missed in the chain; a restart counts again. */
-    private final Map<OutPoint, Integer> missedSince = new HashMap<>();
-    /** Since when nobody has asked for what is kept for a purpose; a restart counts again. */
-    private final Map<Bytes32, Idle> idleSince = new HashMap<>();
-    private final InstantSource clock;
+    private List<FeeInput> fees;
     private boolean isStored = true;
-
-    private record Idle(int height, Instant at) {
-    }
 
     /** @param own asked for with each save */
     ReservedCoins(WalletState state, WalletState.Content content, Supplier<WalletState.Own> own) {
@@ -79,9 +59,9 @@ final class ReservedCoins {
             InstantSource clock) {
         this.state = state;
         this.own = own;
-        this.clock = clock;
         content.funded().forEach(entry -> funded.put(entry.tx().txid(), entry));
-        content.fees().forEach((purpose, coins) -> fees.put(purpose, List.copyOf(coins)));
+        // The store has them by purpose, as earlier releases kept them.
+        this.fees = content.fees().values().stream().flatMap(List::stream).distinct().toList();
         this.paid = new PaidRequests(content.paid());
         signed.addAll(content.signed());
         this.leased = new LeasedCoins(clock, content.leases(), this::save);
@@ -115,7 +95,8 @@ final class ReservedCoins {
     void save() {
         isStored = false;
         state.write(new WalletState.Content(own.get(), List.copyOf(funded.values()),
-                Collections.unmodifiableMap(fees), paid.all(), leased.all(), List.copyOf(signed)));
+                fees.isEmpty() ? Map.of() : Map.of(Bytes32.ZEROES, fees), paid.all(), leased.all(),
+                List.copyOf(signed)));
         isStored = true;
     }
 
@@ -293,92 +274,21 @@ final class ReservedCoins {
 
     /** All coins kept for fees. */
     Set<OutPoint> feeCoins() {
-        Set<OutPoint> coins = new HashSet<>();
-        fees.values().forEach(of -> of.forEach(coin -> coins.add(coin.outPoint())));
-        return coins;
+        return new HashSet<>(fees.stream().map(FeeInput::outPoint).toList());
     }
 
-    Set<OutPoint> feeCoins(Bytes32 purpose) {
-        Set<OutPoint> coins = new HashSet<>();
-        fees(purpose).forEach(coin -> coins.add(coin.outPoint()));
-        return coins;
+    List<FeeInput> fees() {
+        return fees;
     }
 
-    /** The coins kept for a purpose, oldest first; none for an unknown one. Who asks still needs them. */
-    List<FeeInput> fees(Bytes32 purpose) {
-        idleSince.remove(purpose);
-        return fees.getOrDefault(purpose, List.of());
-    }
-
-    void keep(Bytes32 purpose, List<FeeInput> more) {
-        if (more.isEmpty()) {
-            return;
+    /** These, and no others. @return the coins that are free again, as far as nothing spends them */
+    List<FeeInput> keepForFees(List<FeeInput> coins) {
+        List<FeeInput> before = fees;
+        Set<FeeInput> now = new HashSet<>(coins);
+        if (!now.equals(new HashSet<>(before))) {
+            fees = List.copyOf(coins);
+            saveOr(() -> fees = before);
         }
-        List<FeeInput> before = fees.get(purpose);
-        if (before == null && fees.size() >= MAX_PURPOSES) {
-            throw new IllegalStateException("coins are kept for the fees of " + MAX_PURPOSES + " purposes already");
-        }
-        List<FeeInput> all = new ArrayList<>(fees(purpose));
-        all.addAll(more);
-        fees.put(purpose, List.copyOf(all));
-        saveOr(() -> restore(purpose, before));
-    }
-
-    private void restore(Bytes32 purpose, List<FeeInput> before) {
-        if (before == null) {
-            fees.remove(purpose);
-        } else {
-            fees.put(purpose, before);
-        }
-    }
-
-    /** @return the coins that are free again, as far as nothing spends them */
-    List<FeeInput> release(Bytes32 purpose, Predicate<OutPoint> which) {
-        List<FeeInput> before = fees.getOrDefault(purpose, List.of());
-        List<FeeInput> released = before.stream().filter(coin -> which.test(coin.outPoint())).toList();
-        if (!released.isEmpty()) {
-            List<FeeInput> rest = before.stream().filter(coin -> !which.test(coin.outPoint())).toList();
-            fees.compute(purpose, (same, all) -> rest.isEmpty() ? null : rest);
-            saveOr(() -> fees.put(purpose, before));
-            released.forEach(coin -> missedSince.remove(coin.outPoint()));
-        }
-        return released;
-    }
-
-    private boolean isAbandoned(int tipHeight, Idle since) {
-        int blocks = tipHeight - since.height();
-        return blocks >= ABANDONED
-                || blocks >= IDLE_BLOCKS && !clock.instant().isBefore(since.at().plus(IDLE));
-    }
-
-    /**
-     * To be called with each block. A coin that the chain has not had for some blocks is not kept any longer, nor what
-     * nobody asks for any more: whoever did may have died before it heard the answer, and not have needed it since.
-     *
-     * @param inChain whether a block has the coin and none spends it
-     * @return whether any is free now
-     */
-    boolean forgetFees(Predicate<OutPoint> inChain, int tipHeight) {
-        boolean abandoned = fees.keySet().removeIf(purpose -> isAbandoned(tipHeight,
-                idleSince.computeIfAbsent(purpose, first -> new Idle(tipHeight, clock.instant()))));
-        idleSince.keySet().retainAll(fees.keySet());
-        missedSince.keySet().retainAll(feeCoins());
-        Set<OutPoint> buried = new HashSet<>();
-        for (OutPoint coin : feeCoins()) {
-            if (inChain.test(coin)) {
-                missedSince.remove(coin);
-            } else if (tipHeight - missedSince.computeIfAbsent(coin, first -> tipHeight) + 1 >= BURIED) {
-                buried.add(coin);
-            }
-        }
-        if (!buried.isEmpty()) {
-            fees.replaceAll((purpose, coins) -> coins.stream()
-                    .filter(coin -> !buried.contains(coin.outPoint())).toList());
-            fees.values().removeIf(List::isEmpty);
-        }
-        if (abandoned || !buried.isEmpty()) {
-            save();
-        }
-        return abandoned;
+        return before.stream().filter(coin -> !now.contains(coin)).toList();
     }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.ChosenCoins;
 import lnhub.actors.chain.Tip;
@@ -22,7 +22,6 @@ import lnhub.actors.chain.Wallet.Lease;
 import lnhub.node.wallet.WalletKeys.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
@@ -54,10 +53,6 @@ final class SeedCoins {
 
     /** A coin of ours as it is shown. @param locked whether it is reserved */
     record Shown(Unspent output, boolean locked) {
-    }
-
-    /** What is kept for a purpose, and which free coins it needs beside it. */
-    record Fees(List<FeeInput> kept, List<FeeInput> missing) {
     }
 
     SeedCoins(DeterministicKey account, WalletStore store, LedgerListener listener) {
@@ -111,9 +106,6 @@ final class SeedCoins {
         if (!buried.isEmpty() || taken != taken() || tipHeight % KEEP_EVERY == 0) {
             ledger.prune(tipHeight, txid -> reservedCoins.funded(txid).isPresent());
             reservedCoins.save();
-        }
-        if (caughtUp) {
-            reservedCoins.forgetFees(this::isInChain, tipHeight);
         }
     }
 
@@ -322,43 +314,23 @@ final class SeedCoins {
 
     // --- the fees of claims ---
 
-    /** @param stuck told of what it may bring back, when the coins do not suffice */
-    synchronized Fees fees(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat,
-            Optional<StuckCoins> stuck) {
-        List<FeeInput> free = FeeCoinSelection.of(free(reservedCoins.all()));
-        if (!FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw)) {
-            // Only then: what has lost a coin may get it back after all.
-            free = FeeCoinSelection.of(free(stranded.keptFromClaims(ledger::isDisplaced)));
-        }
-        boolean lacks = !FeeCoins.isEnough(kept(purpose), free, amountSat, feeratePerKw);
-        boolean anew = kept(purpose).isEmpty();
-        if (lacks || anew) {
-            reservedCoins.keep(purpose, ledger.payingFor(purpose, reservedCoins.promised()));
-        }
-        if (lacks && stuck.orElse(null) instanceof StuckCoins coins) {
-            coins.bringBack(purpose, amountSat, feeratePerKw,
-                    ledger.idle(StuckCoins.leftAlone(reservedCoins), coins::isGivenUp));
-            coins.change().hurry(amountSat, worthSat, ledger.change(), reservedCoins);
-        }
-        return new Fees(kept(purpose), FeeCoinSelection.missing(kept(purpose), free, amountSat, feeratePerKw, anew));
+    /** Also the coins of a payment that is lost or displaced: it may come back, but a claim matters more. */
+    synchronized List<FeeInput> feeUtxos() {
+        return Stream.concat(reservedCoins.fees().stream().filter(coin -> isInChain(coin.outPoint())),
+                FeeCoinSelection.of(free(stranded.keptFromClaims(ledger::isDisplaced))).stream()).toList();
     }
 
-    private List<FeeInput> kept(Bytes32 purpose) {
-        return reservedCoins.fees(purpose).stream().filter(coin -> isInChain(coin.outPoint())).toList();
+    /** Those that a payment or a lease has. */
+    synchronized Set<OutPoint> takenFromClaims(List<FeeInput> wanted) {
+        Set<OutPoint> taken = stranded.keptFromClaims(ledger::isDisplaced);
+        taken.removeAll(reservedCoins.feeCoins());
+        taken.retainAll(new HashSet<>(wanted.stream().map(FeeInput::outPoint).toList()));
+        return taken;
     }
 
-    /** @return false, and nothing is kept, when one of them is not free any more */
-    synchronized boolean keep(Bytes32 purpose, List<FeeInput> coins) {
-        Set<OutPoint> free = freeOutPoints(stranded.keptFromClaims(ledger::isDisplaced));
-        if (!free.containsAll(coins.stream().map(FeeInput::outPoint).toList())) {
-            return false;
-        }
-        reservedCoins.keep(purpose, coins);
-        return true;
-    }
-
-    synchronized List<FeeInput> releaseFees(Bytes32 purpose, Predicate<OutPoint> which) {
-        return reservedCoins.release(purpose, which);
+    /** @return as {@link ReservedCoins#keepForFees} */
+    synchronized List<FeeInput> keepForFees(List<FeeInput> wanted) {
+        return reservedCoins.keepForFees(wanted);
     }
 
     // --- coins for programs ---

@@ -8,6 +8,7 @@ import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Subscription;
+import lnhub.actors.wallet.Sweeper;
 import lnhub.protocol.claims.ChainTransaction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +20,7 @@ final class SeedFollower implements BlockListener {
     private final Chain chain;
     private final SeedCoins coins;
     private final SeedMempool mempool;
-    private final StuckCoins stuck;
+    private final Sweeper sweeper;
     private final CompletableFuture<Void> ready;
     /** Not asked of {@link #ready}, which another thread completes: a block in between would begin an endless pass. */
     private volatile boolean caughtUp;
@@ -27,11 +28,11 @@ final class SeedFollower implements BlockListener {
     private boolean closed;
 
     /** @param ready completed here, once the chain is read */
-    SeedFollower(Chain chain, SeedCoins coins, SeedMempool mempool, StuckCoins stuck, CompletableFuture<Void> ready) {
+    SeedFollower(Chain chain, SeedCoins coins, SeedMempool mempool, Sweeper sweeper, CompletableFuture<Void> ready) {
         this.chain = chain;
         this.coins = coins;
         this.mempool = mempool;
-        this.stuck = stuck;
+        this.sweeper = sweeper;
         this.ready = ready;
     }
 
@@ -53,7 +54,7 @@ final class SeedFollower implements BlockListener {
     public CompletionStage<?> connected(Block block) {
         coins.connect(block, caughtUp);
         if (caughtUp) {
-            stuck.newBlock();
+            sweeper.newBlock();
             mempool.lookForLost();
             mempool.publishAgain();
             mempool.look();

@@ -1,6 +1,7 @@
 package lnhub.node.wallet;
 
 import java.io.UncheckedIOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,19 +12,21 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.wallet.FeeUtxos;
+import lnhub.actors.wallet.Sweeper;
 import lnhub.node.wallet.WalletKeys.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.sweep.ChannelSweeps;
+import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -39,7 +42,7 @@ import org.bitcoinj.crypto.DeterministicKey;
  * spent, and each is looked up in the chain's and the mempool's view before a transaction is handed out, so that even a
  * wallet restored without its store does not spend what it has published before.
  */
-public final class SeedWallet implements Wallet {
+public final class SeedWallet implements Wallet, FeeUtxos {
     /** Anybody can offer us any number of coins, and each costs a call that claims would wait behind. */
     static final int MAX_UNCONFIRMED = 500;
     /** For a child, its parent, and the coins of that. No more: a stranger can take back a crumb during each. */
@@ -49,11 +52,9 @@ public final class SeedWallet implements Wallet {
     private final BitcoinNetwork network;
     private final SeedCoins coins;
     private final SeedMempool mempool;
-    private final StuckCoins stuck;
+    private final Sweeper sweeper;
     private final SeedFollower follower;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    /** Ends when what was asked for last about coins for fees is done. */
-    private CompletionStage<?> feesSettled = ready;
     /** A request that is repeated waits for the one before: that has the coins, and the network may yet refuse it. */
     private final Map<Bytes, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
 
@@ -62,12 +63,8 @@ public final class SeedWallet implements Wallet {
         this.network = network;
         this.coins = coins;
         this.mempool = new SeedMempool(chain, coins);
-        // Not by what the parent shows: one that was refused meanwhile is forgotten, and its change with it.
-        this.stuck = new StuckCoins(chain,
-                StuckCoins.fenced(coins::requireHeld, (bare, parent) -> signFeeInputs(bare, Optional.empty())),
-                spent -> CompletableFuture.completedStage(
-                        spent.stream().allMatch(coin -> coins.isInChain(coin.outPoint()))));
-        this.follower = new SeedFollower(chain, coins, mempool, stuck, ready);
+        this.sweeper = new Sweeper(chain, this, InstantSource.system(), Sweeper.FIRST_ROUND_AFTER);
+        this.follower = new SeedFollower(chain, coins, mempool, sweeper, ready);
     }
 
     /**
@@ -178,13 +175,8 @@ public final class SeedWallet implements Wallet {
 
     /** Which of them the chain or the mempool knows to be spent. @param undo run when it cannot be asked */
     private CompletionStage<List<OutPoint>> gone(List<OutPoint> outPoints, Runnable undo) {
-        return gone(outPoints, undo, chain::spendableOutput);
-    }
-
-    private static CompletionStage<List<OutPoint>> gone(List<OutPoint> outPoints, Runnable undo,
-            Function<OutPoint, CompletionStage<Optional<Unspent>>> look) {
         List<CompletableFuture<Optional<Unspent>>> checks = outPoints.stream()
-                .map(outPoint -> look.apply(outPoint).toCompletableFuture()).toList();
+                .map(outPoint -> chain.spendableOutput(outPoint).toCompletableFuture()).toList();
         return CompletableFuture.allOf(checks.toArray(CompletableFuture<?>[]::new)).handle((all, failure) -> {
             if (failure != null) {
                 undo.run();
@@ -241,49 +233,25 @@ public final class SeedWallet implements Wallet {
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw,
-            long worthSat) {
-        return reserve(purpose, amountSat, feeratePerKw, worthSat, true);
+    public CompletionStage<List<SweepOrder>> sweep(ChannelSweeps sweeps) {
+        return sweeper.sweep(sweeps);
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return reserve(purpose, amountSat, feeratePerKw, 0, false);
+    public CompletionStage<List<FeeInput>> feeUtxos() {
+        return ready.thenApply(synced -> coins.feeUtxos());
     }
 
-    private CompletionStage<List<FeeInput>> reserve(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat,
-            boolean bringsBack) {
-        try {
-            FeeCoinSelection.checkRequest(amountSat, feeratePerKw);
-        } catch (IllegalArgumentException unusable) {
-            return CompletableFuture.failedFuture(unusable);
-        }
-        return inTurn(() -> keep(purpose, amountSat, feeratePerKw, worthSat, bringsBack));
-    }
-
-    /**
-     * Who asks first may get the only coin, and gives it back when he does not need it any more. Those who wait for the
-     * chain to be read would be served the last one first, and what was given back before would be kept for nobody.
-     */
-    private synchronized <T> CompletionStage<T> inTurn(Supplier<CompletionStage<T>> task) {
-        CompletionStage<T> done = feesSettled.handle((before, failure) -> before).thenCompose(before -> task.get());
-        feesSettled = done;
-        return done;
-    }
-
-    /** What was kept before may be spent in the mempool, by the claim it was kept for; what is new must not be. */
-    private CompletionStage<List<FeeInput>> keep(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat,
-            boolean bringsBack) {
-        SeedCoins.Fees fees = coins.fees(purpose, amountSat, feeratePerKw, worthSat,
-                bringsBack ? Optional.of(stuck) : Optional.empty());
-        List<OutPoint> added = fees.missing().stream().map(FeeInput::outPoint).toList();
-        return gone(added, () -> { }, coin -> FeeCoinSelection.dueNow(chain, coin)).thenCompose(gone -> {
-            coins.avoid(gone);
-            // While they were looked up, another may have got them.
-            return coins.keep(purpose, fees.missing())
-                    ? CompletableFuture.completedFuture(
-                            Stream.concat(fees.kept().stream(), fees.missing().stream()).toList())
-                    : keep(purpose, amountSat, feeratePerKw, worthSat, bringsBack);
+    @Override
+    public CompletionStage<Set<OutPoint>> keepForFees(List<FeeInput> utxos) {
+        return ready.thenCompose(synced -> {
+            Set<OutPoint> taken;
+            List<FeeInput> released;
+            synchronized (coins) {
+                taken = coins.takenFromClaims(utxos);
+                released = coins.keepForFees(utxos.stream().filter(utxo -> !taken.contains(utxo.outPoint())).toList());
+            }
+            return mempool.lookAt(released).thenApply(looked -> taken);
         });
     }
 
@@ -291,18 +259,6 @@ public final class SeedWallet implements Wallet {
     public CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent) {
         return ready.thenRun(() -> mempool.requireAnsweredParents(transaction))
                 .thenApply(answered -> coins.sign(transaction, parent.map(ChainTransaction::parse)));
-    }
-
-    @Override
-    public CompletionStage<Void> releaseFees(Bytes32 purpose) {
-        stuck.givenBack(purpose);
-        return inTurn(() -> mempool.lookAt(coins.releaseFees(purpose, coin -> true)));
-    }
-
-    @Override
-    public CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> left) {
-        return inTurn(() -> gone(left, () -> { }).thenCompose(spent ->
-                mempool.lookAt(coins.releaseFees(purpose, coin -> left.contains(coin) && !spent.contains(coin)))));
     }
 
     @Override

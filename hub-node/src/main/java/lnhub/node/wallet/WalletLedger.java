@@ -15,8 +15,6 @@ import java.util.stream.Stream;
 import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FeeCoins;
-import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -197,26 +195,6 @@ final class WalletLedger {
         in(State.WAITING).map(entry -> entry.tx)
                 .forEach(tx -> inputs(tx).filter(this::isMined).forEach(coin -> spent.put(coin, tx.txid())));
         return spent;
-    }
-
-    /** What is in no block, spends coins in one, is none of these, and is given up or pays the wallet alone. */
-    List<ChainTransaction> idle(Predicate<ChainTransaction> without, Predicate<ChainTransaction> givenUp) {
-        return spentUnconfirmed().values().stream().distinct().map(txid -> entries.get(txid).tx)
-                .filter(tx -> !without.test(tx) && (givenUp.test(tx) || paysUsAlone(tx)))
-                .toList();
-    }
-
-    /** Of all that is in no block and spends coins in one. */
-    List<StuckChange.Change> change() {
-        return spentUnconfirmed().values().stream().distinct()
-                .flatMap(txid -> StuckChange.Change.of(entries.get(txid).tx, outputs::containsKey).stream()).toList();
-    }
-
-    /** Coins in blocks, but for these, that the claim with this purpose spends while it is in none. */
-    List<FeeInput> payingFor(Bytes32 purpose, Set<OutPoint> without) {
-        return spentUnconfirmed().entrySet().stream().filter(spend -> !without.contains(spend.getKey())
-                && FeeCoins.isFor(purpose, entries.get(spend.getValue()).tx))
-                .map(spend -> FeeCoinSelection.of(spend.getKey(), outputs.get(spend.getKey()).amountSat())).toList();
     }
 
     void confirmed(ChainTransaction tx, int height) {

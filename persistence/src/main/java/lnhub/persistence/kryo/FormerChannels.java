@@ -25,6 +25,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -43,7 +44,22 @@ final class FormerChannels {
     record OfferedV1(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Origin origin, int stage,
             Optional<Htlc.Removal> removal) {
         Htlc.Offered now() {
-            return new Htlc.Offered(id, amountMsat, paymentHash, cltvExpiry, origin, stage, removal, 0);
+            return new Htlc.Offered(id, amountMsat, paymentHash, cltvExpiry, origin, stage, removal, 0, 0);
+        }
+    }
+
+    /** Before it knew the upstream expiry. */
+    record OfferedV2(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Origin origin, int stage,
+            Optional<Htlc.Removal> removal, long since) {
+        Htlc.Offered now() {
+            return new Htlc.Offered(id, amountMsat, paymentHash, cltvExpiry, origin, stage, removal, since, 0);
+        }
+    }
+
+    record AddV2(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion, Optional<Origin> origin,
+            Optional<PublicKey> pathKey) {
+        Update.Add now() {
+            return new Update.Add(id, amountMsat, paymentHash, cltvExpiry, onion, origin, pathKey, 0);
         }
     }
 
@@ -108,8 +124,7 @@ final class FormerChannels {
     record OnChainV1(Funded funded, Optional<Bytes> transaction, Optional<Bytes32> spentBy, String reason) {
         OnChain now() {
             ChainFacts nothing = new ChainFacts(Optional.empty(), Map.of());
-            return new OnChain(funded, transaction, reason, false, nothing, List.of(), List.of(), List.of(),
-                    List.of());
+            return new OnChain(funded, transaction, reason, false, nothing, List.of(), List.of(), List.of());
         }
     }
 
@@ -117,8 +132,15 @@ final class FormerChannels {
     record OnChainV2(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
             List<Long> resolved, List<PublishedClaim> claims) {
         OnChain now() {
-            return new OnChain(funded, transaction, reason, lost, facts, resolved, List.of(), claims,
-                    claims.stream().flatMap(claim -> claim.coins().stream()).toList());
+            return new OnChain(funded, transaction, reason, lost, facts, resolved, List.of(), claims);
+        }
+    }
+
+    /** When it remembered the UTXOs of its earlier claims. */
+    record OnChainV3(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
+            List<Long> resolved, List<Long> failed, List<PublishedClaim> claims, List<FeeInput> coins) {
+        OnChain now() {
+            return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims);
         }
     }
 
@@ -202,15 +224,25 @@ final class FormerChannels {
     record PublishedClaimV2(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins, long feeSat,
             long feeratePerKw, int height, long highestFeeSat, List<FeeInput> formerCoins) {
         PublishedClaim now() {
-            return new PublishedClaim(txid, transaction, outputs, coins, feeSat, feeratePerKw, height, highestFeeSat);
+            return new PublishedClaim(txid, transaction, outputs, coins, feeSat, feeratePerKw, height);
+        }
+    }
+
+    /** When each remembered the highest fee of those before it. */
+    record PublishedClaimV3(Bytes32 txid, Bytes transaction, List<OutPoint> outputs, List<FeeInput> coins, long feeSat,
+            long feeratePerKw, int height, long highestFeeSat) {
+        PublishedClaim now() {
+            return new PublishedClaim(txid, transaction, outputs, coins, feeSat, feeratePerKw, height);
         }
     }
 
     static void register(KryoRegistry.Builder table) {
         table.former(Htlc.Offered.class, 1, OfferedV1.class, OfferedV1::now);
+        table.former(Htlc.Offered.class, 2, OfferedV2.class, OfferedV2::now);
         table.former(Htlc.Received.class, 1, ReceivedV1.class, ReceivedV1::now);
         table.former(Htlc.Received.class, 2, ReceivedV2.class, ReceivedV2::now);
         table.former(Update.Add.class, 1, AddV1.class, AddV1::now);
+        table.former(Update.Add.class, 2, AddV2.class, AddV2::now);
         table.former(Debts.class, 1, DebtsV1.class, DebtsV1::now);
         table.former(Funded.class, 1, FundedV1.class, FundedV1::now);
         table.former(Funded.class, 2, FundedV2.class, FundedV2::now);
@@ -219,12 +251,14 @@ final class FormerChannels {
         table.former(Event.ShutdownDecided.class, 2, ShutdownDecidedV2.class, ShutdownDecidedV2::now);
         table.former(PublishedClaim.class, 1, PublishedClaimV1.class, PublishedClaimV1::now);
         table.former(PublishedClaim.class, 2, PublishedClaimV2.class, PublishedClaimV2::now);
+        table.former(PublishedClaim.class, 3, PublishedClaimV3.class, PublishedClaimV3::now);
         table.former(Closing.class, 1, ClosingV1.class, ClosingV1::now);
         table.former(Closing.class, 2, ClosingV2.class, ClosingV2::now);
         table.former(DataLost.class, 1, DataLostV1.class, DataLostV1::now);
         table.former(DataLost.class, 2, DataLostV2.class, DataLostV2::now);
         table.former(OnChain.class, 1, OnChainV1.class, OnChainV1::now);
         table.former(OnChain.class, 2, OnChainV2.class, OnChainV2::now);
+        table.former(OnChain.class, 3, OnChainV3.class, OnChainV3::now);
         table.former(Closed.class, 1, ClosedV1.class, ClosedV1::now);
         table.former(Closed.class, 2, ClosedV2.class, ClosedV2::now);
         table.former(Event.FundingSpent.class, 1, FundingSpentV1.class, FundingSpentV1::now);

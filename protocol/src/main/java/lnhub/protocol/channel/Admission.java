@@ -175,7 +175,8 @@ sealed interface Admission {
             ChannelRef outgoing, Funded funded, Link link) {
         Origin origin = new Origin.Forwarded(funded.params().ref(), htlc.id());
         return new Effect.OfferTo(outgoing, new Offer(origin, floor(funded, link, htlc.id(), outgoing),
-                payload.amountToForwardMsat(), htlc.paymentHash(), payload.outgoingCltv(), onion.nextOnion()));
+                payload.amountToForwardMsat(), htlc.paymentHash(), payload.outgoingCltv(), onion.nextOnion(),
+                Long.MAX_VALUE, htlc.cltvExpiry()));
     }
 
     /**

@@ -6,12 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
@@ -20,7 +17,6 @@ import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
-import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundedChannel;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.OurCommitmentClaims;
@@ -204,42 +200,11 @@ final class ChainClaims {
         return claims.stream().filter(claim -> !state.facts().isTaken(claim.outPoint())).toList();
     }
 
-    /**
-     * The same, each as urgent as it is now. A peer that takes an HTLC of ours in the mempool has shown the preimage,
-     * and upstream pays for it: to outbid his pin would empty the wallet, and leave no coin for larger HTLCs. A rival
-     * alone says too little, it may be a claim of ours that was replaced. It is one where it takes an HTLC that is
-     * still owed: that waits in it, and is raised only with what all of them may cost. Nobody pays for one that
-     * upstream could not wait for.
-     */
-    List<Claim> open(Rivals rivals, Context context) {
-        int nextHeight = context.blockHeight() + 1;
-        LastChance last = new LastChance(state, context);
-        Set<Bytes32> ours = OfferedOutcomes.open(state).stream()
-                .flatMap(htlc -> offered.getOrDefault(htlc.id(), List.of()).stream()).map(rivals.txids()::get)
-                .filter(Objects::nonNull).collect(Collectors.toSet());
-        return open().stream().map(claim -> claim.kind() == Claim.Kind.HTLC_TIMEOUT
-                && rivals.hasAny(List.of(claim.outPoint())) && !ours.contains(rivals.txids().get(claim.outPoint()))
-                && !state.failed().contains(htlcs.get(claim.outPoint()).htlc().id())
-                || isLateGift(claim, nextHeight) ? claim.withoutDeadline() : urgent(claim, last)).toList();
-    }
-
-    private Claim urgent(Claim claim, LastChance last) {
+    /** The HTLC that a claim takes, if it is one of a commitment in force. */
+    Optional<Htlc> htlc(Claim claim) {
         Commitments commitments = state.funded().commitments();
-        return Optional.ofNullable(htlcs.get(claim.outPoint()))
-                .<Htlc>flatMap(output -> output.offeredByUs() ? commitments.offered().get(output.htlc().id())
-                        : commitments.received().get(output.htlc().id()))
-                .map(htlc -> claim.with(last.urgency(claim, htlc))).orElse(claim);
-    }
-
-    /**
-     * Whether a race for it could cost the wallet more than we have paid on for it. What is too little to be taken back
-     * downstream can be fulfilled at any time: so its sender can start that race, and have his pin in place before.
-     */
-    private boolean isLateGift(Claim claim, int nextHeight) {
-        return claim.kind() == Claim.Kind.HTLC_SUCCESS && claim.isContested(nextHeight)
-                && state.funded().commitments().received().get(htlcs.get(claim.outPoint()).htlc().id())
-                        .flatMap(Htlc.Received::assignment).orElse(null) instanceof Assignment.ToChannel to
-                && to.amountOutMsat() / 1000 < FeePolicy.budgetSat(List.of(claim));
+        return Optional.ofNullable(htlcs.get(claim.outPoint())).flatMap(output -> output.offeredByUs()
+                ? commitments.offered().get(output.htlc().id()) : commitments.received().get(output.htlc().id()));
     }
 
     /** The outputs whose spending says something about money of ours. */

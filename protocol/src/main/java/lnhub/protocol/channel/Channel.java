@@ -34,9 +34,6 @@ public final class Channel {
         try {
             Decision decision = state.decide(command, following, context);
             boolean takesOver = command instanceof Command.CaughtUp && link.chainHeight().isEmpty();
-            if (takesOver && state instanceof OnChain onChain) {
-                decision = decision.and(onChain.releaseAgain(decision.link(), context));
-            }
             return recordAcknowledgements(state, takesOver ? fencing(state, decision) : decision, context);
         } catch (Violation violation) {
             return recordAcknowledgements(state, answer(state, command, following, context, violation), context);

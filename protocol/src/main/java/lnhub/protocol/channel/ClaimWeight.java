@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
@@ -14,6 +15,10 @@ import lnhub.protocol.units.Bytes32;
 
 /** What the wallet pays for when a channel with anchors ends: its commitment, and a claim for each HTLC. */
 public final class ClaimWeight {
+    /** Of the transaction that pays for a commitment, with a UTXO or two. */
+    static final int CHILD_WEIGHT = 1_100;
+    /** Everything of a transaction but its inputs, with one output for the change, at most. */
+    static final int FRAME_WEIGHT = 4 * (4 + 3 + 3 + 4 + 43) + 2;
     /** Fees to plan for are higher, and a claim that costs more than half of what it brings is not made. */
     private static final int LEAST_FEERATE_PER_KW = 2_500;
     /** What is left of a coin goes to a P2WPKH output. */
@@ -22,7 +27,7 @@ public final class ClaimWeight {
      * HTLCs are claimed together only where they expire together, or where their preimages come together. Any payer can
      * see to it that they do not: then each has a coin of its own, and change.
      */
-    private static final int ALONE_WEIGHT = ClaimBatch.COIN_WEIGHT + CHANGE_WEIGHT;
+    private static final int ALONE_WEIGHT = FeeInput.P2WPKH_WEIGHT + CHANGE_WEIGHT;
 
     private ClaimWeight() {
     }
@@ -98,15 +103,8 @@ public final class ClaimWeight {
         return format.hasAnchors() ? owed * (format.htlcTxWeight(false) + ALONE_WEIGHT) : 0;
     }
 
-    /** What of that is saved because those whose preimages are known already go together, with one coin. */
-    static long savedTogether(Commitments commitments) {
-        long leastMsat = leastMsat(commitments);
-        return ALONE_WEIGHT * Math.max(0, commitments.received().htlcs().stream()
-                .filter(htlc -> htlc.amountMsat() >= leastMsat && htlc.preimage().isPresent()).count() - 1);
-    }
-
     static long ofCommitment(CommitmentFormat format) {
-        return format.commitmentWeight(0) + AnchorPlan.CHILD_WEIGHT;
+        return format.commitmentWeight(0) + CHILD_WEIGHT;
     }
 
     /** What a peer can add to our commitment with its last words, by filling so many slots. */

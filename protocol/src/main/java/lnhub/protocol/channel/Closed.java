@@ -61,8 +61,6 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
                     .toArray(Effect.Unbinding[]::new));
             case Command.FromPeer message when message.message() instanceof ChannelReestablish -> Decision.of(link,
                     new Effect.Send(Channel.error(params.channelId(), "the channel is closed")));
-            // The wallet was slow.
-            case Command.CoinsReserved late -> Decision.of(link, new Effect.ReleaseCoins(late.purpose()));
             case Command.Restore backup when mayBeFunded() -> restore(backup, link, context);
             case Command.Close close -> refused(link);
             case Command.ForceClose close -> refused(link);

@@ -52,7 +52,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
             case Command.PayDebts debts -> {
                 // From now on it waits, whether or not a mempool has it. But what was seen there is told only once.
                 DecisionDraft draft = new DecisionDraft(link.chain().spend().isPresent() ? link
-                        : link.seeing(new Hearsay.Seen(transaction, context.blockHeight())));
+                        : link.seeing(new VolatileChainState.Seen(transaction, context.blockHeight())));
                 watch(draft);
                 Forwarding.repeatDebts(this, draft, context);
                 yield draft.decision();
@@ -62,7 +62,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
             // The peer may have agreed to more as well: a child of ours would pay to push that one out.
             case Command.OutputSpentUnconfirmed seen when new NegotiatingClose(funded).isAgreed(seen, context)
                     && paysMore(seen.transaction()) ->
-                    Decision.recorded(link.seeing(new Hearsay.Seen(seen.transaction(), context.blockHeight())),
+                    Decision.recorded(link.seeing(new VolatileChainState.Seen(seen.transaction(), context.blockHeight())),
                             new Event.ClosingAgreed(seen.transaction()));
             // It has seen the close in a block, and our chain is silent.
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
@@ -95,7 +95,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
      * descendants no package takes its place, whatever that pays: only a child of its own helps.
      */
     static Optional<Closing> inMempool(Funded funded, Link link, Context context) {
-        return link.chain().spend().map(Hearsay.Seen::transaction)
+        return link.chain().spend().map(VolatileChainState.Seen::transaction)
                 .filter(seen -> funded.maySignClose() && new NegotiatingClose(funded)
                         .isAgreed(new Command.OutputSpentUnconfirmed(funded.params().funding(), seen), context))
                 .map(seen -> new Closing(funded, seen));
@@ -150,7 +150,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
     /** A child costs two thirds of the close for its own weight: not for less than a tenth, or what was rounded off. */
     private static boolean isBehind(ClaimRequest.Unconfirmed close, int wantedPerKw, Context context) {
         long paidPerKw = paidPerKw(close);
-        return ClaimBatch.leastStep(paidPerKw) <= wantedPerKw || paidPerKw < context.feerates().mempoolMinimum();
+        return paidPerKw + paidPerKw / 10 < wantedPerKw || paidPerKw < context.feerates().mempoolMinimum();
     }
 
     /**

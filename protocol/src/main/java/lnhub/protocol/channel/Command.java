@@ -6,9 +6,9 @@ import java.util.OptionalInt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
@@ -199,12 +199,8 @@ public sealed interface Command {
     record CaughtUp(int height) implements Command {
     }
 
-    /** Coins of the wallet that were reserved. @param purpose what {@link Effect.ReserveCoins} asked them for */
-    record CoinsReserved(Bytes32 purpose, List<FeeInput> coins) implements Command {
-    }
-
-    /** The mempool has refused this claim of ours, and has nothing else that spends its coins. */
-    record ClaimRefused(Bytes32 txid) implements Command {
+    /** The answer to {@link Effect.RequestSweeps}, if anything is to be published. */
+    record SweepsOrdered(List<SweepOrder> orders) implements Command {
     }
 
     record NewBlock(int height) implements Command {

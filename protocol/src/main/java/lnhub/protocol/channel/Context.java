@@ -61,12 +61,8 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
             return 0;
         }
 
-        /**
-         * The rate that the wallet could pay if all channels of the node ended at once; 0: that is not known.
-         *
-         * @param ownWeight as for {@link #claimSat}, more than 0
-         */
-        default long allEndsPerKw(long ownWeight) {
+        /** The {@link ClaimWeight} of all channels of the node. */
+        default long admittedWeight() {
             return 0;
         }
     }

@@ -2,7 +2,6 @@ package lnhub.protocol.channel;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * What a command leads to. The two kinds make "durable before binding" a matter of type: without an event there is
@@ -38,16 +37,6 @@ public sealed interface Decision {
             return new Unrecorded(next.link(), joined(first.effects(), second.effects()));
         }
         return new Recorded(next.link(), joined(events(), next.events()), joined(effects(), next.effects()));
-    }
-
-    /** Without publishing claims again that the channel's next look does, and that can wait for it. */
-    default Decision withoutRepeating(Predicate<Publication> canWait) {
-        Predicate<Effect> stays = effect ->
-                !(effect instanceof Effect.PublishClaimAgain again && canWait.test(again.publication()));
-        return switch (this) {
-            case Recorded all -> new Recorded(link(), events(), all.effects().stream().filter(stays).toList());
-            case Unrecorded all -> new Unrecorded(link(), all.effects().stream().filter(stays).toList());
-        };
     }
 
     /**

@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -114,45 +115,12 @@ public sealed interface Effect {
     record ForgetRevoked() implements Unbinding {
     }
 
-    /**
-     * Ask the wallet for confirmed coins; asked again with the same purpose it gives the same ones, and more if they do
-     * not suffice.
-     *
-     * @param amountSat what they must be worth after the fee for spending them
-     * @param worthSat of the HTLCs that are due, or have expired; of what looks pinned only its fee
-     * @param sumSat of all that it takes
-     * @param spare where it may have only what the HTLCs of other channels leave of the wallet
-     */
-    record ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat,
-            long sumSat, Optional<SpareCoins.Left> spare) implements Unbinding {
-        public ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat,
-                long sumSat) {
-            this(purpose, amountSat, feeratePerKw, need, worthSat, sumSat, Optional.empty());
-        }
-
-        public ReserveCoins(Bytes32 purpose, long amountSat, int feeratePerKw, CoinTurns.Need need, long worthSat) {
-            this(purpose, amountSat, feeratePerKw, need, worthSat, worthSat);
-        }
-
-        /**
-         * For a balance no other transaction is replaced or hurried: that would pay one fee to get at another. Nor for
-         * small HTLCs that are due, and worth less than what their commitment asks for.
-         */
-        public boolean takesOnlyFreeCoins() {
-            return spare.isPresent() && (!need.isDue() || worthSat < amountSat);
-        }
+    /** Ask the sweeper for {@link Command.SweepsOrdered}. A list that needs no UTXOs never waits for the wallet. */
+    record RequestSweeps(ChannelSweeps sweeps) implements Unbinding {
     }
 
     /** Ask the wallet where it is paid, and look again at what can be claimed once it has said so. */
     record FindWallet() implements Unbinding {
-    }
-
-    /** What was reserved for this and is not spent is free again. */
-    record ReleaseCoins(Bytes32 purpose) implements Unbinding {
-    }
-
-    /** Of what was reserved for this, these coins are free again unless the mempool spends them. The others stay. */
-    record ReleaseLeftCoins(Bytes32 purpose, List<OutPoint> coins) implements Unbinding {
     }
 
     /** Something that the operator must know: money may be lost (BOLT 5, "General Requirements"). */

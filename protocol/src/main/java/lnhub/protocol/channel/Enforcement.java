@@ -1,7 +1,6 @@
 package lnhub.protocol.channel;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +12,10 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -54,17 +53,8 @@ final class Enforcement {
         if (known != null && known.txid().equals(transaction.txid()) && known.blockHash().equals(spent.blockHash())) {
             return draft.decision();
         }
-        List<PublishedClaim> before = state.claims();
-        List<OutPoint> taken = ChainClaims.takenBy(transaction, spent.output(), state, context.signer());
-        taken.forEach(output -> record(new Event.OutputTaken(output, taken(output, spent, transaction))));
-        draft.link(draft.link().with(draft.link().chain().withoutRefusals()));
-        releaseFormer(before);
-        // More may be kept for it than it has spent: coins that it left out, or got for a replacement.
-        state.claims().stream().filter(claim -> claim.txid().equals(transaction.txid())).forEach(this::release);
-        boolean wantedCoins = state.spend().filter(FundingSpend.Ours.class::isInstance).isPresent();
-        if (wantedCoins && state.claims().stream().noneMatch(claim -> claim.txid().equals(transaction.txid()))) {
-            releaseUnheard(taken);
-        }
+        ChainClaims.takenBy(transaction, spent.output(), state, context.signer())
+                .forEach(output -> record(new Event.OutputTaken(output, taken(output, spent, transaction))));
         return seen(transaction).advance();
     }
 
@@ -146,12 +136,10 @@ final class Enforcement {
         if (!state.facts().isUndoneFrom(fromHeight)) {
             return draft.decision();
         }
-        List<PublishedClaim> before = state.claims();
         Optional<Bytes> former = state.facts().spend().filter(spend -> spend.kind() instanceof FundingSpend.Peers
                 || spend.kind() instanceof FundingSpend.MutualClose || spend.kind() instanceof FundingSpend.Unknown)
                 .map(ChainFacts.Spend::transaction).filter(transaction -> !transaction.isEmpty());
         record(new Event.BlocksUndone(fromHeight));
-        releaseFormer(before);
         if (state.facts().spend().isEmpty() && state.transaction().isEmpty() && !state.lost()) {
             Bytes again = former.orElseGet(() ->
                     CommitmentTransactions.signedLocal(state.funded().commitments(), context.signer()));
@@ -183,57 +171,9 @@ final class Enforcement {
         return advance();
     }
 
-    /**
-     * What came too late, or is too little for anything, is given back. A commitment that they bring into no mempool is
-     * as good as refused: another may be far lighter, and would never find the coins free.
-     */
-    Decision reserved(Command.CoinsReserved reserved) {
-        if (hasLostItsChild(reserved)) {
-            draft.link(draft.link().closing(context.blockHeight(), true));
-        }
-        ClaimPlan plan = publish(Optional.of(reserved));
-        if (!plan.spendsReserved()) {
-            draft.effect(new Effect.ReleaseCoins(reserved.purpose()));
-            AnchorPlan.wanted(state, draft.link().chain(), context).stream()
-                    .filter(batch -> batch.purpose().equals(reserved.purpose()))
-                    .forEach(batch -> draft.link(draft.link().refusedClaim(batch.claims().getFirst().outPoint())));
-        }
-        OnChain before = state;
-        state = (OnChain) draft.applyTo(state);
-        LeftCoins.among(reserved, state).filter(left -> plan.spendsReserved()).ifPresent(draft::effect);
-        if (!state.claims().equals(before.claims())
-                && LastBlocks.of(plan.planned(), context.blockHeight() + 1).isAnyLeftOutOf(state.claims())) {
-            publish(Optional.empty());
-        }
-        return draft.decision();
-    }
-
-    /**
-     * Without its coins the child of a commitment was in no mempool, and has not waited. Not where a peer may have seen
-     * to that, by keeping it out or with another commitment: it could have the waiting begin anew for ever. Nor where
-     * the commitment pays the estimate by itself: it would want no other child then, and lose this one with each block.
-     */
-    private boolean hasLostItsChild(Command.CoinsReserved reserved) {
-        if (state.claims().size() != 1) {
-            return false;
-        }
-        PublishedClaim child = state.claims().getFirst();
-        OutPoint anchor = child.outputs().getFirst();
-        return ClaimBatch.purpose(anchor).equals(reserved.purpose()) && !reserved.coins().containsAll(child.coins())
-                && !draft.link().chain().refused().contains(anchor)
-                && AnchorPlan.dependsOnChild(anchor, state, draft.link().chain(), context);
-    }
-
-    /**
-     * A claim keeps its coins only while the mempool has it, and asks again when the channel looks next. A peer can
-     * keep one out for days, with a transaction that no block takes and that pays more than the wallet has: it would
-     * have all coins in the end, while other HTLCs are lost for want of one.
-     */
-    Decision refused(Bytes32 txid) {
-        state.claims().stream().filter(claim -> claim.txid().equals(txid)).forEach(claim -> {
-            draft.link(draft.link().refusedClaim(claim));
-            release(claim);
-        });
+    Decision ordered(List<SweepOrder> orders) {
+        SweepRequests sweeps = sweeps(ChainClaims.of(state, context.signer()));
+        orders.forEach(order -> sweeps.execute(order, draft));
         return draft.decision();
     }
 
@@ -249,9 +189,7 @@ final class Enforcement {
 
     Decision settled(Command.Settle settle) {
         Forwarding.settle(state, settle, draft);
-        OnChain before = state;
         state = (OnChain) draft.applyTo(state);
-        draft.link(AnchorPlan.waitingAnewIfDue(before, state, draft.link(), context));
         return advance();
     }
 
@@ -271,80 +209,31 @@ final class Enforcement {
             return draft.decision();
         }
         watch(claims.get());
-        releaseLeftBehind(claims.get());
-        publish(Optional.empty());
+        sweeps(claims).request(draft);
         return draft.decision();
     }
 
-    /** @param reserved coins that the wallet has just given */
-    private ClaimPlan publish(Optional<Command.CoinsReserved> reserved) {
-        draft.link(draft.link().with(draft.link().chain().comparing(state.claims(), context)));
-        ClaimPlan plan = new ClaimPlan(state, draft, context, reserved);
-        Optional<List<Claim>> open = ChainClaims.of(state, context.signer())
-                .map(claims -> claims.open(draft.link().chain().rivals(), context));
-        if (context.walletScript().isEmpty() && !open.map(List::isEmpty).orElse(state.funded().awaitsFunding())) {
-            draft.effect(new Effect.FindWallet());
-        }
-        open.ifPresentOrElse(plan::publish, () -> payForCommitment(plan));
-        plan.ask();
-        return plan;
+    private SweepRequests sweeps(Optional<ChainClaims> claims) {
+        return new SweepRequests(state, claims, draft.link().chain(), context);
     }
 
     /** What is final is judged by how far this channel has been told of the chain, never by a tip ahead of that. */
     private boolean isOver(ChainClaims claims) {
         OptionalInt told = draft.link().chainHeight();
-        if (told.isEmpty()) {
+        int depth = context.policy().buriedDepth();
+        if (told.isEmpty() || !ChainFacts.isBuried(state.facts().spend().orElseThrow().height(), told.getAsInt(), depth)) {
             return false;
         }
-        int depth = context.policy().buriedDepth();
-        resolve(OfferedOutcomes.dead(state, claims, depth, told.getAsInt()));
-        return OnChainEnd.isReached(state, claims, told.getAsInt(), context);
+        Set<OutPoint> worthless = sweeps(Optional.of(claims)).worthless();
+        resolve(OfferedOutcomes.dead(state, claims, worthless, depth, told.getAsInt()));
+        return OnChainEnd.isReached(state, claims, worthless, told.getAsInt(), context);
     }
 
     private void awaitSpend() {
         draft.effect(Live.watch(state.funded()));
         state.funded().missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
         state.transaction().ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
-        publish(Optional.empty());
-    }
-
-    private void payForCommitment(ClaimPlan plan) {
-        Hearsay before = draft.link().chain();
-        draft.link(draft.link().closing(context.blockHeight(), AnchorPlan.isUntried(state, before, context)));
-        List<ClaimBatch> all = AnchorPlan.wanted(state, draft.link().chain(), context);
-        releaseStranded(all, before);
-        for (ClaimBatch wanted : all) {
-            state.claims().stream().filter(claim -> claim.spends(wanted.claims().getFirst().outPoint())).findFirst()
-                    .ifPresentOrElse(published -> plan.improve(published, wanted), () -> plan.begin(wanted));
-        }
-    }
-
-    /**
-     * Coins may pay for a commitment that no mempool has any more, and that we cannot publish: after a restart the
-     * peer's is not known. What takes its place may need them; a block's time is enough to hear of the other.
-     *
-     * @param chain from before the waiting began anew, as it does with each block for what lacks these very coins
-     */
-    private void releaseStranded(List<ClaimBatch> wanted, Hearsay chain) {
-        boolean hasHeard = chain.spend().isPresent()
-                || context.blocksWaited(chain.closing().orElse(context.blockHeight())) > 0;
-        if (wanted.isEmpty() || !hasHeard) {
-            return;
-        }
-        Optional<Bytes32> seen = chain.spend().map(spend -> ChainTransaction.parse(spend.transaction()).txid());
-        state.claims().stream().filter(claim -> seen.filter(claim.outputs().getFirst().txid()::equals).isEmpty()
-                        && wanted.stream().noneMatch(batch -> claim.spends(batch.claims().getFirst().outPoint())))
-                .forEach(this::release);
-    }
-
-    /**
-     * Without anchors a block may have left behind our child of either balance. The wallet takes its coins out of the
-     * mempool only while it is told, with each block, that they are not wanted.
-     */
-    private void releaseLeftBehind(ChainClaims claims) {
-        releaseUnheard(claims.open().stream()
-                .filter(claim -> claim.kind() == Claim.Kind.TO_REMOTE || claim.kind() == Claim.Kind.PENALTY_DELAYED)
-                .map(Claim::outPoint).filter(draft.link().chain().rivals().txids()::containsKey).toList());
+        sweeps(Optional.empty()).request(draft);
     }
 
     private void askForRevoked() {
@@ -374,27 +263,7 @@ final class Enforcement {
             record(new Event.ForwardsEarned(earned));
             draft.effect(new Effect.StoreForwards(earned));
         }
-        state.claims().forEach(this::release);
         draft.event(new Event.ChannelClosed(draft.link().chainHeight().orElseThrow()));
         draft.effect(new Effect.ForgetRevoked());
-    }
-
-    /** The wallet may use coins again that pay for nothing any more. @param before claims, some of which are gone */
-    void releaseFormer(List<PublishedClaim> before) {
-        before.stream().filter(claim -> !state.claims().contains(claim)).forEach(this::release);
-    }
-
-    /**
-     * Whoever asked for coins may have died before it heard that they are kept. For what others have settled meanwhile
-     * it does not ask again, and something else needs them today.
-     */
-    void releaseUnheard(Collection<OutPoint> settled) {
-        settled.forEach(output -> draft.effect(new Effect.ReleaseCoins(ClaimBatch.purpose(output))));
-    }
-
-    private void release(PublishedClaim claim) {
-        if (!claim.coins().isEmpty()) {
-            draft.effect(new Effect.ReleaseCoins(ClaimBatch.purpose(claim.outputs().getFirst())));
-        }
     }
 }

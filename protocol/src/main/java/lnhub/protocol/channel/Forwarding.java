@@ -59,7 +59,7 @@ final class Forwarding {
         Commitments commitments = state.funded().commitments();
         long id = commitments.nextOfferedId() + link.proposed().stream().filter(Update.Add.class::isInstance).count();
         Update.Add add = new Update.Add(id, offer.amountMsat(), offer.paymentHash(), offer.cltvExpiry(),
-                offer.onion(), Optional.of(origin));
+                offer.onion(), Optional.of(origin), Optional.empty(), offer.upstreamExpiry());
         Link proposing = draft.link().proposing(add);
         if (state.funded().debts().revoked().isFull() || !context.room().carries(state, proposing)
                 || Limits.refusal(add, commitments, proposing, context).isPresent()) {

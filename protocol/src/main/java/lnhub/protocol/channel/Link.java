@@ -11,8 +11,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Update;
-import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.TlvStream;
@@ -35,7 +33,7 @@ import lnhub.protocol.wire.TlvStream;
  */
 public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Update> proposed,
         List<Update> received, Signing signing, ShutdownDue shutdown, Acks acks, Optional<OpeningTerms> negotiation,
-        ClosingFees closingFees, Hearsay chain, Optional<AnnouncementSignatures> half, Patience patience) {
+        ClosingFees closingFees, VolatileChainState chain, Optional<AnnouncementSignatures> half, Patience patience) {
 
     /**
      * DOWN: no connection. SYNCING: waiting for the peer's channel_reestablish. READY_FIRST: the same, of a peer that
@@ -58,7 +56,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     public enum ShutdownDue { NOT, SOON, LAST }
 
     public static final Link DOWN = new Link(Phase.DOWN, Optional.empty(), List.of(), List.of(), Signing.NONE,
-            ShutdownDue.NOT, Acks.NONE, Optional.empty(), ClosingFees.NONE, Hearsay.UNKNOWN, Optional.empty(),
+            ShutdownDue.NOT, Acks.NONE, Optional.empty(), ClosingFees.NONE, VolatileChainState.UNKNOWN, Optional.empty(),
             Patience.NEW);
 
     public boolean isUp() {
@@ -285,9 +283,9 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     }
 
     /** What takes the place of another has waited as long: a peer has as many commitments as it has revoked. */
-    Link seeing(Hearsay.Seen spend) {
+    Link seeing(VolatileChainState.Seen spend) {
         int since = chain.spend().orElse(spend).height();
-        return with(chain.with(Optional.of(new Hearsay.Seen(spend.transaction(), since))));
+        return with(chain.with(Optional.of(new VolatileChainState.Seen(spend.transaction(), since))));
     }
 
     Link expiring(Origin origin, int height) {
@@ -296,36 +294,11 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.with(more));
     }
 
-    Link rivalled(List<OutPoint> outputs, Bytes32 txid) {
-        return with(chain.with(chain.rivals().with(outputs, txid)));
-    }
-
-    Link refusedClaim(PublishedClaim claim) {
-        return with(chain.with(chain.rivals().refusing(claim))).refusedClaim(claim.outputs().getFirst());
-    }
-
-    Link refusedClaim(OutPoint first) {
-        return with(chain.refusing(first));
-    }
-
-    Link tooDear(ClaimBatch batch, long paidPerKw) {
-        return with(chain.tooDear(batch, paidPerKw));
-    }
-
-    Link asking(List<ClaimBatch> batches, Context context) {
-        return with(chain.asking(batches, context));
-    }
-
     Link hastened(Command.Hasten haste) {
         return with(chain.with(haste));
     }
 
-    /** A commitment waits for a block. @param anew what it has waited so far does not count */
-    Link closing(int height, boolean anew) {
-        return chain.closing().isPresent() && !anew ? this : with(chain.closing(height));
-    }
-
-    Link with(Hearsay chain) {
+    Link with(VolatileChainState chain) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
                 chain, half, patience);
     }

@@ -11,25 +11,26 @@ import lnhub.protocol.units.Bytes32;
  *     a payment of our own has none, and says here when it has sent this: in ms since the epoch, 0 if it does not
  * @param onion for the next node, 1366 bytes
  * @param untilMs since the epoch: whoever pays does not expect the HTLC to begin later, and may have paid otherwise
+ * @param upstreamExpiry of the incoming HTLC of a forward; 0 for a payment of our own
  */
 public record Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion,
-        long untilMs) {
+        long untilMs, long upstreamExpiry) {
     /** So many may come between its choice and its arrival, or be known sooner where it arrives. */
     private static final int BLOCKS_ON_ITS_WAY = 2;
 
-    /** Of somebody else's payment, of which we know no more than when the HTLC expires. */
+    /** Without a time limit or an upstream expiry. */
     public Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion) {
-        this(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, Long.MAX_VALUE);
+        this(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, Long.MAX_VALUE, 0);
     }
 
     /** The same when its time is over: a channel tells what it knows of it, and begins no HTLC. */
     public Offer over() {
-        return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, 0);
+        return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, 0, upstreamExpiry);
     }
 
     /** Of a payment of our own. */
     public Offer sentAt(long nowMs) {
-        return new Offer(origin, nowMs, amountMsat, paymentHash, cltvExpiry, onion, untilMs);
+        return new Offer(origin, nowMs, amountMsat, paymentHash, cltvExpiry, onion, untilMs, upstreamExpiry);
     }
 
     /** A lost forward is repeated when its payer is back, who so chooses how few blocks the next peer would have. */

@@ -87,13 +87,13 @@ final class OfferedOutcomes {
      * Those that nobody can fulfil any more: no output is left for them, at the depth that is final. Or one that nobody
      * will ever pay for taking.
      */
-    static Map<Long, Settlement> dead(OnChain state, ChainClaims claims, int depth, int height) {
+    static Map<Long, Settlement> dead(OnChain state, ChainClaims claims, Set<OutPoint> worthless, int depth,
+            int height) {
         ChainFacts.Spend spend = state.facts().spend().orElseThrow();
         boolean isRead = !(spend.kind() instanceof FundingSpend.Revoked) || spend.revoked().isPresent();
         if (!isRead || !ChainFacts.isBuried(spend.height(), height, depth)) {
             return Map.of();
         }
-        Set<OutPoint> worthless = OnChainEnd.worthless(state, claims);
         Map<Long, Settlement> outcomes = new LinkedHashMap<>();
         for (Htlc.Offered htlc : open(state)) {
             boolean late = height >= htlc.cltvExpiry() + LONGEST_EXPIRY;

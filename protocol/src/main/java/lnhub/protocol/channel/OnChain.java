@@ -3,15 +3,11 @@ package lnhub.protocol.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FeeCoins;
-import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundingSpend;
-import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelMessage;
@@ -29,13 +25,11 @@ import lnhub.protocol.wire.UpdateFulfillHtlc;
  * @param resolved HTLCs of ours whose outcome on chain is owed to their origin, by id
  * @param failed those of them that were failed or taken back there: nobody pays us if the peer takes one after all
  * @param claims transactions of ours that are not known to have failed, in the order they were made
- * @param coins that claims have had of the wallet, the latest first: by them an {@link OldClaim} is known
  */
 public record OnChain(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
-        List<Long> resolved, List<Long> failed, List<PublishedClaim> claims, List<FeeInput> coins) implements Live {
+        List<Long> resolved, List<Long> failed, List<PublishedClaim> claims) implements Live {
     /** The reason where what is published is what a block had, and no commitment of ours. Journals have these words. */
     static final String REPEATED = "a reorganisation removed its close, which is published again";
-    private static final int REMEMBERED_COINS = 10 * FeeCoins.MAX_COINS;
     /** What a transaction ends with: to apply an event must not fail, so none is parsed. */
     private static final Bytes NO_LOCK_TIME = Bytes.fromHex("00000000");
 
@@ -43,7 +37,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     static OnChain published(Live state, Event.ForceCloseStarted started) {
         OnChain before = state instanceof OnChain onChain ? onChain : begun(state, Optional.empty(), "", false);
         return new OnChain(before.funded, Optional.of(started.transaction()), started.reason(), false,
-                ChainFacts.NONE, before.resolved, before.failed, List.of(), before.coins);
+                ChainFacts.NONE, before.resolved, before.failed, List.of());
     }
 
     /** None once a block has a close. */
@@ -54,7 +48,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     private static OnChain begun(Live state, Optional<Bytes> transaction, String reason, boolean lost) {
         return new OnChain(state.funded().with(state.funded().commitments().ended()), transaction, reason, lost,
-                ChainFacts.NONE, List.of(), List.of(), List.of(), List.of());
+                ChainFacts.NONE, List.of(), List.of(), List.of());
     }
 
     /** @param transaction what was ours to publish, if anything */
@@ -93,7 +87,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
      */
     OnChain losing() {
         Optional<Bytes> close = transaction.filter(raw -> reason.equals(REPEATED) || publishesMutualClose());
-        return new OnChain(funded, close, reason, true, facts, resolved, failed, claims, coins);
+        return new OnChain(funded, close, reason, true, facts, resolved, failed, claims);
     }
 
     /** No commitment has its lock time. */
@@ -131,11 +125,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     @Override
     public Live with(Funded funded) {
-        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims, coins);
+        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims);
     }
 
     private OnChain with(ChainFacts facts, List<PublishedClaim> claims) {
-        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims, coins);
+        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims);
     }
 
     @Override
@@ -170,9 +164,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             // As in Closing: a reorganisation has taken the mutual close away, and fees may have risen since.
             case Command.ForceClose close when facts.spend().isEmpty() && !lost && !isOurs(context) ->
                     UnilateralClose.forceClose(this, link, context, close.reason());
-            // The settlement may bring a preimage that lets us claim. Hundreds may come at once.
-            case Command.Settle settle -> new Enforcement(this, new DecisionDraft(link), context).settled(settle)
-                    .withoutRepeating(any -> true);
+            // The settlement may bring a preimage that lets us claim.
+            case Command.Settle settle -> new Enforcement(this, new DecisionDraft(link), context).settled(settle);
             default -> Live.super.decide(command, link, context);
         };
     }
@@ -190,7 +183,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
      */
     private Optional<String> overdue(int height, Link link, Context context) {
         boolean mayCome = link.chain().spend().filter(seen -> height - seen.height() < FeePolicy.PATIENCE).isPresent()
-                && CarriedHtlcs.of(this, height, context.cltvExpiryDelta()).blocksLeft() > 2 * FeePolicy.PATIENCE;
+                && new HtlcStakes(this, height + 1, context.cltvExpiryDelta()).commitmentDeadline() - height
+                        > 2 * FeePolicy.PATIENCE;
         boolean isGone = facts.spend().isEmpty() && !mayCome && !lost && funded.commitments().hasHtlcs();
         return isGone && !isOurs(context) ? UnilateralClose.overdue(funded, link, context, height) : Optional.empty();
     }
@@ -254,41 +248,15 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     public Decision decideHere(Command command, Link link, Context context) {
         Enforcement enforcement = new Enforcement(this, new DecisionDraft(link), context);
         return switch (command) {
-            // The block may have hundreds more, told one by one. What it has left is published again after the last.
-            case Command.OutputSpent spent -> enforcement.outputSpent(spent).withoutRepeating(any -> true);
+            case Command.OutputSpent spent -> enforcement.outputSpent(spent);
             case Command.OutputSpentUnconfirmed spent -> seen(spent, link, context);
             case Command.BlocksUndone undone -> enforcement.undone(undone.fromHeight());
             case Command.RevokedHtlcsFound found -> enforcement.found(found);
-            case Command.CoinsReserved reserved -> enforcement.reserved(reserved);
-            case Command.ClaimRefused refused -> enforcement.refused(refused.txid());
+            case Command.SweepsOrdered ordered -> enforcement.ordered(ordered.orders());
             case Command.Hasten haste when facts.spend().isEmpty() -> hasten(link.hastened(haste), context);
             case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused);
             default -> ignore(command, link);
         };
-    }
-
-    /** Who recorded a spend, or its undoing, may have died before the wallet heard which coins that frees. */
-    Decision releaseAgain(Link link, Context context) {
-        if (isWithoutCommitments()) {
-            return Decision.none(link);
-        }
-        Enforcement enforcement = new Enforcement(this, new DecisionDraft(link), context);
-        enforcement.releaseUnheard(DroppedClaims.firstOutputs(this, link, context));
-        if (facts.spend().isEmpty()) {
-            return enforcement.decision();
-        }
-        enforcement.releaseUnheard(AnchorPlan.anchors(this, context.signer()));
-        if (spend().orElseThrow() instanceof FundingSpend.Ours) {
-            // Also what is buried: a wallet that was away as long counts its idle blocks anew.
-            enforcement.releaseUnheard(facts.taken().keySet().stream().filter(this::mayHaveCoins).toList());
-        }
-        return enforcement.decision();
-    }
-
-    /** They are kept for a claim's first output. Of what the peer has taken our claim is not known any more. */
-    private boolean mayHaveCoins(OutPoint taken) {
-        return claims.stream().filter(own -> own.spends(taken))
-                .allMatch(own -> !own.coins().isEmpty() && own.outputs().getFirst().equals(taken));
     }
 
     /** A mutual close may keep our commitment out of the mempool, and ends the channel as well. */
@@ -298,41 +266,11 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
                 .map(close -> Channel.then(decision, close.child(link, context))).orElse(decision);
     }
 
-    /** With somebody else's transaction in the mempool, one of ours may be refused for this output: see at once. */
+    /** Only a preimage is news: the sweeper reads conflicting transactions from the mempool itself. */
     private Decision seen(Command.OutputSpentUnconfirmed spent, Link link, Context context) {
-        ChainTransaction transaction = ChainTransaction.parse(spent.transaction());
-        Rivals rivals = link.chain().rivals();
-        // So is a claim of ours that was thought to be displaced: its parts would not outbid it.
-        boolean unknown = !rivals.isKnown(spent.output(), transaction.txid()) && claims.stream()
-                .noneMatch(claim -> claim.txid().equals(transaction.txid()) && !rivals.divide(claim.outputs()));
-        // Each of its inputs is told: one will do.
-        boolean first = transaction.inputs().getFirst().outPoint().equals(spent.output());
-        boolean replaced = unknown && (OldClaim.isReplaced(transaction, this, rivals)
-                || OldClaim.isReplacedPenalty(transaction, this, rivals, context));
-        boolean news = replaced ? first : unknown;
-        // A known rival may have been our claim once, and be none any more.
-        Optional<Event.ClaimPublished> old =
-                news || first ? OldClaim.takenUp(transaction, this, context) : Optional.empty();
-        DecisionDraft draft = new DecisionDraft(news && (!replaced || old.isPresent()) ? link.rivalled(
-                ChainClaims.takenBy(transaction, spent.output(), this, context.signer()), transaction.txid()) : link);
-        old.ifPresent(draft::event);
-        if (news) {
-            ForgottenPreimages.recall(transaction, this, draft, context);
-        }
-        OnChain now = (OnChain) draft.applyTo(this);
-        Enforcement enforcement = new Enforcement(now, draft, context);
-        // Coins are kept in the name of the first output, and those of the old claim's stay.
-        enforcement.releaseFormer(claims.stream().filter(former -> now.claims.stream()
-                .noneMatch(claim -> claim.outputs().getFirst().equals(former.outputs().getFirst()))).toList());
-        enforcement.seen(spent.transaction());
-        return news || old.isPresent() ? enforcement.advance().withoutRepeating(claim -> isBeside(claim, transaction))
-                : enforcement.decision();
-    }
-
-    /** A peer can replace his transaction many times a second: with all our claims for each he would block bitcoind. */
-    private static boolean isBeside(Publication claim, ChainTransaction rival) {
-        return claim.parent().isEmpty() && ChainTransaction.parse(claim.transaction()).inputs().stream()
-                .allMatch(input -> rival.inputSpending(input.outPoint()).isEmpty());
+        DecisionDraft draft = new DecisionDraft(link);
+        ForgottenPreimages.recall(ChainTransaction.parse(spent.transaction()), this, draft, context);
+        return new Enforcement((OnChain) draft.applyTo(this), draft, context).seen(spent.transaction()).decision();
     }
 
     @Override
@@ -340,7 +278,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         return switch (event) {
             case Event.FundingSpent spent -> spent(spent);
             case Event.ClosingAgreed seen -> new OnChain(funded, Optional.of(seen.transaction()), reason, lost, facts,
-                    resolved, failed, claims, coins);
+                    resolved, failed, claims);
             case Event.RevokedHtlcsFound found -> with(facts.found(found.htlcs()), claims);
             case Event.OutputTaken taken -> with(facts.with(taken.output(), taken.how()), claims.stream()
                     .filter(claim -> !claim.spends(taken.output()) || claim.txid().equals(taken.how().txid()))
@@ -366,7 +304,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         }
         Optional<Bytes> again = facts.spend().filter(spend -> lost && !(spend.kind() instanceof FundingSpend.Ours))
                 .map(ChainFacts.Spend::transaction).or(() -> transaction);
-        return new OnChain(funded, again, reason, lost, left, resolved, failed, List.of(), coins);
+        return new OnChain(funded, again, reason, lost, left, resolved, failed, List.of());
     }
 
     private OnChain resolved(Event.OfferedResolved event) {
@@ -376,14 +314,13 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         event.outcomes().keySet().stream().filter(id -> !event.outcomes().get(id).isFulfilled())
                 .forEach(allFailed::add);
         return new OnChain(funded.with(funded.debts().owing(OfferedOutcomes.byOrigin(this, event.outcomes()))),
-                transaction, reason, lost, facts, all, allFailed, claims, coins);
+                transaction, reason, lost, facts, all, allFailed, claims);
     }
 
     private OnChain replaced(Event.ClaimPublished published) {
         List<PublishedClaim> all = new ArrayList<>(claims);
         all.removeIf(claim -> published.replaces().contains(claim.txid()));
         all.add(published.claim());
-        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, all, Stream.concat(
-                published.claim().coins().stream(), coins.stream()).distinct().limit(REMEMBERED_COINS).toList());
+        return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, all);
     }
 }

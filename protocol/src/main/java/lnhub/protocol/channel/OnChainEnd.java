@@ -9,7 +9,6 @@ import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.View;
-import lnhub.protocol.claims.Batching;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.OutPoint;
@@ -17,8 +16,6 @@ import lnhub.protocol.units.Bytes32;
 
 /** When nothing is left to do for a channel on chain, and what it has earned by then. */
 final class OnChainEnd {
-    /** What cannot pay even the lowest fee rate that is relayed is left alone (BOLT 3, "Dust Limits"). */
-    private static final long LOWEST_FEERATE_PER_KW = 253;
     /** Blocks after its expiry for which a forward's outcome is waited for: with lost data there may never be one. */
     private static final int LONGEST_WAIT = 2_016;
     /** But so many after an outage, however long that was: the other channel has all its blocks to search. */
@@ -33,10 +30,9 @@ final class OnChainEnd {
      * Every output that matters is spent and buried, or worth nothing to us, and every origin knows its outcome. A
      * forgotten HTLC may have had as long until its expiry as it is waited for afterwards.
      */
-    static boolean isReached(OnChain state, ChainClaims claims, int height, Context context) {
+    static boolean isReached(OnChain state, ChainClaims claims, Set<OutPoint> worthless, int height, Context context) {
         int depth = context.policy().buriedDepth();
         ChainFacts.Spend spend = state.facts().spend().orElseThrow();
-        Set<OutPoint> worthless = worthless(state, claims);
         return ChainFacts.isBuried(spend.height(), height, depth)
                 && (spend.revoked().isPresent() || !(spend.kind() instanceof FundingSpend.Revoked))
                 && OfferedOutcomes.open(state).isEmpty() && !Deliveries.mayBeUnheard(state, claims, context)
@@ -46,22 +42,6 @@ final class OnChainEnd {
                         .allMatch(output -> OfferedOutcomes.isBuried(state.facts().taken().get(output), depth, height)))
                 && claims.htlcs().values().stream().allMatch(htlc -> htlc.offeredByUs()
                         || worthless.contains(htlc.outPoint()) || isOver(htlc, state, height, context));
-    }
-
-    /** Outputs that nobody has taken, and that even together with all they may go with never pay for being taken. */
-    static Set<OutPoint> worthless(OnChain state, ChainClaims claims) {
-        Batching.Plan plan = Batching.plan(claims.open(),
-                new Batching.Policy(Integer.MAX_VALUE, 0, LOWEST_FEERATE_PER_KW, blocks -> 0, Set.of()));
-        Set<OutPoint> worthless = new HashSet<>();
-        plan.uneconomic().forEach(claim -> worthless.add(claim.outPoint()));
-        for (List<Claim> batch : plan.batches()) {
-            ClaimBatch wanted = ClaimBatch.of(batch, Integer.MAX_VALUE);
-            if (!wanted.isPresigned() && wanted.budgetPerKw(1, state.funded().params().closeScript())
-                    < LOWEST_FEERATE_PER_KW) {
-                batch.forEach(claim -> worthless.add(claim.outPoint()));
-            }
-        }
-        return worthless;
     }
 
     /** An HTLC of the peer's that we cannot claim, or have claimed. */

@@ -44,7 +44,7 @@ final class PeerUpdates {
         long expected = commitments.nextReceivedId()
                 + link.received().stream().filter(Update.Add.class::isInstance).count();
         Update.Add add = new Update.Add(message.id(), message.amountMsat(), message.paymentHash(),
-                message.cltvExpiry(), message.onion(), Optional.empty(), ChannelTlvs.pathKey(message.tlvs()));
+                message.cltvExpiry(), message.onion(), Optional.empty(), ChannelTlvs.pathKey(message.tlvs()), 0);
         Link receiving = link.receiving(add);
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, receiving.received());
         Limits.checkReceived(add, commitments.params(), next, expected);

@@ -6,6 +6,7 @@ import java.util.function.IntUnaryOperator;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
+import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 
@@ -47,15 +48,15 @@ public record PendingClaim(OutPoint outPoint, long amountSat, int fromHeight, Op
         Balances balances = Balances.of(state);
         OutPoint funding = commitments.params().funding();
         Bytes raw = state.transaction().orElseThrow();
-        CarriedHtlcs carried = CarriedHtlcs.of(state, height, cltvExpiryDelta);
-        int blocksLeft = carried.blocksLeft();
-        boolean lacksChild = commitments.params().format().hasAnchors() && blocksLeft < AnchorPlan.RELAXED_BLOCKS
-                && balances.feeratePerKw() < feerateWithin.applyAsInt(Math.max(1, blocksLeft));
+        Optional<Integer> deadline = Optional.of(new HtlcStakes(state, height + 1, cltvExpiryDelta).commitmentDeadline())
+                .filter(due -> due != SweepRequest.NO_DEADLINE);
+        boolean lacksChild = commitments.params().format().hasAnchors() && deadline.isPresent()
+                && balances.feeratePerKw() < feerateWithin.applyAsInt(Math.max(1, deadline.get() - height - 1));
         Optional<PublishedClaim> published = state.claims().stream().findFirst().or(() -> lacksChild ? Optional.empty()
                 : Optional.of(new PublishedClaim(ChainTransaction.parse(raw).txid(), raw, List.of(funding), List.of(),
                         balances.commitFeeSat(), balances.feeratePerKw(), 0)));
         long msat = balances.localMsat() + balances.htlcs().stream().mapToLong(Balances.InFlight::amountMsat).sum();
-        return Optional.of(new PendingClaim(funding, msat / 1000, 0, carried.deadline(), published));
+        return Optional.of(new PendingClaim(funding, msat / 1000, 0, deadline, published));
     }
 
     static PendingClaim of(Claim claim, OnChain state) {

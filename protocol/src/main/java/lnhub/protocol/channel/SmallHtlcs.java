@@ -9,6 +9,7 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
 
@@ -39,7 +40,7 @@ final class SmallHtlcs {
         CommitmentFormat format = commitments.params().format();
         // That is how long there is for a claim once a silent peer's channel is closed.
         long feeratePerKw = context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY);
-        // A claim may cost half of what it takes, see FeePolicy.budgetSat.
+        // A claim may cost half of what it takes.
         long leastMsat = format.hasAnchors() ? 2 * feeratePerKw * format.htlcTxWeight(false)
                 : leastWithoutAnchorsMsat(commitments, link.proposed(), context);
         this.aloneMsat = aloneMsat(leastMsat, commitments, context);
@@ -63,7 +64,7 @@ final class SmallHtlcs {
     private static long aloneMsat(long leastMsat, Commitments commitments, Context context) {
         return !commitments.params().format().hasAnchors() ? leastMsat : leastMsat
                 + 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY)
-                        * (ClaimBatch.FRAME_WEIGHT + ClaimBatch.COIN_WEIGHT);
+                        * (ClaimWeight.FRAME_WEIGHT + FeeInput.P2WPKH_WEIGHT);
     }
 
     /**

@@ -186,7 +186,7 @@ final class UnilateralClose {
         // there.
         boolean enters = state.funded().commitments().feeratePerKw() >= context.feerates().mempoolMinimum();
         Link waiting = !enters || link.chain().spend().isPresent() ? link
-                : link.seeing(new Hearsay.Seen(transaction, context.blockHeight()));
+                : link.seeing(new VolatileChainState.Seen(transaction, context.blockHeight()));
         DecisionDraft draft = new DecisionDraft(waiting.disconnected());
         draft.bind(new Event.ForceCloseStarted(reason, transaction), new Effect.PublishTx(transaction));
         draft.effect(new Effect.Answer(
@@ -195,16 +195,9 @@ final class UnilateralClose {
         return begin(state, link, draft, context);
     }
 
-    /** The channel is on chain now. Where it was already, coins that paid for another transaction are free again. */
+    /** The channel is on chain now. */
     private static Decision begin(Live state, Link link, DecisionDraft draft, Context context) {
-        OnChain after = (OnChain) draft.applyTo(state);
-        Enforcement enforcement = new Enforcement(after, draft, context);
-        if (state instanceof OnChain before) {
-            enforcement.releaseFormer(before.claims());
-            enforcement.releaseUnheard(before.lost() ? List.of()
-                    : AnchorPlan.anchors(after, context.signer()));
-        }
-        return enforcement.begin(OfferedOutcomes.received(link));
+        return new Enforcement((OnChain) draft.applyTo(state), draft, context).begin(OfferedOutcomes.received(link));
     }
 
     /** A block brings deadlines nearer (BOLT 2, "cltv_expiry_delta Selection"). It writes nothing unless one is due. */
@@ -341,7 +334,7 @@ final class UnilateralClose {
         if (state.funded().awaitsFunding() && !spendsOurs(state.funded().params(), ChainTransaction.parse(spend))) {
             return Decision.none(link);
         }
-        Link seeing = link.seeing(new Hearsay.Seen(spend, context.blockHeight()));
+        Link seeing = link.seeing(new VolatileChainState.Seen(spend, context.blockHeight()));
         Optional<FundingSpend> news = news(state, spend, context);
         if (news.filter(kind -> OnChain.provesLoss(kind, state.funded())).isPresent()) {
             return Reestablish.lost(state, seeing, "the mempool has a later state than we know: data is lost");

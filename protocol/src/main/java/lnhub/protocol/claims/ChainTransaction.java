@@ -68,12 +68,6 @@ public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, Li
         return OptionalInt.empty();
     }
 
-    /** One of our claims as it was before the wallet signed these coins. */
-    public Bytes beforeSigning(List<OutPoint> coins) {
-        return form().signed(inputs.stream()
-                .map(input -> coins.contains(input.outPoint) ? List.<Bytes>of() : input.witness).toList());
-    }
-
     /** As if it had version 2 and no input scripts, like all that we sign. */
     TransactionForm form() {
         return new TransactionForm(

@@ -1,6 +1,5 @@
 package lnhub.protocol.claims;
 
-import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -21,8 +20,7 @@ import lnhub.protocol.units.Bytes;
  * @param secondStage present for HTLC-timeout and HTLC-success transactions of our commitment
  */
 public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCode, int sequence, long lockTime,
-        long fromHeight, long deadline, SigningKey key, InputWitness witness, Optional<SecondStage> secondStage,
-        Urgency urgency) {
+        long fromHeight, long deadline, SigningKey key, InputWitness witness, Optional<SecondStage> secondStage) {
     /** Nobody else can ever take the output. */
     public static final long NO_DEADLINE = Long.MAX_VALUE;
     /** No relative lock, nLockTime in force, replaceable (BIP 125). */
@@ -67,22 +65,6 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
         }
     }
 
-    /**
-     * What follows from the world around an HTLC, not from its output.
-     *
-     * @param raceBlocks that it may take where it is a race from the beginning, see {@link FeePolicy#raceBlocks}
-     * @param beyondHalfSat that it may cost more than half of its amount, since it is lost otherwise
-     */
-    public record Urgency(int raceBlocks, long beyondHalfSat) {
-        public static final Urgency USUAL = new Urgency(FeePolicy.SECURITY_DELAY, 0);
-    }
-
-    public Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCode, int sequence, long lockTime,
-            long fromHeight, long deadline, SigningKey key, InputWitness witness, Optional<SecondStage> secondStage) {
-        this(kind, outPoint, amountSat, scriptCode, sequence, lockTime, fromHeight, deadline, key, witness, secondStage,
-                Urgency.USUAL);
-    }
-
     public Claim {
         if (amountSat < 0 || lockTime < 0 || fromHeight < 0 || deadline < 0) {
             throw new IllegalArgumentException("a claim of " + amountSat + " sat from height " + fromHeight
@@ -95,38 +77,9 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
         return INPUT_WEIGHT + witness.maxSize() + secondStage.map(SecondStage::weight).orElse(0);
     }
 
-    /**
-     * Whether this witness of a valid transaction needs our signature. Of an HTLC only its length says so: the peer can
-     * sign a second stage anew, and anybody can put bytes in the place of a missing preimage. The txid stays the same.
-     */
-    public boolean isOurs(List<Bytes> seen) {
-        return kind == Kind.DELAYED || kind == Kind.PENALTY_DELAYED || kind == Kind.ANCHOR ? witness.isShapeOf(seen)
-                : witness.isAsLongAs(seen);
-    }
-
-    /** The same, where nothing is lost if somebody else takes the output. */
-    public Claim withoutDeadline() {
-        return new Claim(kind, outPoint, amountSat, scriptCode, sequence, lockTime, fromHeight, NO_DEADLINE, key,
-                witness, secondStage);
-    }
-
-    public Claim with(Urgency other) {
-        return new Claim(kind, outPoint, amountSat, scriptCode, sequence, lockTime, fromHeight, deadline, key, witness,
-                secondStage, other);
-    }
-
     /** Whether a block of this height may contain the claim. */
     public boolean isMature(long height) {
         return fromHeight <= height;
-    }
-
-    /**
-     * Whether a block of this height may have it taken by somebody else for good. What a peer takes with a preimage is
-     * worth the same upstream, and what a cheater takes of an HTLC can be taken from him again.
-     */
-    public boolean isRacedFor(long height) {
-        return isContested(height)
-                && (kind == Kind.HTLC_SUCCESS || kind == Kind.HTLC_PREIMAGE || kind == Kind.PENALTY_DELAYED);
     }
 
     /** Whether somebody else may take the output in a block of this height. */

@@ -1,9 +1,7 @@
 package lnhub.protocol.claims;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -91,27 +89,5 @@ public record ClaimRequest(List<Claim> claims, List<FeeInput> feeInputs, Bytes s
 
     boolean isPresigned() {
         return claims.getFirst().secondStage().filter(Claim.SecondStage::alone).isPresent();
-    }
-
-    /**
-     * What is left when somebody else has spent some of the outputs: their transaction has thrown out the one that was
-     * asked for, so that there is nothing to replace. Empty when nothing is left.
-     */
-    public Optional<ClaimRequest> without(Set<OutPoint> gone) {
-        List<Claim> left = new ArrayList<>(claims);
-        left.removeIf(claim -> gone.contains(claim.outPoint()));
-        return left.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new ClaimRequest(left, feeInputs, scriptPubkey, feeratePerKw, budgetSat, 0, unconfirmed));
-    }
-
-    /** The same with other coins for the fee. */
-    public ClaimRequest withFeeInputs(List<FeeInput> coins) {
-        return new ClaimRequest(claims, coins, scriptPubkey, feeratePerKw, budgetSat, minimumFeeSat, unconfirmed);
-    }
-
-    ClaimRequest at(long newFeeratePerKw, long newBudgetSat, long newMinimumFeeSat) {
-        return new ClaimRequest(claims, feeInputs, scriptPubkey, newFeeratePerKw, newBudgetSat, newMinimumFeeSat,
-                unconfirmed);
     }
 }

@@ -2,12 +2,9 @@ package lnhub.protocol.claims;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import lnhub.protocol.claims.ClaimRequest.Unconfirmed;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.DerSignature;
-import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
@@ -22,19 +19,6 @@ public final class ClaimTransaction implements ClaimResult {
     public static final int MAX_STANDARD_WEIGHT = 400_000;
     /** What a replacement pays on top for its own relay (BIP 125, rule 4): 1 satoshi per virtual byte. */
     public static final long INCREMENTAL_FEERATE_PER_KW = 250;
-    /**
-     * A rest of twice this comes back as two coins: with one, the next claim that cannot go with others waits for a
-     * block. To spend a coin costs 34,000 at 500 sat/vB.
-     */
-    private static final long LEAST_HALF_SAT = 50_000;
-    /** And each of them is worth at least so many times what the second output costs. */
-    private static final long TIMES_ITS_FEE = 100;
-    /**
-     * HTLCs of ours want a coin for each expiry, and there may be one with each block. Their halves may be smaller by
-     * so much: with too few coins some wait until they have expired upstream, in whatever order they ask.
-     * No smaller: in a spike each would cost about what it is worth, and the reserve would pay for no claim.
-     */
-    private static final long SMALLER_FOR_EXPIRED = 2;
 
     private final ClaimRequest request;
     private final TransactionForm form;
@@ -79,7 +63,7 @@ public final class ClaimTransaction implements ClaimResult {
         long minimumSat = ShutdownScript.dustThresholdSat(request.scriptPubkey());
         if (availableSat - feeSat >= minimumSat) {
             withRest.set(outputs.size(), new TransactionOutput(availableSat - feeSat, request.scriptPubkey()));
-            return checked(inHalves(new ClaimTransaction(request, withRest, weight, feeSat)));
+            return checked(new ClaimTransaction(request, withRest, weight, feeSat));
         }
         int smaller = weight(request, outputs);
         if (!outputs.isEmpty() && availableSat >= requiredFeeSat(request, smaller)) {
@@ -89,26 +73,25 @@ public final class ClaimTransaction implements ClaimResult {
                 + " sat, the least that is relayed are " + minimumSat, minimumSat + feeSat - availableSat);
     }
 
-    /** What is left of the wallet's coins is wanted by the other channels that end in the same block. */
-    private static ClaimTransaction inHalves(ClaimTransaction whole) {
-        ClaimRequest request = whole.request;
-        List<TransactionOutput> outputs = new ArrayList<>(whole.outputs());
-        long restSat = outputs.removeLast().amountSat();
-        outputs.add(new TransactionOutput(0, request.scriptPubkey()));
-        outputs.add(new TransactionOutput(0, request.scriptPubkey()));
-        int weight = weight(request, outputs);
-        long feeSat = requiredFeeSat(request, weight);
-        long moreSat = feeSat - whole.feeSat;
-        long halfSat = (restSat - moreSat) / 2;
-        long leastSat = Math.max(LEAST_HALF_SAT, TIMES_ITS_FEE * moreSat)
-                / (request.claims().getFirst().kind() == Claim.Kind.HTLC_TIMEOUT ? SMALLER_FOR_EXPIRED : 1);
-        if (request.feeInputs().isEmpty() || halfSat < leastSat || feeSat > request.budgetSat()
-                || weight > MAX_STANDARD_WEIGHT) {
-            return whole;
+    /**
+     * With exactly this fee. Refused when that leaves change which is not relayed.
+     *
+     * @param changeOutputs into how many equal outputs the change is split
+     */
+    public static ClaimResult paying(List<Claim> claims, List<FeeInput> utxos, Bytes script, long feeSat,
+            int changeOutputs) {
+        ClaimRequest request = new ClaimRequest(claims, utxos, script, 0, feeSat, 0, Unconfirmed.NONE);
+        List<TransactionOutput> outputs = new ArrayList<>();
+        claims.forEach(claim -> claim.secondStage().ifPresent(stage -> outputs.add(stage.output())));
+        long restSat = availableSat(request, outputs) - feeSat;
+        long missingSat = changeOutputs * ShutdownScript.dustThresholdSat(script) - restSat;
+        if (missingSat > 0) {
+            return new Refused("a fee of " + feeSat + " sat leaves only " + restSat + " sat of change", missingSat);
         }
-        outputs.set(outputs.size() - 2, new TransactionOutput(restSat - moreSat - halfSat, request.scriptPubkey()));
-        outputs.set(outputs.size() - 1, new TransactionOutput(halfSat, request.scriptPubkey()));
-        return new ClaimTransaction(request, outputs, weight, feeSat);
+        for (int part = 0; part < changeOutputs; part++) {
+            outputs.add(new TransactionOutput((restSat + part) / changeOutputs, script));
+        }
+        return checked(new ClaimTransaction(request, outputs, weight(request, outputs), feeSat));
     }
 
     private static ClaimResult checked(ClaimTransaction transaction) {
@@ -168,31 +151,6 @@ public final class ClaimTransaction implements ClaimResult {
 
     private static long feeSat(long feeratePerKw, long weight) {
         return (feeratePerKw * weight + 999) / 1000;
-    }
-
-    /**
-     * The same claims at a higher fee rate, paying enough to replace this transaction (BIP 125, rules 3 and 4). Refused
-     * when the rate is not higher, the budget or the claims do not give as much, or the peer's signature fixes the fee.
-     */
-    public ClaimResult replacedAt(long feeratePerKw, long budgetSat) {
-        return replacedAt(feeratePerKw, budgetSat, request.feeInputs());
-    }
-
-    /** The same with other coins for the fee; those that were there should stay, or both could confirm. */
-    public ClaimResult replacedAt(long feeratePerKw, long budgetSat, List<FeeInput> coins) {
-        if (request.isPresigned()) {
-            return new Refused("the peer's signature fixes the fee of an HTLC transaction without anchors", 0);
-        }
-        if (feeratePerKw <= request.feeratePerKw()) {
-            return new Refused("a fee rate of " + feeratePerKw + " sat per kw is not above "
-                    + request.feeratePerKw(), 0);
-        }
-        return build(request.withFeeInputs(coins).at(feeratePerKw, budgetSat, feeSat));
-    }
-
-    /** What is left when somebody else has spent some of the outputs; empty when nothing is. */
-    public Optional<ClaimRequest> without(Set<OutPoint> gone) {
-        return request.without(gone);
     }
 
     /** What a signature of a claim's input signs (SIGHASH_ALL). @param index into {@link #claims} */

@@ -11,6 +11,8 @@ import lnhub.protocol.transactions.OutPoint;
 public record FeeInput(OutPoint outPoint, long amountSat, int maxWitnessSize) {
     /** The witness of a P2WPKH: count, signature and key with their lengths. */
     public static final int P2WPKH_WITNESS_SIZE = 1 + 1 + InputWitness.MAX_SIGNATURE_SIZE + 1 + 33;
+    /** What a P2WPKH input adds to a transaction, at most. */
+    public static final int P2WPKH_WEIGHT = Claim.INPUT_WEIGHT + P2WPKH_WITNESS_SIZE;
 
     public FeeInput {
         if (amountSat < 0 || maxWitnessSize < 0) {
@@ -18,7 +20,7 @@ public record FeeInput(OutPoint outPoint, long amountSat, int maxWitnessSize) {
         }
     }
 
-    int weight() {
+    public int weight() {
         return Claim.INPUT_WEIGHT + maxWitnessSize;
     }
 }

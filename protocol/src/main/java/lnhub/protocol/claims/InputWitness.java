@@ -45,15 +45,6 @@ public record InputWitness(List<Bytes> before, List<Bytes> after) {
         return items;
     }
 
-    boolean isAsLongAs(List<Bytes> witness) {
-        return witness.size() == before.size() + 1 + after.size();
-    }
-
-    /** Whether a witness is this one with some signature. */
-    boolean isShapeOf(List<Bytes> witness) {
-        return isAsLongAs(witness) && stack(witness.get(before.size())).equals(witness);
-    }
-
     /** A witness may hold a preimage that is not on chain yet. */
     @Override
     public String toString() {

@@ -76,7 +76,7 @@ final class ChainQuiescence {
             }
         });
         if (node.entities.values().stream().noneMatch(entity -> entity.state instanceof OnChain)) {
-            chain.wallet(node.keys).reservedCoin().ifPresent(coin ->
+            chain.sweeper(node.keys).kept().forEach(coin ->
                     Invariants.fail("no coin stays locked", node + " keeps " + coin + " for nothing"));
         }
         long earned = node.history.values().stream().mapToLong(ForwardRecord::feeMsat).sum();

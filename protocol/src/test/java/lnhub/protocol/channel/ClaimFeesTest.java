@@ -117,7 +117,7 @@ class ClaimFeesTest {
         int late = HEIGHT + 30 + 2_016;
         chained.ends().forEach(end -> end.block(late, ledger.hash(ledger.height()), List.of()));
         assertThat(chained.ends()).allMatch(end -> end.end.state() instanceof Closed)
-                .allMatch(end -> end.outcomes.size() == 1 && end.keepsCoinsFor().isEmpty());
+                .allMatch(end -> end.outcomes.size() == 1 && end.keptForFees().isEmpty());
     }
 
     /** Claims of HTLCs that do not confirm together, since somebody pins them, are made one by one in time. */

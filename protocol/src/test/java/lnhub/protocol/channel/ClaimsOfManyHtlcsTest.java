@@ -180,7 +180,7 @@ class ClaimsOfManyHtlcsTest {
     }
 
     private void takesAllWithOneCoin() {
-        assertThat(chained.bob.keepsCoinsFor()).as("claims that keep coins").hasSize(1);
+        assertThat(chained.bob.keptForFees()).as("claims that keep coins").hasSize(1);
         chained.mine(1);
         assertThat(claims(chained.bob)).isEqualTo(1);
         assertThat(chained.book.refusals).isEmpty();

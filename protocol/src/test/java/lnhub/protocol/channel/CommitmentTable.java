@@ -231,8 +231,8 @@ public final class CommitmentTable {
         }
 
         private static void requireCoinsFree(ChainEnd end) {
-            if (!end.keepsCoinsFor().isEmpty()) {
-                throw new AssertionError(end.end.node + " has ended and still keeps coins for " + end.keepsCoinsFor());
+            if (!end.keptForFees().isEmpty()) {
+                throw new AssertionError(end.end.node + " has ended and still keeps coins for " + end.keptForFees());
             }
         }
 

@@ -132,7 +132,7 @@ class FewCoinsInAStormTest {
         poor.mine(EXPIRY - 1 - full.height());
         full.fullBelowPerKw = STORM_PER_KW;
         poor.mine(3);
-        assertThat(poor.bob.keepsCoinsFor()).hasSize(2);
+        assertThat(poor.bob.keptForFees()).hasSize(2);
         full.crash();
         full.fullBelowPerKw = 0;
         full.spike(STORM_PER_KW * 3 / 4);

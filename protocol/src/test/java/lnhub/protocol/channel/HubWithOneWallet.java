@@ -28,6 +28,10 @@ final class HubWithOneWallet {
     int processes = 1;
     private final List<Pair> pairs = new ArrayList<>();
 
+    HubWithOneWallet() {
+        hub.admittedWeight = () -> pairs.stream().mapToLong(pair -> ClaimWeight.of(pair.bob.state())).sum();
+    }
+
     void earn(int coins, long coinSat) {
         chain.earn(hub, coins, coinSat);
     }
@@ -96,7 +100,7 @@ final class HubWithOneWallet {
     /** The process dies, is back before the next block, and looks into the mempool. */
     void restarts() {
         hub.followedSince = hub.height;
-        chain.wallet(hub).restarts();
+        chain.sweeper(hub).restart();
         for (Pair pair : pairs) {
             pair.bob.crash();
             chain.forget(pair.bob.ref);
@@ -122,7 +126,7 @@ final class HubWithOneWallet {
 
     /** As the node's WalletShare has it, for a channel that weighs so much itself. */
     void sharesWallet(long ownWeight) {
-        hub.walletSat = chain.wallet(hub).inBlocksSat();
+        hub.walletSat = chain.walletSat(hub);
         hub.promisedWeight = pairs.stream().mapToLong(pair -> ClaimWeight.of(pair.bob.state())).sum();
         hub.claimSat = Math.max(Math.max(1, hub.walletSat / pairs.size()),
                 hub.walletSat - (hub.promisedWeight - ownWeight) * hub.feeratePerKw / 1000);
@@ -146,7 +150,7 @@ final class HubWithOneWallet {
             }
             chain.book.mined(hub.height, mined);
             if (countsCoins) {
-                hub.walletSat = chain.wallet(hub).inBlocksSat();
+                hub.walletSat = chain.walletSat(hub);
                 hub.claimSat = hub.walletSat / processes;
             }
             for (Pair pair : pairs) {
@@ -172,7 +176,7 @@ final class HubWithOneWallet {
             List<Effect> effects = List.copyOf(pair.bob.effects);
             pair.bob.effects.clear();
             effects.forEach(effect -> chain.run(hub, pair.bob.ref, effect).forEach(mail::add));
-            mail.removeIf(answer -> deafToWallet && answer instanceof Command.CoinsReserved);
+            mail.removeIf(answer -> deafToWallet && answer instanceof Command.SweepsOrdered);
         }
     }
 }

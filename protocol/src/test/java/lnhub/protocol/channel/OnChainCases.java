@@ -58,7 +58,7 @@ public final class OnChainCases {
     private static void check(ChainedPair chained) {
         chained.mineUntilClosed(chained.alice, MOST_BLOCKS);
         chained.mineUntilClosed(chained.bob, MOST_BLOCKS);
-        assertThat(chained.ends()).allSatisfy(end -> assertThat(end.keepsCoinsFor()).isEmpty());
+        assertThat(chained.ends()).allSatisfy(end -> assertThat(end.keptForFees()).isEmpty());
         assertThat(chained.alice.outcomes).containsValue(new Settlement.Fulfilled(Onions.preimage(1)));
         assertThat(chained.gainedSat(chained.alice)).isEqualTo(HALF_SAT - 100_000 - chained.commitmentFeeSat());
         assertThat(chained.gainedSat(chained.bob)).isEqualTo(HALF_SAT + 100_000);

@@ -131,7 +131,7 @@ class OnChainTest {
         chained.mine(1);
         assertThat(chained.spender()).hasValueSatisfying(spender ->
                 assertThat(spender.txid()).isNotEqualTo(ChainTransaction.parse(theirs).txid()));
-        assertThat(chained.alice.keepsCoinsFor()).as("of the other one").isEmpty();
+        assertThat(chained.alice.keptForFees()).as("of the other one").isEmpty();
         chained.mineUntilClosed(chained.alice, 40);
     }
 

@@ -284,7 +284,7 @@ final class OpeningSimulation {
                 "a channel is open for both or for neither", opening);
         check(opening.height().isPresent() || !opening.toldYes && opening.locked.isEmpty(),
                 "a funding is in the chain, or its coins are free and nobody was told yes", opening);
-        check(opening.ends().stream().allMatch(end -> end.keepsCoinsFor().isEmpty()),
+        check(opening.ends().stream().allMatch(end -> end.keptForFees().isEmpty()),
                 "no coins are kept for fees in the end", opening);
     }
 

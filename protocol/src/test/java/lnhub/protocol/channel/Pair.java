@@ -213,11 +213,16 @@ final class Pair {
 
     /** The same for an HTLC that has come by another channel. */
     Decision forward(End from, long payment, long amountMsat, long cltvExpiry) {
+        return forward(from, payment, amountMsat, cltvExpiry, 0);
+    }
+
+    /** @param upstreamExpiry 0: it is not known */
+    Decision forward(End from, long payment, long amountMsat, long cltvExpiry, long upstreamExpiry) {
         TestNode to = peerOf(from).node;
         Bytes onion = Onions.build(payment, List.of(Onions.last(to, amountMsat, cltvExpiry, payment))).onion();
         payments.put(Onions.hash(payment), payment);
         return from.tell(new Command.OfferHtlc(new Offer(new Origin.Forwarded(from.node.ref(UPSTREAM), attempts++), 0,
-                amountMsat, Onions.hash(payment), cltvExpiry, onion)));
+                amountMsat, Onions.hash(payment), cltvExpiry, onion, Long.MAX_VALUE, upstreamExpiry)));
     }
 
     /** {@code from} pays until nothing goes any more. */

@@ -55,7 +55,6 @@ abstract class PinnedHtlcsFixture {
         Bytes pin = chained.rival(chained.alice, outputs, 2 * feeSat, feeSat);
         assertThat(ledger.publish(List.of(pin))).isEmpty();
         ledger.pin(Set.of(ChainTransaction.parse(pin).txid()));
-        hub.hearsRefusals = shown;
         if (shown) {
             outputs.stream().filter(output -> ChainTransaction.parse(pin).inputSpending(output).isPresent())
                     .forEach(output -> hub.tell(new Command.OutputSpentUnconfirmed(output, pin)));

@@ -85,7 +85,7 @@ class RevokedRivalTest {
                 .hasValue(ChainTransaction.parse(revoked));
         chained.mineUntilClosed(chained.bob, 20);
         assertThat(chained.gainedSat(chained.bob)).isGreaterThan(ChainedPair.CAPACITY_SAT * 99 / 100);
-        assertThat(chained.bob.keepsCoinsFor()).isEmpty();
+        assertThat(chained.bob.keptForFees()).isEmpty();
     }
 
     /** The process dies before it hears that a coin is kept; then a block has the revoked commitment by itself. */
@@ -95,12 +95,12 @@ class RevokedRivalTest {
         chained.bob.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, revoked));
         chained.bob.deafToWallet = true;
         chained.bob.tell(new Command.ForceClose("test"));
-        assertThat(chained.bob.keepsCoinsFor()).hasSize(1);
+        assertThat(chained.bob.keptForFees()).hasSize(1);
         chained.bob.restart();
         ledger.fullBelowPerKw = 0;
         chained.mine(1);
         assertThat(chained.spender()).hasValue(ChainTransaction.parse(revoked));
-        assertThat(chained.bob.keepsCoinsFor()).isEmpty();
+        assertThat(chained.bob.keptForFees()).isEmpty();
     }
 
     /** What blocks have given the hub of the commitment that is in one. */

@@ -12,7 +12,6 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.View;
-import lnhub.protocol.claims.Batching;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimRequest;
@@ -82,7 +81,7 @@ final class Rogue {
     void earnOnce(TestLedger ledger, Ledgerbook book) {
         if (!earned) {
             earned = true;
-            earn(40, ledger, book);
+            earn(100, ledger, book);
         }
     }
 
@@ -110,8 +109,7 @@ final class Rogue {
         book.chain().forEach(mined -> mined.transaction().inputs().forEach(input -> spent.add(input.outPoint())));
         claims.removeIf(claim -> spent.contains(claim.outPoint()));
         List<Bytes> transactions = new ArrayList<>();
-        Batching.Policy policy = new Batching.Policy(height + 1, 18, 253, blocks -> 0, Set.of());
-        for (List<Claim> batch : Batching.plan(claims, policy).batches()) {
+        for (List<Claim> batch : claims.stream().filter(claim -> claim.isMature(height + 1)).map(List::of).toList()) {
             signed(batch, book).ifPresent(transactions::add);
             batch.forEach(claim -> taken.add(claim.outPoint()));
         }

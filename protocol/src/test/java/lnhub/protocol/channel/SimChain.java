@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.FundingScript;
@@ -30,7 +31,7 @@ final class SimChain {
     final Ledgerbook book = new Ledgerbook();
     private final Map<ChannelRef, Set<OutPoint>> watched = new HashMap<>();
     private final Map<ChannelRef, List<RevokedHtlc>> revoked = new HashMap<>();
-    private final Map<TestNode, SimWallet> wallets = new HashMap<>();
+    private final Map<TestNode, TestSweeper> sweepers = new HashMap<>();
     /** Blocks that a channel has not heard of yet. */
     private final Map<ChannelRef, List<Block>> unheard = new HashMap<>();
     /** Told of a close amid several blocks: as in a hub, those after it wait until its outputs are asked for. */
@@ -53,14 +54,28 @@ final class SimChain {
     void earn(TestNode node, int coins, long coinSat) {
         Bytes script = node.coinScript();
         node.walletScript = Optional.of(script);
-        wallets.putIfAbsent(node, new SimWallet(node, book, ledger));
+        sweepers.putIfAbsent(node, new TestSweeper(ledger, () -> utxos(node)));
         for (OutPoint outPoint : ledger.pay(script, coinSat, coins)) {
             book.paid(outPoint, coinSat, script);
         }
     }
 
-    SimWallet wallet(TestNode node) {
-        return wallets.get(node);
+    TestSweeper sweeper(TestNode node) {
+        return sweepers.get(node);
+    }
+
+    /** What blocks have for the node's wallet. */
+    List<FeeInput> utxos(TestNode node) {
+        return book.unspentSat(node.coinScript()).entrySet().stream()
+                .map(utxo -> new FeeInput(utxo.getKey(), utxo.getValue(), FeeInput.P2WPKH_WITNESS_SIZE)).toList();
+    }
+
+    long walletSat(TestNode node) {
+        return utxos(node).stream().mapToLong(FeeInput::amountSat).sum();
+    }
+
+    Set<OutPoint> watched(ChannelRef ref) {
+        return watched.getOrDefault(ref, Set.of());
     }
 
     /** The watcher knows nothing of this channel any more: it is asked again. */
@@ -118,15 +133,7 @@ final class SimChain {
             case Effect.PublishClaimAgain publish -> publish(node, publish.publication());
             case Effect.WatchFunding watch -> watch(ref, Set.of(watch.funding()), Map.of(), false);
             case Effect.WatchOutputs watch -> watch(ref, watch.outputs(), watch.seen(), mustAsk.remove(ref));
-            case Effect.ReserveCoins reserve -> wallets.get(node).reserve(reserve, ledger.height()).stream().toList();
-            case Effect.ReleaseCoins release -> {
-                wallets.get(node).release(release.purpose());
-                yield List.of();
-            }
-            case Effect.ReleaseLeftCoins left -> {
-                wallets.get(node).release(left);
-                yield List.of();
-            }
+            case Effect.RequestSweeps request -> sweepers.get(node).answer(request.sweeps()).stream().toList();
             case Effect.StoreRevoked store -> store(ref, store);
             case Effect.FindRevokedHtlcs find -> List.of(new Command.RevokedHtlcsFound(find.commitmentNumber(),
                     revoked.getOrDefault(ref, List.of()).stream()
@@ -139,8 +146,7 @@ final class SimChain {
     private List<Command> publish(TestNode node, Publication publication) {
         Bytes signed = publication.coins() ? TestChain.signCoins(publication.transaction(), node.key, book::paidSat)
                 : publication.transaction();
-        publish(node, publication.parent().map(parent -> List.of(parent, signed)).orElse(List.of(signed)));
-        return ledger.refusal(publication).stream().toList();
+        return publish(node, publication.parent().map(parent -> List.of(parent, signed)).orElse(List.of(signed)));
     }
 
     List<Command> publish(TestNode node, List<Bytes> transactions) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 
 /** A mistake on chain that {@link ChainSimulation} must notice, planted between the channel and its driver. */
@@ -105,8 +104,9 @@ enum SimChainFault {
 
         @Override
         Optional<Command> heard(Command command, OutPoint funding) {
-            return Optional.of(command).filter(any -> !(any instanceof Command.CoinsReserved reserved)
-                    || reserved.coins().stream().mapToLong(FeeInput::amountSat).sum() >= BUDGET_SAT);
+            return Optional.of(command).filter(any -> !(any instanceof Command.SweepsOrdered ordered)
+                    || ordered.orders().stream().flatMap(order -> order.utxos().stream())
+                            .allMatch(utxo -> utxo.amountSat() >= BUDGET_SAT));
         }
     },
     /** What a claim pays depends on how high the chain is, not on how long the claim has waited in the mempool. */

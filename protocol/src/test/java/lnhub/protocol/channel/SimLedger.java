@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
@@ -31,6 +34,8 @@ final class SimLedger implements TestLedger {
     private int paid;
     /** Below it no block has room, though the mempool has. */
     long fullBelowPerKw;
+    /** No block takes these, though the mempool has them: the miners know of a rival. */
+    Predicate<ChainTransaction> keptOut = _ -> false;
     private Set<Bytes32> pins = Set.of();
 
     /** @param height of the first block, which holds everything that is paid out */
@@ -114,6 +119,10 @@ final class SimLedger implements TestLedger {
         mempool.weighDown(txids);
     }
 
+    boolean isMempoolEmpty() {
+        return mempool.entries().isEmpty();
+    }
+
     boolean isKnown(Bytes32 txid) {
         return mempool.has(txid) || blocks.stream().flatMap(block -> block.transactions().stream())
                 .anyMatch(entry -> entry.txid().equals(txid));
@@ -132,9 +141,12 @@ final class SimLedger implements TestLedger {
                 .toList();
     }
 
-    /** What waits in the mempool, and pays less than this by itself or with its parents. */
-    List<SimMempool.Entry> waitingBelow(long feeratePerKw) {
-        return mempool.entries().stream().filter(entry -> mempool.isBehind(entry, feeratePerKw)).toList();
+    @Override
+    public List<MempoolTx> mempool(Set<OutPoint> outputs) {
+        return mempool.entries().stream().map(entry -> new MempoolTx(entry.txid(),
+                        entry.parsed().inputs().stream().map(ChainTransaction.Input::outPoint).toList(), entry.feeSat(),
+                        entry.weight()))
+                .filter(tx -> tx.inputs().stream().anyMatch(outputs::contains)).toList();
     }
 
     /** The chain with what is in the mempool and would stay there beside these. */
@@ -167,8 +179,8 @@ final class SimLedger implements TestLedger {
         for (SimMempool.Entry entry : mempool.entries()) {
             boolean waits = entry.parsed().inputs().stream().anyMatch(input -> left.stream()
                     .anyMatch(parent -> parent.txid().equals(input.outPoint().txid())));
-            boolean cheap = !entry.pays(fullBelowPerKw) && !isPaidFor(entry);
-            boolean pinned = pins.contains(entry.txid());
+            boolean cheap = !entry.pays(fullBelowPerKw) && !isPaidFor(entry, fullBelowPerKw);
+            boolean pinned = pins.contains(entry.txid()) || keptOut.test(entry.parsed());
             (waits || cheap || pinned || leftOut.getAsBoolean() ? left : mined).add(entry);
         }
         mined.forEach(entry -> after.apply(entry.raw(), height));
@@ -178,10 +190,10 @@ final class SimLedger implements TestLedger {
     }
 
     /** By a child, both together. */
-    private boolean isPaidFor(SimMempool.Entry parent) {
+    private boolean isPaidFor(SimMempool.Entry parent, long feeratePerKw) {
         return mempool.entries().stream().anyMatch(child -> child.parsed().inputs().stream()
                 .anyMatch(input -> input.outPoint().txid().equals(parent.txid()))
-                && (parent.feeSat() + child.feeSat()) * 1000 >= fullBelowPerKw * (parent.weight() + child.weight()));
+                && (parent.feeSat() + child.feeSat()) * 1000 >= feeratePerKw * (parent.weight() + child.weight()));
     }
 
     @Override
@@ -205,6 +217,14 @@ final class SimLedger implements TestLedger {
     public void crash() {
         mempool.keep(List.of());
         mempool.fillUpTo(0);
+    }
+
+    /** The same, and it throws out what pays less, alone and with each of its children. */
+    void evictBelow(int feeratePerKw) {
+        spike(feeratePerKw);
+        mempool.forget(mempool.entries().stream()
+                .filter(entry -> !entry.pays(feeratePerKw) && !isPaidFor(entry, feeratePerKw))
+                .map(SimMempool.Entry::txid).collect(Collectors.toSet()));
     }
 
     @Override

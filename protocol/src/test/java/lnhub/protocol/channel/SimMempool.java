@@ -63,13 +63,6 @@ final class SimMempool {
                 ? new Entry(entry.raw(), entry.parsed(), entry.feeSat(), MOST_WEIGHT) : entry);
     }
 
-    /** Alone, or with its parents: so the node's wallets judge a child. */
-    boolean isBehind(Entry entry, long feeratePerKw) {
-        return !entry.pays(feeratePerKw) || entries.stream()
-                .filter(one -> one == entry || entry.follows(Set.of(one.txid())))
-                .mapToLong(one -> one.feeSat() * 1000 - feeratePerKw * one.weight()).sum() < 0;
-    }
-
     boolean has(Bytes32 txid) {
         return entries.stream().anyMatch(entry -> entry.txid().equals(txid));
     }

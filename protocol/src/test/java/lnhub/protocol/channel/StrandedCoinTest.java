@@ -55,7 +55,7 @@ class StrandedCoinTest {
         chained.bob.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, peers));
         chained.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         chained.bob.tell(new Command.ForceClose("test"));
-        assertThat(chained.bob.keepsCoinsFor()).hasSize(1);
+        assertThat(chained.bob.keptForFees()).hasSize(1);
     }
 
     private void assertClaimedInTime() {

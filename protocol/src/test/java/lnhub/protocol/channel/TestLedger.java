@@ -2,7 +2,9 @@ package lnhub.protocol.channel;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -26,20 +28,8 @@ public interface TestLedger {
     /** What the mempool has that spends any of these. */
     List<ChainTransaction> waitingSpends(List<OutPoint> outputs);
 
-    /**
-     * A claim that was handed over was refused, and its channel is told so: its coins are still there, or wait in a
-     * claim for something else.
-     */
-    default Optional<Command> refusal(Publication claim) {
-        if (!claim.coins()) {
-            return Optional.empty();
-        }
-        ChainTransaction refused = ChainTransaction.parse(claim.transaction());
-        List<ChainTransaction> spends = waitingSpends(claim.walletInputs());
-        boolean inVain = spends.isEmpty() ? claim.walletInputs().stream().allMatch(this::isUnspent) : spends.stream()
-                .anyMatch(spend -> spend.inputSpending(refused.inputs().getFirst().outPoint()).isEmpty());
-        return inVain ? Optional.of(new Command.ClaimRefused(refused.txid())) : Optional.empty();
-    }
+    /** The same, with what each weighs and pays. */
+    List<MempoolTx> mempool(Set<OutPoint> outputs);
 
     /** Mines a block with what is in the mempool. @return its transactions without the coinbase, in order */
     List<Bytes> mine();

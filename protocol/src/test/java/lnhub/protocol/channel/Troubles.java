@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.ChannelRef;
@@ -42,9 +43,14 @@ final class Troubles {
     void beforeBlock() {
         int height = chain.ledger.height();
         if (simulation.weather == Weather.SPENDTHRIFT && height < LAST_HEIGHT && spentAt + PEACE < height) {
-            simulation.nodes.stream().filter(node -> chain.wallet(node.keys).reservedCoin().isPresent()).findFirst()
-                    .ifPresent(node -> spend(node.keys, chain.wallet(node.keys).reservedCoin().orElseThrow()));
+            simulation.nodes.stream().filter(node -> claimsUtxo(node).isPresent()).findFirst()
+                    .ifPresent(node -> spend(node.keys, claimsUtxo(node).orElseThrow()));
         }
+    }
+
+    private Optional<FeeInput> claimsUtxo(SimNode node) {
+        return chain.utxos(node.keys).stream()
+                .filter(utxo -> !chain.ledger.waitingSpends(List.of(utxo.outPoint())).isEmpty()).findFirst();
     }
 
     /** To its own wallet, so that nobody has less for it. */

@@ -19,7 +19,8 @@ import java.util.function.LongSupplier;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Wallet;
-import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.sweep.ChannelSweeps;
+import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -175,32 +176,14 @@ public final class SharedWallet implements Wallet {
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw,
-            long worthSat) {
-        return all(new WalletRequest.ReserveForFees(purpose, amountSat, feeratePerKw, worthSat),
-                WalletAnswer.FeeInputs.class, WalletAnswer.FeeInputs::items);
-    }
-
-    @Override
-    public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        return all(new WalletRequest.ReserveFreeForFees(purpose, amountSat, feeratePerKw),
-                WalletAnswer.FeeInputs.class, WalletAnswer.FeeInputs::items);
+    public CompletionStage<List<SweepOrder>> sweep(ChannelSweeps sweeps) {
+        return one(new WalletRequest.Sweep(sweeps), WalletAnswer.Orders.class, WalletAnswer.Orders::orders);
     }
 
     @Override
     public CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent) {
         return one(new WalletRequest.SignFeeInputs(transaction, parent), WalletAnswer.Signed.class,
                 WalletAnswer.Signed::transaction);
-    }
-
-    @Override
-    public CompletionStage<Void> releaseFees(Bytes32 purpose) {
-        return done(new WalletRequest.ReleaseFees(purpose));
-    }
-
-    @Override
-    public CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> coins) {
-        return done(new WalletRequest.ReleaseLeft(purpose, List.copyOf(coins)));
     }
 
     @Override

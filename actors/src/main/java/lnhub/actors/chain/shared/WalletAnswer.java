@@ -6,7 +6,7 @@ import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.WalletTakenOver;
-import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 
@@ -38,7 +38,7 @@ sealed interface WalletAnswer {
     record Transactions(List<Wallet.FundedTransaction> items, boolean last) implements WalletAnswer {
     }
 
-    record FeeInputs(List<FeeInput> items, boolean last) implements WalletAnswer {
+    record Orders(List<SweepOrder> orders) implements WalletAnswer {
     }
 
     /** @param coins that cannot be leased */

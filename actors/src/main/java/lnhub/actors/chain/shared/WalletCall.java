@@ -6,7 +6,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
 import lnhub.actors.chain.Wallet;
-import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 
 /** A request as a call of the wallet, and what it gives as the parts of an answer. */
@@ -42,14 +41,10 @@ final class WalletCall {
             case WalletRequest.SendFrom(WalletRequest.Send send, CoinChoice coins) -> wallet.send(send.request(),
                     send.scriptPubkey(), send.amountSat(), send.feeratePerKw(), coins)
                     .thenApply(WalletAnswer.Made::new).thenApply(List::of);
-            case WalletRequest.ReserveForFees reserve -> feeInputs(wallet.reserveForFees(reserve.purpose(),
-                    reserve.amountSat(), reserve.feeratePerKw(), reserve.worthSat()));
-            case WalletRequest.ReserveFreeForFees free -> feeInputs(wallet.reserveFreeForFees(free.purpose(),
-                    free.amountSat(), free.feeratePerKw()));
+            case WalletRequest.Sweep sweep -> wallet.sweep(sweep.sweeps()).thenApply(WalletAnswer.Orders::new)
+                    .thenApply(List::of);
             case WalletRequest.SignFeeInputs sign -> wallet.signFeeInputs(sign.transaction(), sign.parent())
                     .thenApply(WalletAnswer.Signed::new).thenApply(List::of);
-            case WalletRequest.ReleaseFees release -> done(wallet.releaseFees(release.purpose()));
-            case WalletRequest.ReleaseLeft left -> done(wallet.releaseLeft(left.purpose(), left.coins()));
             case WalletRequest.Lease lease -> wallet.lease(lease.name(), lease.coins(), lease.untilS())
                     .thenApply(WalletAnswer.NotFree::new).thenApply(List::of);
             case WalletRequest.EndLease end -> done(wallet.endLease(end.name(), end.coins()));
@@ -58,10 +53,6 @@ final class WalletCall {
             case WalletRequest.Keep keep -> done(wallet.keep(keep.name(), keep.transaction()));
             case WalletRequest.Pay pay -> done(wallet.pay(pay.name(), pay.transaction()));
         };
-    }
-
-    private static CompletionStage<List<WalletAnswer>> feeInputs(CompletionStage<List<FeeInput>> reserved) {
-        return reserved.thenApply(coins -> parts(coins, coin -> 0, WalletAnswer.FeeInputs::new));
     }
 
     private static CompletionStage<List<WalletAnswer.Done>> done(CompletionStage<Void> stage) {

@@ -5,10 +5,12 @@ import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.persistence.kryo.KryoRegistry;
+import lnhub.protocol.sweep.ChannelSweeps;
+import lnhub.protocol.sweep.Estimates;
+import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
 
-/** 720 to 749, 840 to 846, 857, 893, 894: what the owner of the wallet and those who ask it tell each other. */
+/** 720 to 749, 840 to 846, 960 to 966 and others: what the owner of the wallet and those who ask it tell each other. */
 public final class WalletRegistrations {
     private record NewAddressV1() {
         WalletRequest.NewAddress now() {
@@ -19,12 +21,6 @@ public final class WalletRegistrations {
     private record SendV1(Bytes scriptPubkey, long amountSat, int feeratePerKw) {
         WalletRequest.Send now() {
             return new WalletRequest.Send(Wallet.UNNAMED, scriptPubkey, amountSat, feeratePerKw);
-        }
-    }
-
-    private record ReserveForFeesV1(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        WalletRequest.ReserveForFees now() {
-            return new WalletRequest.ReserveForFees(purpose, amountSat, feeratePerKw, 0);
         }
     }
 
@@ -39,7 +35,18 @@ public final class WalletRegistrations {
 
     public static void register(KryoRegistry.Builder table) {
         table.with(WalletRegistrations::requests).with(WalletRegistrations::answers)
-                .with(WalletRegistrations::values).with(WalletRegistrations::leases);
+                .with(WalletRegistrations::values).with(WalletRegistrations::leases).with(WalletRegistrations::sweeps);
+    }
+
+    /** 729, 731, 741, 912 and 940 are retired. */
+    private static void sweeps(KryoRegistry.Builder table) {
+        table.register(960, WalletRequest.Sweep.class, 1);
+        table.register(961, WalletAnswer.Orders.class, 1);
+        table.register(962, ChannelSweeps.class, 1);
+        table.register(963, ChannelSweeps.Attempt.class, 1);
+        table.register(964, SweepRequest.class, 1);
+        table.register(965, SweepRequest.Parent.class, 1);
+        table.register(966, Estimates.class, 1);
     }
 
     private static void requests(KryoRegistry.Builder table) {
@@ -54,17 +61,12 @@ public final class WalletRegistrations {
         table.register(727, WalletRequest.GetUnseen.class, 1);
         table.register(728, WalletRequest.Send.class, 2);
         table.former(WalletRequest.Send.class, 1, SendV1.class, SendV1::now);
-        table.register(729, WalletRequest.ReserveForFees.class, 2);
-        table.former(WalletRequest.ReserveForFees.class, 1, ReserveForFeesV1.class, ReserveForFeesV1::now);
         table.register(730, WalletRequest.SignFeeInputs.class, 2);
         table.former(WalletRequest.SignFeeInputs.class, 1, SignFeeInputsV1.class, SignFeeInputsV1::now);
-        table.register(731, WalletRequest.ReleaseFees.class, 1);
         table.register(857, WalletRequest.GetSent.class, 1);
         table.register(893, WalletRequest.FundFrom.class, 1);
         table.register(894, WalletRequest.SendFrom.class, 1);
         table.register(911, WalletRequest.Adopt.class, 1);
-        table.register(912, WalletRequest.ReserveFreeForFees.class, 1);
-        table.register(940, WalletRequest.ReleaseLeft.class, 1);
     }
 
     private static void answers(KryoRegistry.Builder table) {
@@ -77,7 +79,6 @@ public final class WalletRegistrations {
         table.register(738, WalletAnswer.Made.class, 1);
         table.register(739, WalletAnswer.Coins.class, 1);
         table.register(740, WalletAnswer.Transactions.class, 1);
-        table.register(741, WalletAnswer.FeeInputs.class, 1);
         table.register(742, WalletAnswer.NotEnough.class, 1);
         table.register(743, WalletAnswer.ChainFailed.class, 1);
         table.register(744, WalletAnswer.Failed.class, 1);

@@ -3,6 +3,7 @@ package lnhub.actors.chain.shared;
 import java.util.List;
 import java.util.Optional;
 import lnhub.actors.chain.Wallet;
+import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -45,19 +46,10 @@ sealed interface WalletRequest {
     record SendFrom(Send payment, CoinChoice coins) implements WalletRequest {
     }
 
-    record ReserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw, long worthSat) implements WalletRequest {
-    }
-
-    record ReserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) implements WalletRequest {
+    record Sweep(ChannelSweeps sweeps) implements WalletRequest {
     }
 
     record SignFeeInputs(Bytes transaction, Optional<Bytes> parent) implements WalletRequest {
-    }
-
-    record ReleaseFees(Bytes32 purpose) implements WalletRequest {
-    }
-
-    record ReleaseLeft(Bytes32 purpose, List<OutPoint> coins) implements WalletRequest {
     }
 
     record Lease(Bytes32 name, List<OutPoint> coins, long untilS) implements WalletRequest {
@@ -99,11 +91,8 @@ sealed interface WalletRequest {
             case Release release -> true;
             case Adopt adopt -> true;
             case GetSent get -> true;
-            case ReserveForFees reserve -> true;
-            case ReserveFreeForFees reserve -> true;
+            case Sweep sweep -> true;
             case SignFeeInputs sign -> true;
-            case ReleaseFees release -> true;
-            case ReleaseLeft left -> true;
             case Lease lease -> true;
             case EndLease end -> true;
             case GetLeases get -> true;

@@ -32,16 +32,20 @@ public sealed interface Htlc {
         }
     }
 
-    /** One that we offered. */
+    /**
+     * One that we offered.
+     *
+     * @param upstreamExpiry of the incoming HTLC of a forward; 0 for a payment of our own, and where it is not known
+     */
     record Offered(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Origin origin, int stage,
-            Optional<Removal> removal, long since) implements Htlc {
+            Optional<Removal> removal, long since, long upstreamExpiry) implements Htlc {
 
         Offered at(int stage, Optional<Removal> removal) {
-            return new Offered(id, amountMsat, paymentHash, cltvExpiry, origin, stage, removal, since);
+            return new Offered(id, amountMsat, paymentHash, cltvExpiry, origin, stage, removal, since, upstreamExpiry);
         }
 
         Offered since(long number) {
-            return new Offered(id, amountMsat, paymentHash, cltvExpiry, origin, stage, removal, number);
+            return new Offered(id, amountMsat, paymentHash, cltvExpiry, origin, stage, removal, number, upstreamExpiry);
         }
     }
 

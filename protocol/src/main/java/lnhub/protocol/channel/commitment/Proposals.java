@@ -26,7 +26,7 @@ final class Proposals {
         switch (update) {
             case Update.Add add -> {
                 offered.add(new Htlc.Offered(add.id(), add.amountMsat(), add.paymentHash(), add.cltvExpiry(),
-                        add.origin().orElseThrow(), Stage.PROPOSED, Optional.empty(), Htlc.NEVER));
+                        add.origin().orElseThrow(), Stage.PROPOSED, Optional.empty(), Htlc.NEVER, add.upstreamExpiry()));
                 nextOfferedId = add.id() + 1;
             }
             case Update.Remove remove -> {

@@ -19,14 +19,15 @@ public sealed interface Update {
     /**
      * @param origin empty on HTLCs that the peer offers
      * @param pathKey of an HTLC inside a blinded path (BOLT 4, "Route Blinding")
+     * @param upstreamExpiry see {@link Htlc.Offered}
      */
     record Add(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion, Optional<Origin> origin,
-            Optional<PublicKey> pathKey) implements Update {
+            Optional<PublicKey> pathKey, long upstreamExpiry) implements Update {
 
         /** Outside blinded paths. */
         public Add(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion,
                 Optional<Origin> origin) {
-            this(id, amountMsat, paymentHash, cltvExpiry, onion, origin, Optional.empty());
+            this(id, amountMsat, paymentHash, cltvExpiry, onion, origin, Optional.empty(), 0);
         }
     }
 

@@ -1,0 +1,43 @@
+package lnhub.actors.wallet;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.chain.Chain;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.sweep.MempoolTx;
+import lnhub.protocol.transactions.OutPoint;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads for the sweeper what in the mempool spends requested outputs and UTXOs of the wallet. */
+public final class MempoolConflicts {
+    private static final Logger LOG = LoggerFactory.getLogger(MempoolConflicts.class);
+
+    private MempoolConflicts() {
+    }
+
+    /**
+     * Never fails. A small bitcoind loads its mempool for an hour after a start, and an HTLC may be due before: then
+     * the mempool counts as empty, and at worst a replacement is refused.
+     */
+    public static CompletionStage<List<MempoolTx>> of(Chain chain, Set<OutPoint> outputs) {
+        return chain.unconfirmedSpends(outputs).thenCompose(spends -> {
+            List<CompletableFuture<Optional<MempoolTx>>> all =
+                    spends.stream().map(spend -> weighed(chain, spend).toCompletableFuture()).toList();
+            return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(_ -> all.stream().flatMap(each -> each.join().stream()).toList());
+        }).exceptionally(failure -> {
+            LOG.debug("claims are planned without the mempool: {}", failure.getMessage());
+            return List.of();
+        });
+    }
+
+    private static CompletionStage<Optional<MempoolTx>> weighed(Chain chain, ChainTransaction spend) {
+        return chain.unmined(spend.txid()).thenApply(found -> found.map(paid -> new MempoolTx(spend.txid(),
+                spend.inputs().stream().map(ChainTransaction.Input::outPoint).toList(), paid.alone().feeSat(),
+                paid.alone().weight())));
+    }
+}

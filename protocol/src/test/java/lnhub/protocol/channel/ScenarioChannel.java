@@ -1,0 +1,262 @@
+package lnhub.protocol.channel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.claims.AnchorClaim;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.ClaimResult;
+import lnhub.protocol.claims.ClaimTransaction;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.FundedChannel;
+import lnhub.protocol.claims.OurCommitmentClaims;
+import lnhub.protocol.claims.PeerCommitmentClaims;
+import lnhub.protocol.claims.TestChain;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.transactions.CommitmentHtlc;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+
+/** A channel while its {@link Scenario} runs: the hub's end, the peer who acts against it, and what became of it. */
+final class ScenarioChannel {
+    private static final long CAPACITY_SAT = 400_000_000;
+    /** What the peer pays the hub after the commitment that it will cheat with. */
+    private static final long CHEATED_SAT = 10_000_000;
+    /** The upstream channel needs so many blocks to claim with a preimage. */
+    private static final int UPSTREAM_BLOCKS = 3;
+
+    final ChannelPlan plan;
+    final End hub;
+    final OutPoint funding;
+    /** Payments of different channels need different numbers, or their onions are replays. */
+    private final long firstPayment;
+    private final Pair pair;
+    private final End peer;
+    private final SimChain chain;
+    private final Rogue rogue;
+    private final Rogue.Kept commitment;
+    /** In the order of the plan. Each has an amount of its own, by which its output is found. */
+    private final List<Long> amounts = new ArrayList<>();
+    /** By hash, the block after which the hub told the preimage upstream. */
+    private final Map<Bytes32, Integer> collected = new HashMap<>();
+    private final Set<OutPoint> peerTried = new HashSet<>();
+    final Set<Bytes32> pins = new HashSet<>();
+    final Set<OutPoint> pinnedUnseen = new HashSet<>();
+
+    ScenarioChannel(ChannelPlan plan, int number, TestNode hubNode, SimChain chain) {
+        this.plan = plan;
+        this.chain = chain;
+        this.firstPayment = 10_000L * number;
+        TestNode peerNode = new TestNode(number);
+        pair = plan.hubFunds ? new Pair(hubNode, peerNode, number) : new Pair(peerNode, hubNode, number);
+        pair.announced = false;
+        pair.checksTransactions = false;
+        pair.opened(plan.format, CAPACITY_SAT, (plan.hubFunds ? CAPACITY_SAT - plan.hubSat : plan.hubSat) * 1000);
+        hub = plan.hubFunds ? pair.alice : pair.bob;
+        peer = pair.peerOf(hub);
+        funding = pair.funding;
+        chain.open((Live) hub.state());
+        addHtlcs();
+        rogue = new Rogue(peerNode, peer.ref);
+        rogue.keep(peer.ref, peer.state());
+        commitment = rogue.kept().getFirst();
+        if (plan.revoked) {
+            pair.hold = false;
+            pair.pay(peer, firstPayment, CHEATED_SAT * 1000);
+            pair.exchange();
+        }
+        pair.disconnect();
+        hub.effects.clear();
+    }
+
+    private void addHtlcs() {
+        pair.hold = true;
+        for (ChannelPlan.Htlc htlc : plan.htlcs) {
+            long sat = htlc.sat();
+            while (amounts.contains(sat)) {
+                sat++;
+            }
+            amounts.add(sat);
+            if (htlc.incoming()) {
+                pair.pay(peer, firstPayment + amounts.size(), sat * 1000, TestNode.HEIGHT + htlc.expiry());
+            } else {
+                pair.forward(hub, firstPayment + amounts.size(), sat * 1000, TestNode.HEIGHT + htlc.expiry(),
+                        TestNode.HEIGHT + htlc.upstreamExpiry());
+            }
+        }
+        pair.exchange();
+        assertThat(hub.commitments().offered().htlcs().size() + hub.commitments().received().htlcs().size())
+                .as("HTLCs that the channel has taken").isEqualTo(plan.htlcs.size());
+        hub.effects.clear();
+        peer.effects.clear();
+    }
+
+    private ChannelPlan.Htlc planned(long amountMsat) {
+        return plan.htlcs.get(amounts.indexOf(amountMsat / 1000));
+    }
+
+    /** What the rest of the hub and its operator tell the channel by this block. They repeat it until it is done. */
+    List<Command> commands(int block) {
+        List<Command> commands = new ArrayList<>();
+        if (hub.state() instanceof Live live) {
+            live.funded().commitments().received().htlcs().stream()
+                    .filter(htlc -> htlc.preimage().isEmpty() && planned(htlc.amountMsat()).preimageAt() <= block)
+                    .forEach(htlc -> commands.add(new Command.Settle(htlc.id(), new Settlement.Fulfilled(
+                            pair.preimage(htlc.paymentHash()).orElseThrow()), Optional.empty())));
+            live.funded().commitments().offered().htlcs().stream()
+                    .filter(htlc -> planned(htlc.amountMsat()).upstreamExpiry() - UPSTREAM_BLOCKS == block)
+                    .forEach(htlc -> commands.add(new Command.UpstreamExpiring(htlc.origin(), TestNode.HEIGHT + block)));
+        }
+        if (plan.hubClosesAt <= block && hub.state() instanceof Normal) {
+            commands.add(new Command.ForceClose("the operator asked for it"));
+        }
+        plan.bump.filter(bump -> bump.getKey() == block).ifPresent(bump -> commands.add(bump.getValue()));
+        return commands;
+    }
+
+    void toldUpstream(Settlement settlement, int block) {
+        if (settlement instanceof Settlement.Fulfilled(Bytes32 preimage)) {
+            collected.putIfAbsent(Hashes.sha256(preimage.unsafeArray()), block);
+        }
+    }
+
+    // --- the peer ---
+
+    void peerActs(int block, long blocksAskPerKw) {
+        Optional<Ledgerbook.Mined> closed = closedBy();
+        if (closed.isEmpty() && plan.peerClosesAt <= block) {
+            publishCommitment(blocksAskPerKw);
+        }
+        if (closed.isEmpty() || plan.peer == ChannelPlan.Peer.GONE) {
+            return;
+        }
+        for (Claim claim : peerClaims(closed.get(), block)) {
+            if (claim.isMature(TestNode.HEIGHT + block + 1) && chain.book.spends(Set.of(claim.outPoint())).isEmpty()) {
+                take(claim, blocksAskPerKw);
+            }
+        }
+    }
+
+    private void publishCommitment(long blocksAskPerKw) {
+        List<Bytes> transactions = new ArrayList<>(List.of(commitment.transaction()));
+        if (plan.peerPaysForCommitment) {
+            AnchorClaim.of(ChainClaims.channel(peerParams()), commitment.commitment(), true).flatMap(anchor ->
+                    signed(anchor, 2 * blocksAskPerKw * (2_000 + 172L * plan.htlcs.size()) / 1000))
+                    .ifPresent(transactions::add);
+        }
+        chain.publish(peer.node, transactions);
+    }
+
+    private ChannelParams peerParams() {
+        return peer.commitments().params();
+    }
+
+    /** Of its own balance only a revoked one: the rest changes nothing for the hub. */
+    private List<Claim> peerClaims(Ledgerbook.Mined closed, int block) {
+        Function<CommitmentHtlc, Optional<Bytes32>> preimages = htlc -> pair.preimage(htlc.paymentHash())
+                .filter(_ -> planned(htlc.amountMsat()).preimageAt() <= block);
+        FundedChannel channel = ChainClaims.channel(peerParams());
+        List<Claim> claims = new ArrayList<>();
+        if (closed.transaction().txid().equals(commitment.commitment().txid())) {
+            OurCommitmentClaims own = new OurCommitmentClaims(channel,
+                    peer.node.signer(peer.ref).commitmentPoint(commitment.number()));
+            claims.addAll(own.of(commitment.commitment(), commitment.htlcSignatures(), closed.height(), preimages));
+            chain.book.chain().stream().filter(_ -> plan.revoked).forEach(mined -> claims.addAll(
+                    own.ofSecondStage(commitment.commitment(), mined.transaction(), mined.height()).values()));
+        } else {
+            Commitments.Remote remote = peer.commitments().remote();
+            claims.addAll(PeerCommitmentClaims.of(channel, CommitmentTransactions.remote(peer.commitments(),
+                    remote.point(), remote.number(), View.REMOTE), closed.transaction(), remote.point(), closed.height(),
+                    preimages));
+        }
+        claims.removeIf(claim -> claim.kind() == Claim.Kind.TO_REMOTE || claim.kind() == Claim.Kind.DELAYED && !plan.revoked
+                || amounts.contains(claim.amountSat()) && !planned(claim.amountSat() * 1000).isAtStake());
+        return claims;
+    }
+
+    private void take(Claim claim, long blocksAskPerKw) {
+        if (plan.peer == ChannelPlan.Peer.PINS_UNSEEN) {
+            pinnedUnseen.add(claim.outPoint());
+            return;
+        }
+        boolean pinning = plan.peer == ChannelPlan.Peer.PINS;
+        boolean waits = chain.ledger.waitingSpends(List.of(claim.outPoint())).stream()
+                .anyMatch(waiting -> chain.book.isMadeBy(waiting.txid(), peer.node));
+        if (!waits && (peerTried.add(claim.outPoint()) || !pinning)) {
+            signed(claim, pinning ? plan.pinSat : 2 * blocksAskPerKw * (claim.weight() + 600) / 1000).ifPresent(raw -> {
+                chain.publish(peer.node, List.of(raw));
+                if (pinning) {
+                    pins.add(ChainTransaction.parse(raw).txid());
+                }
+            });
+        }
+    }
+
+    /** The peer has UTXOs without end. */
+    private Optional<Bytes> signed(Claim claim, long feeSat) {
+        Bytes script = peer.node.coinScript();
+        ClaimResult result;
+        if (claim.secondStage().filter(Claim.SecondStage::alone).isPresent()) {
+            result = ClaimTransaction.build(ClaimRequest.of(List.of(claim), script, 0, Long.MAX_VALUE));
+        } else {
+            long coinSat = feeSat + 1_000;
+            OutPoint coin = chain.ledger.pay(script, coinSat, 1).getFirst();
+            chain.book.paid(coin, coinSat, script);
+            result = ClaimTransaction.paying(List.of(claim),
+                    List.of(new FeeInput(coin, coinSat, FeeInput.P2WPKH_WITNESS_SIZE)), script, feeSat, 1);
+        }
+        return result instanceof ClaimTransaction built ? Optional.of(TestChain.signCoins(
+                built.signed(peer.node.signer(peer.ref)::signClaim), peer.node.key, chain.book::paidSat))
+                : Optional.empty();
+    }
+
+    // --- what became of it ---
+
+    Optional<Ledgerbook.Mined> closedBy() {
+        return Optional.ofNullable(chain.book.spends(Set.of(funding)).get(funding));
+    }
+
+    /** The HTLCs at stake that the hub neither has, nor was paid for upstream. */
+    List<ChannelPlan.Htlc> lost() {
+        return IntStream.range(0, amounts.size()).filter(index -> plan.htlcs.get(index).isAtStake() && !isWon(index))
+                .mapToObj(plan.htlcs::get).toList();
+    }
+
+    private boolean isWon(int index) {
+        ChannelPlan.Htlc htlc = plan.htlcs.get(index);
+        return !htlc.incoming() && collected.getOrDefault(Onions.hash(firstPayment + index + 1), Scenario.NEVER)
+                <= htlc.upstreamExpiry() - UPSTREAM_BLOCKS || closedBy().filter(closed -> IntStream
+                        .range(0, closed.transaction().outputs().size())
+                        .filter(output -> closed.transaction().outputs().get(output).amountSat() == amounts.get(index))
+                        .anyMatch(output -> isHubs(closed.transaction().outPoint(output)))).isPresent();
+    }
+
+    /** Whether the peer keeps the balance of a revoked commitment that has confirmed. */
+    boolean isUnpunished() {
+        return plan.revoked && closedBy().filter(closed -> closed.transaction().txid()
+                .equals(commitment.commitment().txid()) && !isHubs(closed.transaction()
+                        .outPoint(commitment.commitment().toHolderOutput().orElseThrow()))).isPresent();
+    }
+
+    /** Also by a penalty for the output of the cheater's HTLC transaction. */
+    private boolean isHubs(OutPoint output) {
+        return Optional.ofNullable(chain.book.spends(Set.of(output)).get(output)).map(Ledgerbook.Mined::transaction)
+                .filter(spend -> chain.book.isMadeBy(spend.txid(), hub.node) || isHubs(spend.outPoint(0))).isPresent();
+    }
+}
