@@ -14,6 +14,7 @@ tests:
       - {series: 'hub_claims_deadline_height{job="hub", instance="a"}', values: '800100x120'}
       - {series: 'hub_wallet_satoshis{job="hub", instance="a", state="confirmed"}', values: '300000x120'}
       - {series: 'hub_wallet_fee_reserve_satoshis{job="hub", instance="a"}', values: '300000x120'}
+      - {series: 'hub_wallet_promised_feerate_sat_per_vbyte{job="hub", instance="a"}', values: '100x120'}
       - {series: 'hub_channels{job="hub", instance="a", state="active"}', values: '10x120'}
       - {series: 'hub_channels{job="hub", instance="a", state="inactive"}', values: '9x120'}
     alert_rule_test:
@@ -21,6 +22,7 @@ tests:
       - {eval_time: 110m, alertname: HubChainBehind, exp_alerts: []}
       - {eval_time: 110m, alertname: HubClaimNearDeadline, exp_alerts: []}
       - {eval_time: 110m, alertname: HubWalletLow, exp_alerts: []}
+      - {eval_time: 110m, alertname: HubPromisedFeerateLow, exp_alerts: []}
       - {eval_time: 110m, alertname: HubPeersAway, exp_alerts: []}
 
   - name: a process has fallen behind, and the wallet is empty
@@ -30,6 +32,7 @@ tests:
       - {series: 'hub_chain_height{job="hub", instance="b"}', values: '799997x120'}
       - {series: 'hub_claims_deadline_height{job="hub", instance="a"}', values: '800030x120'}
       - {series: 'hub_wallet_satoshis{job="hub", instance="a", state="confirmed"}', values: '100x120'}
+      - {series: 'hub_wallet_promised_feerate_sat_per_vbyte{job="hub", instance="a"}', values: '0x120'}
       - {series: 'hub_wallet_fee_reserve_satoshis{job="hub", instance="a"}', values: '300000x120'}
     promql_expr_test:
       - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
@@ -38,6 +41,7 @@ tests:
           - {labels: '{alertname="HubChainBehind", instance="b"}', value: 1}
           - {labels: '{alertname="HubClaimNearDeadline", instance="a"}', value: 1}
           - {labels: '{alertname="HubWalletLow"}', value: 1}
+          - {labels: '{alertname="HubPromisedFeerateLow"}', value: 1}
 
   - name: payments find no room
     interval: 1m

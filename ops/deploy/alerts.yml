@@ -59,6 +59,16 @@ groups:
           summary: The wallet has less than closing the channels by force may cost.
           action: Send {{ $value }} satoshis or more to an address of "hub newaddress".
 
+      - alert: HubPromisedFeerateLow
+        expr: max by (job) (hub_wallet_promised_feerate_sat_per_vbyte) < 100
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The wallet pays for force closes only up to {{ $value | printf "%.0f" }} sat/vB.
+          action: >-
+            Deposit the reserve that ops/guide/sweeper.md gives for your channels, or lower this rule's threshold to the
+            feerate that you accept.
+
       - alert: HubJournalSlow
         expr: hub_journal_lag_seconds > 5
         for: 1m

@@ -158,8 +158,13 @@ public interface NodeApi extends NodeParts {
     /**
      * @param lockedSat     in inputs reserved for transactions that are being made, part of neither of the others
      * @param feeReserveSat of {@code confirmedSat}, what is neither sent nor put into channels: for closing by force
+     * @param promisedPerKw the feerate up to which {@code confirmedSat} keeps the sweeper's promise
      */
-    record WalletBalance(long confirmedSat, long unconfirmedSat, long lockedSat, long feeReserveSat) {
+    record WalletBalance(long confirmedSat, long unconfirmedSat, long lockedSat, long feeReserveSat,
+            long promisedPerKw) {
+        public double promisedSatPerVbyte() {
+            return promisedPerKw / 250.0;
+        }
     }
 
     /**

@@ -64,17 +64,8 @@ final class NodeWallet {
     static long reserveSat(NodeChannels channels, NodeConfig.Chain config, boolean mainnet, int feeratePerKw,
             int slots) {
         long weight = mainnet && config.feeReservePerChannelSat() > 0 ? channels.promisedWeight() : 0;
-        return Math.max(config.feeReserveSat(channels.withAnchors()),
-                weight == 0 ? 0 : (weight + ClaimWeight.ofSlots(mostSlots(channels, slots))) * feeratePerKw / 1000);
-    }
-
-    /**
-     * A channel keeps those that it was opened with: by an earlier setting, or as an acceptor has chosen. Only an open
-     * one's can still be filled: what a closing one has in them is part of its {@link ClaimWeight}.
-     */
-    private static int mostSlots(NodeChannels channels, int usual) {
-        return channels.all().stream().filter(channel -> channel.params().format().hasAnchors())
-                .mapToInt(channel -> channel.params().local().maxAcceptedHtlcs()).reduce(usual, Math::max);
+        return Math.max(config.feeReserveSat(channels.withAnchors()), weight == 0 ? 0
+                : (weight + ClaimWeight.ofSlots(Math.max(slots, channels.mostSlots()))) * feeratePerKw / 1000);
     }
 
     private Wallet open(Runnable takenOver) throws Exception {

@@ -14,7 +14,9 @@ import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -40,9 +42,11 @@ final class WalletCalls {
     }
 
     CompletionStage<WalletBalance> balance() {
+        NodeChannels channels = services.channels().all();
         return Refusals.ofWallet(services.chain().wallet().balance()).thenApply(balance ->
                 new WalletBalance(balance.confirmedSat(), balance.unconfirmedSat(), balance.lockedSat(),
-                        balance.feeReserveSat()));
+                        balance.feeReserveSat(), SweepPromise.feeratePerKw(balance.confirmedSat(),
+                                channels.withAnchors(), channels.mostSlots())));
     }
 
     /**

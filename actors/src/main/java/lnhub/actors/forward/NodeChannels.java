@@ -149,6 +149,16 @@ public final class NodeChannels {
         return sums.withAnchors();
     }
 
+    /**
+     * The most HTLCs that a peer may offer in a channel with anchors. A channel keeps the slots that it was opened
+     * with: by an earlier setting, or as an acceptor has chosen. Only an open one's can still be filled: what a closing
+     * one has in them is part of its {@link ClaimWeight}.
+     */
+    public int mostSlots() {
+        return all().stream().filter(channel -> channel.params().format().hasAnchors())
+                .mapToInt(channel -> channel.params().local().maxAcceptedHtlcs()).max().orElse(0);
+    }
+
     /** What the wallet would have to pay for if all channels of this process ended now, see {@link ClaimWeight}. */
     public long claimWeight() {
         return sums.claimWeight();

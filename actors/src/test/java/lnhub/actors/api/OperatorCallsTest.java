@@ -190,7 +190,7 @@ class OperatorCallsTest {
     void allCoinsAreSentWithoutTheFee() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             String address = TestHub.get(hub.api.newAddress());
-            assertThat(TestHub.get(hub.api.walletBalance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0));
+            assertThat(TestHub.get(hub.api.walletBalance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000));
             Bytes32 txid = TestHub.get(hub.api.sendCoins(pay(address, 0, OptionalInt.empty())));
             assertThat(txid).isEqualTo(TestStates.bytes32(5));
             assertThat(hub.wallet.lastSentSat).isEqualTo(50_000 - FakeWallet.FEE_SAT);

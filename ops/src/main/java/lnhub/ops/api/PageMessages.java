@@ -73,7 +73,8 @@ final class PageMessages {
         facts.pending().stream().sorted(Comparator.comparing(PendingChannel::state).reversed()).limit(MOST_ON_CHAIN)
                 .map(channel -> onChain(channel, height)).forEach(message::addOnChain);
         facts.wallet().ifPresent(wallet -> message.setWallet(PageWallet.newBuilder()
-                .setConfirmed(wallet.confirmedSat()).setUnconfirmed(wallet.unconfirmedSat())));
+                .setConfirmed(wallet.confirmedSat()).setUnconfirmed(wallet.unconfirmedSat())
+                .setPromisedSatPerVbyte((int) wallet.promisedSatPerVbyte())));
         return message.build();
     }
 

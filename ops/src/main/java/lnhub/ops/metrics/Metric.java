@@ -36,6 +36,8 @@ enum Metric {
     CLAIM_DEADLINE("hub_claims_deadline_height", "The first block in which somebody else may take one of them."),
     WALLET("hub_wallet_satoshis", "Coins of the node, which has one wallet for all processes.", "state"),
     FEE_RESERVE("hub_wallet_fee_reserve_satoshis", "What must stay there to pay for closing channels by force."),
+    PROMISED_FEERATE("hub_wallet_promised_feerate_sat_per_vbyte",
+            "The feerate up to which the wallet keeps the sweeper's promise; at most 100."),
     MEMBERS("hub_members", "Processes of the node as this one sees them.", "state"),
     SHARDS("hub_shards", "Parts of the node's channels that this process hosts."),
     SHARDS_MOVING("hub_shards_moving", "Those of them that are to move to other processes."),

@@ -131,6 +131,7 @@ final class NodeCollector implements MultiCollector {
         samples.gauge(Metric.WALLET, balance.unconfirmedSat(), "unconfirmed");
         samples.gauge(Metric.WALLET, balance.lockedSat(), "locked");
         samples.gauge(Metric.FEE_RESERVE, balance.feeReserveSat());
+        samples.gauge(Metric.PROMISED_FEERATE, balance.promisedSatPerVbyte());
     }
 
     private static void members(Samples samples, List<NodeMember> members) {

@@ -93,6 +93,7 @@ class PageServiceTest {
                 assertThat(today.path("fee_msat").asLong()).isEqualTo(1_100));
         WalletBalanceResponse wallet = lightning.walletBalance(WalletBalanceRequest.getDefaultInstance());
         assertThat(overview.path("wallet").path("confirmed").asLong()).isEqualTo(wallet.getConfirmedBalance());
+        assertThat(overview.path("wallet").path("promised_sat_per_vbyte").asInt()).isEqualTo(7);
         assertThat(overview.path("members")).hasSize(2);
         assertThat(overview.path("on_chain")).hasSize(3).first().satisfies(closing ->
                 assertThat(closing.path("until_height").asInt()).isEqualTo(260));

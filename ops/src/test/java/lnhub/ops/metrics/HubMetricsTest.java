@@ -50,6 +50,7 @@ class HubMetricsTest {
                 "hub_claims_satoshis{waits_for=\"confirmation\"} 7000.0",
                 "hub_claims_deadline_height 270.0",
                 "hub_wallet_satoshis{state=\"confirmed\"} 70.0",
+                "hub_wallet_promised_feerate_sat_per_vbyte 7.5",
                 "hub_members{state=\"unreachable\"} 1.0",
                 "hub_shards_moving 8.0");
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whether everything is well, and what to do if not. */
 class CheckupTest {
-    private static final WalletBalance RICH = new WalletBalance(1_000_000, 0, 0, 10_000);
+    private static final WalletBalance RICH = new WalletBalance(1_000_000, 0, 0, 10_000, 25_000);
 
     private long nanos;
     private final Checkup checkup = new Checkup(() -> nanos, List.of());
@@ -54,7 +54,7 @@ class CheckupTest {
     @Test
     void whatMustBeDoneComesFirst() {
         List<Finding> found = findings(true, member(State.UNREACHABLE, 7, 5_000), pending(),
-                new WalletBalance(4_000, 1_000, 0, 10_000));
+                new WalletBalance(4_000, 1_000, 0, 10_000, 0));
         assertThat(found).extracting(Finding::needed).containsExactly(true, true, true, true, false);
         assertThat(found).extracting(Finding::what).satisfiesExactly(
                 what -> assertThat(what).contains("10.0.0.1:25520 does not answer"),

@@ -32,7 +32,8 @@ record HtlcStakes(OnChain state, int nextHeight, int cltvExpiryDelta) {
      */
     long atStakeSat(Htlc htlc) {
         return switch (htlc) {
-            case Htlc.Offered offered -> offered.origin() instanceof Origin.Local || OfferedOutcomes.isFulfilled(offered)
+            case Htlc.Offered offered -> offered.origin() instanceof Origin.Local
+                    || OfferedOutcomes.isFulfilled(offered)
                     || state.resolved().contains(offered.id()) && !state.failed().contains(offered.id()) ? 0
                     : offered.amountMsat();
             case Htlc.Received received when received.preimage().isEmpty() -> 0;

@@ -44,7 +44,8 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         Commitments commitments = state.funded().commitments();
         Optional<WaitingCommitment> seen = chain.spend().map(VolatileChainState.Seen::transaction)
                 .flatMap(spend -> peers(commitments, spend).or(() -> revoked(state, spend, context)));
-        boolean hasWaited = chain.spend().filter(spend -> context.blockHeight() - spend.height() >= PATIENCE).isPresent();
+        boolean hasWaited = chain.spend().filter(spend -> context.blockHeight() - spend.height() >= PATIENCE)
+                .isPresent();
         return Stream.concat(seen.stream(), state.transaction().stream()
                 .flatMap(published -> ours(commitments, published, context).or(() -> peers(commitments, published))
                         .stream())
@@ -94,7 +95,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                         Math.max(0, takenSat - state.funded().commitments().localMsat() / 1000)));
     }
 
-    /** Its budget is half of the HTLCs that are due. What can wait adds to it only as much as F or the estimate costs. */
+    /** Its budget is half of the HTLCs that are due. What can wait adds only what F or the estimate costs. */
     SweepRequest request(OnChain state, VolatileChainState chain, Context context) {
         Commitments commitments = state.funded().commitments();
         HtlcStakes stakes = HtlcStakes.of(state, context);

@@ -76,14 +76,6 @@ public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, Li
                 lockTime);
     }
 
-    /** Of one that has witnesses and no input scripts, as our claims have (BIP 141). */
-    public int claimWeight() {
-        int withoutWitnesses = TransactionForm.overheadWeight(inputs.size(), outputs.size())
-                + Claim.INPUT_WEIGHT * inputs.size()
-                + outputs.stream().mapToInt(paid -> TransactionForm.outputWeight(paid.scriptPubkey)).sum();
-        return raw.length() + 3 * (withoutWitnesses / 4);
-    }
-
     /** Whether it spends nothing but creates a block's reward, which matures only after 100 blocks. */
     public boolean isCoinbase() {
         return inputs.size() == 1 && inputs.getFirst().outPoint().txid().equals(Bytes32.ZEROES);

@@ -36,8 +36,8 @@ final class Allowances {
     }
 
     /**
-     * F, or the feerate at which the wallet pays for all claims that have a deadline and are worth F. One that the whole
-     * wallet cannot pay the estimate for does not count.
+     * F, or the feerate at which the wallet pays for all claims that have a deadline and are worth F. One that the
+     * whole wallet cannot pay the estimate for does not count.
      */
     static long promisedPerKw(List<ChannelSweeps> channels, long walletSat, long estimatePerKw) {
         long weight = 0;
@@ -96,7 +96,8 @@ final class Allowances {
     private static void addImmature(ChannelSweeps channel, long estimatePerKw, List<Item> items) {
         for (SweepRequest request : channel.requests()) {
             long costSat = estimatePerKw * (request.weight() + Batch.overhead(channel)) / 1000;
-            if (request.hasDeadline() && request.fromHeight() > channel.height() + 1 && costSat <= request.budgetSat()) {
+            if (request.hasDeadline() && request.fromHeight() > channel.height() + 1
+                    && costSat <= request.budgetSat()) {
                 items.add(new Item(Optional.empty(), request.valueSat(), costSat, costSat, 0, 1, false));
             }
         }

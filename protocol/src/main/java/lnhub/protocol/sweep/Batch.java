@@ -73,7 +73,8 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
     }
 
     static boolean isWorthPromisedRate(SweepRequest request, ChannelSweeps channel) {
-        return request.budgetSat() * 1000 >= SweepPromise.FEERATE_PER_KW * (request.packageWeight() + overhead(channel));
+        return request.budgetSat() * 1000
+                >= SweepPromise.FEERATE_PER_KW * (request.packageWeight() + overhead(channel));
     }
 
     /** What a transaction weighs beside its requests, with one UTXO if it needs any. */

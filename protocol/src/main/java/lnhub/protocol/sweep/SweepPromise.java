@@ -31,7 +31,7 @@ public final class SweepPromise {
     /**
      * The feerate up to which a wallet keeps the promise, at most F.
      *
-     * @param walletSat in confirmed UTXOs, less what it costs to spend the small ones
+     * @param walletSat in confirmed UTXOs that no transaction spends
      * @param channels with anchors
      * @param slots the most HTLCs that a peer may offer in one of them
      */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 
-/** Gives the wallet's UTXOs to sweeps, the nearest deadline first. A sweep keeps those that it spends in the mempool. */
+/** Gives the wallet's UTXOs to sweeps, the nearest deadline first. A sweep keeps those it spends in the mempool. */
 final class UtxoAssignment {
     /** More would make a transaction that is hard to relay. */
     private static final int MAX_UTXOS = 100;

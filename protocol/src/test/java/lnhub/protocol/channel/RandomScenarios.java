@@ -2,9 +2,10 @@ package lnhub.protocol.channel;
 
 import lnhub.protocol.sweep.SweepPromise;
 
-/** Draws a scenario from a seed: inside the bounds of the promise, with a wallet that has just the reserve, or outside. */
+/** Draws a scenario from a seed: inside the bounds of the promise, with just the reserve, or outside them. */
 final class RandomScenarios {
     private static final int UNIT_SAT = 50_000;
+    private static final int DEFAULT_SLOTS = 240;
 
     private final Schedule dice;
     private final Scenario scenario = new Scenario();
@@ -15,8 +16,10 @@ final class RandomScenarios {
 
     private RandomScenarios(long seed) {
         dice = new Schedule(seed, false);
-        rate = (int) dice.pick(100, 100, 100, 40, 15);
-        slots = (int) dice.pick(4, 4, 4, 12, 12, 50);
+        // The default slots are slow to sign, so few seeds have them: with what the default reserves are good for.
+        boolean defaults = seed % 40 == 39;
+        rate = (int) (defaults ? dice.pick(100, 28, 6) : dice.pick(100, 100, 100, 40, 15));
+        slots = defaults ? DEFAULT_SLOTS : (int) dice.pick(4, 4, 4, 12, 12, 50);
     }
 
     Scenario scenario() {
@@ -27,8 +30,14 @@ final class RandomScenarios {
         RandomScenarios drawn = new RandomScenarios(seed);
         drawn.channels();
         drawn.wallet(SweepPromise.reserveSat(drawn.rate * 250L, drawn.scenario.channels.size(), drawn.slots));
+        if (seed % 20 == 7) {
+            drawn.scenario.channels.forEach(plan -> plan.hubCloses(Scenario.NEVER).breach(1).peerPaysForIt());
+            drawn.hasSmallHtlcs = true;
+            drawn.scenario.away(1, 72);
+        } else {
+            drawn.troubles(6, 2);
+        }
         drawn.market(drawn.rate);
-        drawn.troubles(6, 2);
         return drawn;
     }
 
@@ -105,7 +114,8 @@ final class RandomScenarios {
         for (int from = 0; from < 150; from += 1 + dice.below(40)) {
             int asks = alwaysFull || dice.percent(40) ? most : 1 + dice.below(most);
             int estimate = (int) dice.pick(1, 1 + dice.below(most), asks);
-            scenario.fees(from, new Scenario.Fees(asks, estimate, estimate, dice.percent(70) ? 1 : 1 + dice.below(asks)));
+            int minimum = dice.percent(70) ? 1 : 1 + dice.below(asks);
+            scenario.fees(from, new Scenario.Fees(asks, estimate, estimate, minimum));
         }
         if (hasSmallHtlcs) {
             scenario.fees(200, 1);

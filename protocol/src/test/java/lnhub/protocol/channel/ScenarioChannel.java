@@ -121,7 +121,8 @@ final class ScenarioChannel {
                             pair.preimage(htlc.paymentHash()).orElseThrow()), Optional.empty())));
             live.funded().commitments().offered().htlcs().stream()
                     .filter(htlc -> planned(htlc.amountMsat()).upstreamExpiry() - UPSTREAM_BLOCKS == block)
-                    .forEach(htlc -> commands.add(new Command.UpstreamExpiring(htlc.origin(), TestNode.HEIGHT + block)));
+                    .forEach(htlc -> commands.add(
+                            new Command.UpstreamExpiring(htlc.origin(), TestNode.HEIGHT + block)));
         }
         if (plan.hubClosesAt <= block && hub.state() instanceof Normal) {
             commands.add(new Command.ForceClose("the operator asked for it"));
@@ -182,10 +183,11 @@ final class ScenarioChannel {
         } else {
             Commitments.Remote remote = peer.commitments().remote();
             claims.addAll(PeerCommitmentClaims.of(channel, CommitmentTransactions.remote(peer.commitments(),
-                    remote.point(), remote.number(), View.REMOTE), closed.transaction(), remote.point(), closed.height(),
-                    preimages));
+                    remote.point(), remote.number(), View.REMOTE), closed.transaction(), remote.point(),
+                    closed.height(), preimages));
         }
-        claims.removeIf(claim -> claim.kind() == Claim.Kind.TO_REMOTE || claim.kind() == Claim.Kind.DELAYED && !plan.revoked
+        claims.removeIf(claim -> claim.kind() == Claim.Kind.TO_REMOTE
+                || claim.kind() == Claim.Kind.DELAYED && !plan.revoked
                 || amounts.contains(claim.amountSat()) && !planned(claim.amountSat() * 1000).isAtStake());
         return claims;
     }

@@ -227,7 +227,8 @@ final class ScenarioRun {
     }
 
     private List<Command> sweep(ChannelSweeps sweeps) {
-        sweeps.requests().forEach(request -> lastLockTime = Math.max(lastLockTime, request.fromHeight() - TestNode.HEIGHT));
+        sweeps.requests().forEach(request ->
+                lastLockTime = Math.max(lastLockTime, request.fromHeight() - TestNode.HEIGHT));
         boolean away = dead.contains(0) || scenario.walletAwayFrom <= block() && block() < scenario.walletAwayUntil;
         List<Command> answer = fault.heard(sweeps).filter(_ -> !away || !sweeps.needsUtxos())
                 .flatMap(chain.sweeper(hub)::answer).filter(_ -> !collecting || !sweeps.needsUtxos()).stream().toList();

@@ -72,7 +72,8 @@ record SweepChecks(ScenarioRun run) {
 
     /** Of the same, and of the commitments that they may have paid for. */
     private long vbytes() {
-        return run.chain.book.chain().stream().filter(mined -> run.chain.book.isMadeBy(mined.transaction().txid(), run.hub)
+        return run.chain.book.chain().stream()
+                .filter(mined -> run.chain.book.isMadeBy(mined.transaction().txid(), run.hub)
                         || run.chain.book.isFunding(mined.transaction().inputs().getFirst().outPoint()))
                 .mapToLong(mined -> Math.ceilDiv(Interpreter.parse(mined.raw()).weight(), 4)).sum();
     }

@@ -45,6 +45,7 @@ function figures(told, live) {
   say(byId('wallet'), wallet ? number(wallet.confirmed) : '\u2013');
   say(byId('unconfirmed'), wallet && +wallet.unconfirmed > 0 ? `sat, ${number(wallet.unconfirmed)} more to confirm`
       : 'sat on chain');
+  say(byId('promised'), wallet ? `pays force closes up to ${wallet.promised_sat_per_vbyte} sat/vB` : '');
 }
 
 /** What is ours, what is on its way, what is the peer's. */
