@@ -18,7 +18,6 @@ import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Updates;
 import lnhub.actors.StageFailure;
 import lnhub.actors.directory.ShownChannel;
-import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.persistence.tables.ChannelClosings;
@@ -57,10 +56,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private record Told(Effect.Outcome outcome) implements Message {
     }
 
-    private record StateChanged(ChannelStateChanges.Change change) implements Message {
-    }
-
-    private record Ended(ChannelClosings.Closing closing) implements Message {
+    private record Followed(ChannelFollower.Update update) implements Message {
     }
 
     private record Found(Optional<ShownChannel> channel, Throwable failure) implements Message {
@@ -78,17 +74,12 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private record Look() implements Message {
     }
 
-    private record Looked(StreamWatch.Looked answer) implements Message {
-    }
-
     private final ApiServices services;
     private final TimerScheduler<Message> timers;
     private final CloseChannel request;
     private final UpdateStream<CloseUpdate> feed;
-    private final Runnable unlistenChanges;
-    private final Runnable unlistenEndings;
     private final Set<Bytes32> published = new HashSet<>();
-    private final StreamWatch watch;
+    private Optional<ChannelFollower> follower = Optional.empty();
     private Optional<ChannelRef> ref = Optional.empty();
     /** Whoever asked may leave before the channel is found, but has asked. */
     private boolean searched;
@@ -100,7 +91,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
 
     static Behavior<Message> create(ApiServices services, CloseChannel request, Updates<CloseUpdate> updates) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(new Look(), StreamWatch.EVERY);
+            timers.startTimerWithFixedDelay(new Look(), ChannelFollower.POLL_EVERY);
             return new CloseStream(context, timers, services, request, new UpdateStream<>(updates));
         }));
     }
@@ -112,11 +103,6 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         this.services = services;
         this.request = request;
         this.feed = feed;
-        this.watch = new StreamWatch(services);
-        ActorRef<Message> self = context.getSelf();
-        this.unlistenChanges = services.channels().all().stateChanges()
-                .listen(change -> self.tell(new StateChanged(change)));
-        this.unlistenEndings = services.channels().closingListeners().listen(closing -> self.tell(new Ended(closing)));
         if (request.force()) {
             timers.startSingleTimer(new NoHost(), BEGUN_WITHIN);
         }
@@ -171,6 +157,9 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
 
     private void follow(ShownChannel channel) {
         ref = Optional.of(channel.ref());
+        ActorRef<Message> self = getContext().getSelf();
+        follower = Optional.of(new ChannelFollower(services, request.channelPoint(), ref,
+                update -> self.tell(new Followed(update))));
         // Changes that came before the answer were not looked at, so the state is looked at again: nothing is missed.
         ChannelState now = services.channels().all().seen(channel.ref()).map(NodeChannels.Seen::state)
                 .orElse(channel.state());
@@ -267,8 +256,7 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     }
 
     private Behavior<Message> stopped() {
-        unlistenChanges.run();
-        unlistenEndings.run();
+        follower.ifPresent(ChannelFollower::stop);
         feed.failed(Refusals.unavailable("the node is stopping; a closing that has begun goes on when it is back"));
         return this;
     }
@@ -278,16 +266,11 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             case Found found -> found(found);
             case NoHost none -> notForced("no process has such a channel now");
             case Told told -> told(told.outcome());
-            case StateChanged stateChanged when ref.equals(Optional.of(stateChanged.change().ref())) ->
-                    stateChanged(stateChanged.change().after());
-            case StateChanged other -> { }
-            case Ended ended when ref.map(ChannelRef::toHex).equals(Optional.of(ended.closing().entityId())) ->
-                    closed(ended.closing());
-            case Ended other -> { }
-            case Look look when ref.isPresent() -> watch.look(request.channelPoint(), getContext(), Looked::new);
+            case Followed(ChannelFollower.State now) -> stateChanged(now.state());
+            case Followed(ChannelFollower.Ended ended) -> closed(ended.closing());
+            case Followed(ChannelFollower.Lost lost) -> feed.failed(lost.why());
             case Look again when !searched && !searching -> search();
-            case Look early -> { }
-            case Looked looked -> looked(looked.answer());
+            case Look needless -> { }
             case Untold untold -> pending(latest.filter(untold.txid()::equals));
             case TooLate needless when isTouchedHere() -> { }
             case TooLate late -> feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, "the channel has not begun to "
@@ -296,16 +279,6 @@ final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             case Cancel cancel -> feed.cancelled();
         }
         return feed.hasEnded() && searched ? Behaviors.stopped() : this;
-    }
-
-    private void looked(StreamWatch.Looked answer) {
-        try {
-            StreamWatch.Look look = watch.looked(answer);
-            look.shown().ifPresent(channel -> stateChanged(channel.state()));
-            look.ended().ifPresent(this::closed);
-        } catch (Refused refused) {
-            feed.failed(refused);
-        }
     }
 
     private void stateChanged(ChannelState state) {

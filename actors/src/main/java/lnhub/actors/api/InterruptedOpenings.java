@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import lnhub.actors.StageFailure;
+import lnhub.actors.Reconciler;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.directory.AllMembers;
@@ -29,19 +29,15 @@ import org.slf4j.LoggerFactory;
 public final class InterruptedOpenings {
     private static final Logger LOG = LoggerFactory.getLogger(InterruptedOpenings.class);
 
-    private final ActorSystem<?> system;
     private final Tables tables;
     private final AllMembers members;
     private final Wallet wallet;
-    private final Duration patience;
+    private volatile List<FundedTransaction> before = List.of();
 
-    private InterruptedOpenings(ActorSystem<?> system, Tables tables, AllMembers members, Wallet wallet,
-            Duration patience) {
-        this.system = system;
+    private InterruptedOpenings(Tables tables, AllMembers members, Wallet wallet) {
         this.tables = tables;
         this.members = members;
         this.wallet = wallet;
-        this.patience = patience;
     }
 
     /**
@@ -51,17 +47,13 @@ public final class InterruptedOpenings {
      */
     public static void release(ActorSystem<?> system, Tables tables, AllMembers members, Wallet wallet,
             Duration patience) {
-        new InterruptedOpenings(system, tables, members, wallet, patience).lookLater(List.of());
+        Reconciler.every(system, patience, "release the UTXOs of interrupted openings",
+                new InterruptedOpenings(tables, members, wallet)::look);
     }
 
-    private void lookLater(List<FundedTransaction> before) {
-        system.scheduler().scheduleOnce(patience, () -> wallet.unseen()
-                .thenCompose(now -> release(now.stream().filter(before::contains).toList()).thenApply(done -> now))
-                .exceptionally(failure -> {
-                    LOG.debug("coins of interrupted openings cannot be looked for now: {}",
-                            StageFailure.cause(failure).getMessage());
-                    return before;
-                }).thenAccept(this::lookLater), system.executionContext());
+    private CompletionStage<Void> look() {
+        return wallet.unseen().thenCompose(now ->
+                release(now.stream().filter(before::contains).toList()).thenRun(() -> before = now));
     }
 
     private CompletionStage<Void> release(List<FundedTransaction> old) {

@@ -25,7 +25,6 @@ import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelUpdate;
-import org.bitcoinj.base.BitcoinNetwork;
 
 /** Invoices: ours, and those we are shown (BOLT 11). */
 final class InvoiceCalls implements HoldInvoiceApi {
@@ -132,14 +131,5 @@ final class InvoiceCalls implements HoldInvoiceApi {
                 (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
                 InvoiceFields.routeHints(invoice),
                 Optional.of(invoice.paymentSecret()), invoice.features());
-    }
-
-    static BitcoinNetwork bitcoin(InvoiceNetwork network) {
-        return switch (network) {
-            case MAINNET -> BitcoinNetwork.MAINNET;
-            case TESTNET -> BitcoinNetwork.TESTNET;
-            case SIGNET -> BitcoinNetwork.SIGNET;
-            case REGTEST -> BitcoinNetwork.REGTEST;
-        };
     }
 }

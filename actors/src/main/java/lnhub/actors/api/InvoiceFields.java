@@ -22,7 +22,7 @@ public final class InvoiceFields {
 
     /** The most preferred one. */
     public static Optional<String> fallbackAddress(Invoice invoice) {
-        BitcoinNetwork network = InvoiceCalls.bitcoin(invoice.network());
+        BitcoinNetwork network = NodeFacts.bitcoin(invoice.network());
         return invoice.fallbackAddresses().stream().findFirst().map(fallback -> {
             byte[] program = fallback.program().toArray();
             return switch (fallback.version()) {

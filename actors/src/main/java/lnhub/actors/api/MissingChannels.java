@@ -8,13 +8,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import lnhub.actors.Questions.Question;
-import lnhub.actors.StageFailure;
+import lnhub.actors.Reconciler;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.messages.Entities;
 import lnhub.persistence.tables.ChannelDirectory;
@@ -103,7 +104,8 @@ public final class MissingChannels {
             Away last = away;
             boolean none = last.search() > before && !last.peers().get(mark);
             if (!none && searching.compareAndSet(false, true)) {
-                after(GATHERED, this::search, () -> searching.set(false));
+                system.scheduler().scheduleOnce(GATHERED, () -> ask(this::search)
+                        .whenComplete((_, _) -> searching.set(false)), system.executionContext());
             }
             return none;
         };
@@ -116,19 +118,13 @@ public final class MissingChannels {
      * @param pause between two looks
      */
     public void wake(Consumer<ChannelRef> wake, Duration pause) {
-        after(pause, () -> look(wake), () -> wake(wake, pause));
+        Reconciler.every(system, pause, "look for missing channels", () -> ask(() -> look(wake)));
     }
 
-    private void after(Duration pause, Question<?> question, Runnable then) {
-        system.scheduler().scheduleOnce(pause, () -> {
-            channels.remote().databaseAsked();
-            tables.ask(question).thenRun(channels.remote()::databaseAnswered).exceptionally(failure -> {
-                unanswered.set(true);
-                LOG.debug("whether channels are missing is not known now: {}",
-                        StageFailure.cause(failure).getMessage());
-                return null;
-            }).thenRun(then);
-        }, system.executionContext());
+    private CompletionStage<Void> ask(Question<?> question) {
+        channels.remote().databaseAsked();
+        return tables.ask(question).thenRun(channels.remote()::databaseAnswered)
+                .whenComplete((_, failure) -> unanswered.compareAndSet(false, failure != null));
     }
 
     /** The journal first: what gets its row meanwhile is then in one of the two. */

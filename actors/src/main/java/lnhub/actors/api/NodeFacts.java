@@ -7,6 +7,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
+import org.bitcoinj.base.BitcoinNetwork;
 import org.bitcoinj.core.NetworkParameters;
 
 /**
@@ -24,7 +25,16 @@ public record NodeFacts(PublicKey nodeId, String version, InvoiceNetwork network
 
     /** Of the genesis block, in internal byte order (BOLT 0). */
     Bytes32 chainHash() {
-        return Bytes32.wrap(NetworkParameters.of(InvoiceCalls.bitcoin(network)).getGenesisBlock().getHash()
+        return Bytes32.wrap(NetworkParameters.of(bitcoin(network)).getGenesisBlock().getHash()
                 .serialize());
+    }
+
+    static BitcoinNetwork bitcoin(InvoiceNetwork network) {
+        return switch (network) {
+            case MAINNET -> BitcoinNetwork.MAINNET;
+            case TESTNET -> BitcoinNetwork.TESTNET;
+            case SIGNET -> BitcoinNetwork.SIGNET;
+            case REGTEST -> BitcoinNetwork.REGTEST;
+        };
     }
 }

@@ -16,7 +16,6 @@ import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Updates;
 import lnhub.actors.OpeningApi.Wishes;
 import lnhub.actors.StageFailure;
-import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.ChannelPolicy;
@@ -26,7 +25,6 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
-import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
@@ -62,16 +60,13 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private record Told(Effect.Outcome outcome) implements Message {
     }
 
-    private record StateChanged(ChannelStateChanges.Change change) implements Message {
+    private record Followed(ChannelFollower.Update update) implements Message {
     }
 
     private record TooLate() implements Message {
     }
 
     private record Look() implements Message {
-    }
-
-    private record Looked(StreamWatch.Looked answer) implements Message {
     }
 
     /** What a program does that funds the channel. */
@@ -85,8 +80,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private final OpenChannel request;
     private final Wishes wishes;
     private final UpdateStream<OpenUpdate> feed;
-    private final Runnable unlisten;
-    private final StreamWatch watch;
+    private Optional<ChannelFollower> follower = Optional.empty();
     /** Whether the peer's entity was told to open it. */
     private boolean asked;
     private Optional<OutPoint> funding = Optional.empty();
@@ -121,7 +115,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
             }
             return Behaviors.withTimers(timers -> {
                 timers.startSingleTimer(new TooLate(), ANSWER_WITHIN);
-                timers.startTimerWithFixedDelay(new Look(), StreamWatch.EVERY);
+                timers.startTimerWithFixedDelay(new Look(), ChannelFollower.POLL_EVERY);
                 return new OpenStream(context, services, request, wishes, outside, feed);
             });
         });
@@ -135,9 +129,6 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         this.request = request;
         this.wishes = wishes;
         this.feed = feed;
-        this.watch = new StreamWatch(services);
-        ActorRef<Message> self = context.getSelf();
-        this.unlisten = services.channels().all().stateChanges().listen(change -> self.tell(new StateChanged(change)));
         context.ask(PeerCommand.Status.class, services.channels().peers().apply(request.nodeId()), PEER_WITHIN,
                 PeerCommand.Query::new, (status, silence) -> silence == null ? new Status(status)
                         : new NotPossible(Refusals.unavailable("the process that has peer " + request.nodeId()
@@ -156,7 +147,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         wishes.feeBaseMsat().ifPresent(msat -> Refusals.within("the base fee in millisatoshi", msat, 0, MAX_FEE));
         wishes.feeProportionalMillionths().ifPresent(ppm ->
                 Refusals.within("the fee rate in millionths", ppm, 0, MAX_FEE));
-        TransactionCalls.check(wishes.memo());
+        Refusals.checkLabel(wishes.memo());
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
         Refusals.check(request.remoteCsvDelay().isEmpty(), "the delay asked of the peer cannot be chosen for one "
                 + "channel: the node asks for " + policy.toSelfDelay() + " blocks");
@@ -174,7 +165,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     }
 
     private Behavior<Message> stopped() {
-        unlisten.run();
+        follower.ifPresent(ChannelFollower::stop);
         outside.flatMap(OutsideFunding::waiting).ifPresent(channel ->
                 tell(channel, new Command.GiveUpOpening("nobody funds it any more")));
         outside.ifPresent(OutsideFunding::stop);
@@ -195,15 +186,13 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
             case NotPossible not -> feed.failed(not.reason());
             case Told told -> told(told.outcome());
             case Labelled labelled -> pending(labelled.funding());
-            case StateChanged stateChanged -> stateChanged(stateChanged.change());
+            case Followed(ChannelFollower.State now) -> state(now.state());
+            case Followed(ChannelFollower.Ended _) -> ended("has ended");
+            case Followed(ChannelFollower.Lost lost) -> feed.failed(lost.why());
             case TooLate late when funding.isEmpty() -> feed.failed(uncertain("nothing was heard of the channel for "
                     + ANSWER_WITHIN.toMinutes() + " minutes"));
             case TooLate irrelevant -> { }
-            case Look look -> {
-                funding.ifPresent(known -> watch.look(known, getContext(), Looked::new));
-                publishWhenAllAgree();
-            }
-            case Looked looked -> looked(looked.answer());
+            case Look look -> publishWhenAllAgree();
             case Stepped stepped -> stepped.replyTo.tell(step(stepped.step));
             case MayPublish answer -> publish(answer);
             case Cancel cancel -> left = true;
@@ -306,19 +295,12 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private void pending(OutPoint published) {
         if (funding.isEmpty()) {
             funding = Optional.of(published);
+            ActorRef<Message> self = getContext().getSelf();
+            follower = Optional.of(new ChannelFollower(services, published, Optional.empty(),
+                    update -> self.tell(new Followed(update))));
             feed.next(new OpenUpdate.Pending(published));
         }
         services.channels().members().here(published).ifPresent(seen -> state(seen.state()));
-    }
-
-    private void looked(StreamWatch.Looked answer) {
-        try {
-            StreamWatch.Look look = watch.looked(answer);
-            look.shown().ifPresent(channel -> state(channel.state()));
-            look.ended().ifPresent(ended -> ended("has ended"));
-        } catch (Refused refused) {
-            feed.failed(refused);
-        }
     }
 
     /** Where the channel shows itself, its state decides: whoever is told that it is open shall find it open. */
@@ -327,24 +309,6 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         if (funding.isPresent() && !shows) {
             opened();
         }
-    }
-
-    private void stateChanged(ChannelStateChanges.Change change) {
-        boolean mine = funding.isPresent() && (funding(change.after()).equals(funding)
-                || change.before().flatMap(OpenStream::funding).equals(funding));
-        if (mine) {
-            state(change.after());
-        }
-    }
-
-    /** Of a channel that we opened: others may name the same output when they open one. */
-    private static Optional<OutPoint> funding(ChannelState state) {
-        Optional<ChannelParams> params = switch (state) {
-            case Live live -> Optional.of(live.funded().params());
-            case Closed closed -> Optional.of(closed.params());
-            default -> Optional.empty();
-        };
-        return params.filter(ChannelParams::funder).map(ChannelParams::funding);
     }
 
     private void state(ChannelState state) {

@@ -64,7 +64,7 @@ final class OutsideFunding {
                 Psbt.of(new UnsignedTransaction(VERSION, List.of(), List.of(), 0)));
         byte[] program = channel.script().slice(2, P2WSH_SIZE).toArray();
         return new OpenUpdate.FundingWanted(SegwitAddress.fromProgram(
-                InvoiceCalls.bitcoin(services.facts().network()), 0, program).toBech32(), channel.amountSat(),
+                NodeFacts.bitcoin(services.facts().network()), 0, program).toBech32(), channel.amountSat(),
                 template.paying(new Output(channel.amountSat(), channel.script())).encode());
     }
 

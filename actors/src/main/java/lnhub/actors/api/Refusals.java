@@ -7,6 +7,7 @@ import java.util.function.Function;
 import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Refused.Code;
 import lnhub.actors.StageFailure;
+import lnhub.actors.TransactionApi;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.protocol.onion.HopPayload;
@@ -73,5 +74,11 @@ final class Refusals {
         } catch (IllegalArgumentException malformed) {
             throw invalid(what + ": " + malformed.getMessage());
         }
+    }
+
+    static void checkLabel(String label) {
+        check(label.length() <= TransactionApi.MAX_LABEL,
+                "a label has at most " + TransactionApi.MAX_LABEL + " characters, got " + label.length());
+        check(label.indexOf('\0') < 0, "a label has no zero bytes");
     }
 }

@@ -60,15 +60,9 @@ final class TransactionCalls implements TransactionApi {
         this.joint = new JointPayment(services, psbts, addresses);
     }
 
-    static void check(String label) {
-        Refusals.check(label.length() <= MAX_LABEL, "a label has at most " + MAX_LABEL + " characters, got "
-                + label.length());
-        Refusals.check(label.indexOf('\0') < 0, "a label has no zero bytes");
-    }
-
     @Override
     public CompletionStage<Void> publish(Bytes transaction, String label) {
-        check(label);
+        Refusals.checkLabel(label);
         ChainTransaction tx = Refusals.read("the transaction", transaction, ChainTransaction::parse);
         CompletionStage<Void> published = new UnpublishedFunding(services).requireSigned(tx, addresses)
                 .thenCompose(so ->
@@ -106,7 +100,7 @@ final class TransactionCalls implements TransactionApi {
 
     @Override
     public CompletionStage<Void> label(Bytes32 txid, String label, boolean overwrite) {
-        check(label);
+        Refusals.checkLabel(label);
         Refusals.check(!label.isEmpty(), "cannot label transaction with empty label");
         return row(txid).thenCompose(known -> {
             if (known.isEmpty()) {

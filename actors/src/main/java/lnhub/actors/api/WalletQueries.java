@@ -138,7 +138,7 @@ final class WalletQueries implements WalletApi {
     private Optional<String> address(Bytes script) {
         try {
             return Optional.of(Script.parse(script.toArray())
-                    .getToAddress(InvoiceCalls.bitcoin(services.facts().network())).toString());
+                    .getToAddress(NodeFacts.bitcoin(services.facts().network())).toString());
         } catch (ScriptException | IllegalArgumentException none) {
             return Optional.empty();
         }

@@ -35,7 +35,7 @@ public final class LocalChannelEntities {
     }
 
     /** Those that {@link Sleepers} has not written down yet. */
-    Map<ChannelRef, WakeTable.Sleeper> fallenAsleep() {
+    public Map<ChannelRef, WakeTable.Sleeper> fallenAsleep() {
         return fallenAsleep;
     }
 

@@ -27,15 +27,21 @@ public final class Sleepers {
     private static final int AT_ONCE = 500;
 
     private final WakeTable table;
-    private final LocalChannelEntities here;
+    private final WakingOrder order;
+    private final Map<ChannelRef, WakeTable.Sleeper> unwritten;
     private final Chain chain;
     private final Questions database;
     private volatile int lookedAt;
 
-    /** @param height of the last block that channels look up by themselves */
-    public Sleepers(WakeTable table, LocalChannelEntities here, Chain chain, Questions database, int height) {
+    /**
+     * @param unwritten where channels put themselves when they fall asleep
+     * @param height of the last block that channels look up by themselves
+     */
+    public Sleepers(WakeTable table, WakingOrder order, Map<ChannelRef, WakeTable.Sleeper> unwritten, Chain chain,
+            Questions database, int height) {
         this.table = table;
-        this.here = here;
+        this.order = order;
+        this.unwritten = unwritten;
         this.chain = chain;
         this.database = database;
         this.lookedAt = height;
@@ -43,13 +49,12 @@ public final class Sleepers {
 
     /** Of all processes, since any channel may move here. Blocks. */
     public void readWhoIsAwake() throws SQLException {
-        here.waking().awake(table.awake(Entities.CHANNEL.name() + "|").stream().map(Sleepers::ref)
+        order.awake(table.awake(Entities.CHANNEL.name() + "|").stream().map(Sleepers::ref)
                 .collect(Collectors.toSet()));
     }
 
     /** Those that have fallen asleep since; what fails is written next time. */
     public CompletionStage<Void> write() {
-        Map<ChannelRef, WakeTable.Sleeper> unwritten = here.fallenAsleep();
         List<WakeTable.Sleeper> some = unwritten.values().stream().limit(AT_ONCE).toList();
         return some.isEmpty() ? CompletableFuture.completedStage(null) : database.ask(() -> {
             table.put(some);
@@ -60,7 +65,7 @@ public final class Sleepers {
 
     /** The blocks that have come since, if any channel waits for its turn. It looks up what this misses by itself. */
     public CompletionStage<Void> watch(int height) {
-        if (here.waking().isOver() || lookedAt >= height) {
+        if (order.isOver() || lookedAt >= height) {
             lookedAt = height;
             return CompletableFuture.completedStage(null);
         }
@@ -77,7 +82,7 @@ public final class Sleepers {
     }
 
     private void wake(Set<String> channels) {
-        channels.stream().map(Sleepers::ref).forEach(here.waking()::hurry);
+        channels.stream().map(Sleepers::ref).forEach(order::hurry);
     }
 
     private static ChannelRef ref(String entityId) {

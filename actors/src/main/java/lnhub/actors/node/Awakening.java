@@ -3,8 +3,9 @@ package lnhub.actors.node;
 import akka.actor.typed.ActorSystem;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import lnhub.actors.api.MissingChannels;
-import lnhub.actors.channel.LocalChannelEntities;
+import lnhub.actors.channel.WakingOrder;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.crypto.PublicKey;
@@ -18,16 +19,18 @@ final class Awakening {
     /** When none has woken up for so long, all have. */
     private static final Duration LAST_AWAKE = Duration.ofSeconds(5);
 
-    private final LocalChannelEntities here;
+    private final WakingOrder order;
+    private final Predicate<Duration> noneCameFor;
     private final AllMembers members;
     private final NodeChannels channels;
     private final MissingChannels missing;
     /** Whether {@link #WITHIN} is over. Not by the clock: after a boot that may be set back by hours. */
     private volatile boolean hadTime;
 
-    Awakening(ActorSystem<?> system, LocalChannelEntities here, AllMembers members, NodeChannels channels,
-            MissingChannels missing) {
-        this.here = here;
+    Awakening(ActorSystem<?> system, WakingOrder order, Predicate<Duration> noneCameFor, AllMembers members,
+            NodeChannels channels, MissingChannels missing) {
+        this.order = order;
+        this.noneCameFor = noneCameFor;
         this.members = members;
         this.channels = channels;
         this.missing = missing;
@@ -36,16 +39,16 @@ final class Awakening {
 
     /** Enough to share the wallet among them: those that move are counted still. */
     boolean areCounted() {
-        return missing.haveAllCome() && hadTime && here.waking().isOver();
+        return missing.haveAllCome() && hadTime && order.isOver();
     }
 
     /** Whether the channels that a peer has now have woken up, also those that its entity has not heard of. */
     BooleanSupplier ofPeer(PublicKey peer) {
         BooleanSupplier hosted = missing.lacksNoneOf(ChannelRef.with(peer.toArray(), Bytes32.ZEROES).peerMark());
-        return () -> here.waking().areAllAwake() && hosted.getAsBoolean();
+        return () -> order.areAllAwake() && hosted.getAsBoolean();
     }
 
     boolean isOver() {
-        return areCounted() && here.areAllHere(LAST_AWAKE) && members.areTheSameFor(WITHIN) && !channels.missesOne();
+        return areCounted() && noneCameFor.test(LAST_AWAKE) && members.areTheSameFor(WITHIN) && !channels.missesOne();
     }
 }

@@ -23,6 +23,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import lnhub.actors.NodeApi;
+import lnhub.actors.Reconciler;
 import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.api.ApiServices;
 import lnhub.actors.api.ClosingListeners;
@@ -189,9 +190,11 @@ public final class NodeActors {
         this.members = AllMembers.start(system, directory, peerConnections, codec);
         this.acceptors = Acceptors.start(system, settings.channels(), outside.wallet()::scriptOf);
         MissingChannels missing = new MissingChannels(system, tables, directory);
-        this.awakening = new Awakening(system, localEntities, members, directory, missing);
+        this.awakening = new Awakening(system, localEntities.waking(), localEntities::areAllHere, members,
+                directory, missing);
         startPeers();
-        this.wakeUpCalls = new WakeUpCalls(system, outside, tables, localEntities, directory, open);
+        this.wakeUpCalls = new WakeUpCalls(system, outside.database(), outside.chain(), outside.view(), tables,
+                localEntities.waking(), localEntities.fallenAsleep(), directory, open);
         startChannels(channelServices());
         // It wakes channels, which must be known to sharding by then.
         startDirectoryLog(missing);
@@ -247,7 +250,8 @@ public final class NodeActors {
         directory.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
         Duration pause = settings.tick().multipliedBy(TICKS_UNTIL_MISSED);
         missing.wake(wake, pause);
-        new OverduePayments(system, ledger.paid(), payments, settings.clock()).wakeEvery(pause);
+        Reconciler.every(system, pause, "wake overdue payments",
+                new OverduePayments(ledger.paid(), payments, settings.clock())::wake);
     }
 
     private ActorRef<ChainWatcher.Message> chainWatcher() {

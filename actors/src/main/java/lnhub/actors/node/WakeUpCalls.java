@@ -3,15 +3,18 @@ package lnhub.actors.node;
 import akka.actor.typed.ActorSystem;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import lnhub.actors.StageFailure;
+import javax.sql.DataSource;
+import lnhub.actors.Reconciler;
 import lnhub.actors.api.Tables;
+import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.ChainView;
 import lnhub.actors.channel.Greetings;
 import lnhub.actors.channel.HeadStart;
-import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.channel.Sleepers;
+import lnhub.actors.channel.WakingOrder;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
@@ -29,35 +32,35 @@ final class WakeUpCalls {
     private static final Duration WRITE_EVERY = Duration.ofSeconds(10);
     private static final Duration WATCH_EVERY = Duration.ofSeconds(1);
 
-    private final ActorSystem<?> system;
     private final Tables tables;
-    private final LocalChannelEntities here;
+    private final WakingOrder order;
     private final Sleepers sleepers;
     private final Greetings greetings;
 
     /** Before the first channel is started. Blocks. @param open see {@link HeadStart} */
-    WakeUpCalls(ActorSystem<?> system, NodeActors.Outside outside, Tables tables, LocalChannelEntities here,
-            NodeChannels channels, Set<ChannelRef> open) throws SQLException {
-        this.system = system;
+    WakeUpCalls(ActorSystem<?> system, DataSource database, Chain chain, ChainView view, Tables tables,
+            WakingOrder order, Map<ChannelRef, WakeTable.Sleeper> fallenAsleep, NodeChannels channels,
+            Set<ChannelRef> open) throws SQLException {
         this.tables = tables;
-        this.here = here;
-        this.sleepers = new Sleepers(new WakeTable(outside.database()), here, outside.chain(), tables.blocking(),
-                outside.view().height());
-        this.greetings = new Greetings(here.waking(), System::nanoTime);
+        this.order = order;
+        this.sleepers = new Sleepers(new WakeTable(database), order, fallenAsleep, chain, tables.blocking(),
+                view.height());
+        this.greetings = new Greetings(order, System::nanoTime);
         read();
-        HeadStart headStart = new HeadStart(here.waking(), channels, open);
+        HeadStart headStart = new HeadStart(order, channels, open);
         system.scheduler().scheduleWithFixedDelay(HeadStart.LOOK_EVERY, HeadStart.LOOK_EVERY, () -> {
             headStart.look();
             greetings.look();
         }, system.executionContext());
-        every(READ_EVERY, "read who is busy, and who sleeps", () -> tables.blocking().ask(this::read));
-        every(WRITE_EVERY, "write who sleeps", sleepers::write);
-        every(WATCH_EVERY, "look at a block for those that are not read", () ->
-                sleepers.watch(outside.view().height()));
+        Reconciler.every(system, READ_EVERY, "read who is busy, and who sleeps",
+                () -> tables.blocking().ask(this::read));
+        Reconciler.every(system, WRITE_EVERY, "write who sleeps", sleepers::write);
+        Reconciler.every(system, WATCH_EVERY, "look at a block for those that are not read",
+                () -> sleepers.watch(view.height()));
     }
 
     private Void read() throws SQLException {
-        here.waking().busy(tables.latelyBusy());
+        order.busy(tables.latelyBusy());
         try {
             sleepers.readWhoIsAwake();
         } catch (SQLException slow) {
@@ -65,16 +68,6 @@ final class WakeUpCalls {
             LOG.debug("who sleeps is not known anew: {}", slow.toString());
         }
         return null;
-    }
-
-    /** The next time counts from the end of the last. Without any of it channels only wake up in another order. */
-    private void every(Duration pause, String what, Supplier<CompletionStage<Void>> work) {
-        system.scheduler().scheduleOnce(pause, () -> work.get().whenComplete((done, failure) -> {
-            if (failure != null) {
-                LOG.debug("could not {} this time: {}", what, StageFailure.cause(failure).toString());
-            }
-            every(pause, what, work);
-        }), system.executionContext());
     }
 
     /** @param others how many connections have begun. @param greet begins this one, now or in its turn */

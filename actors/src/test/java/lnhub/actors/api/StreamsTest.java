@@ -1,19 +1,15 @@
 package lnhub.actors.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
 import lnhub.actors.NodeApi.CloseChannel;
 import lnhub.actors.NodeApi.CloseUpdate;
 import lnhub.actors.NodeApi.OpenChannel;
 import lnhub.actors.NodeApi.OpenUpdate;
-import lnhub.actors.NodeApi.Refused;
 import lnhub.actors.NodeApi.Refused.Code;
 import lnhub.actors.NodeApi.Subscription;
 import lnhub.actors.messages.ChannelCommand;
@@ -153,15 +149,6 @@ class StreamsTest extends HubFixture {
         hub.kit.shutdownTestKit();
         // Who is told that it is unavailable asks again, many gRPC clients by themselves, and opens two channels.
         opening.expectRefused(Code.DEADLINE_EXCEEDED, "look at the pending channels before you open another");
-    }
-
-    @Test
-    void anOpeningThatCannotBeFollowedIsNotSaidToBeUnavailable() {
-        StreamWatch watch = new StreamWatch(null);
-        StreamWatch.Looked failed = new StreamWatch.Looked(Optional.empty(), Optional.of(new TimeoutException("away")));
-        assertThatThrownBy(() -> IntStream.range(0, 100).forEach(second -> watch.looked(failed)))
-                .hasMessageContaining("goes on").isInstanceOfSatisfying(Refused.class,
-                        refused -> assertThat(refused.code()).isEqualTo(Code.DEADLINE_EXCEEDED));
     }
 
     // --- closing ---

@@ -115,6 +115,7 @@ final class TestHub implements AutoCloseable {
     };
     final NodeFeeds feeds;
     final Tables tables;
+    final ApiServices services;
     final HubApi api;
 
     /** @param folder of the database; a second hub on the same folder is the node after a restart */
@@ -140,7 +141,7 @@ final class TestHub implements AutoCloseable {
         NodeFacts facts = new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST,
                 List.of(TestStates.NODE + "@127.0.0.1:9735"), Features.of(Features.STATIC_REMOTEKEY),
                 ChannelPolicy.DEFAULT, Clock.fixed(NOW, ZoneOffset.UTC));
-        api = new HubApi(new ApiServices(kit.system(), facts, tables,
+        services = new ApiServices(kit.system(), facts, tables,
                 new ApiServices.Channels(channels, processes.apply(channels, connections), closingListeners,
                         ref -> others.getOrDefault(ref, channel.ref()),
                         nodeId -> peers.getOrDefault(nodeId, peer.ref()), TestStates::signer, () -> awake,
@@ -152,7 +153,8 @@ final class TestHub implements AutoCloseable {
                 feeds.forApi(false, _ -> CompletableFuture.completedFuture(7L)),
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
                 hash -> Secp256k1.sign(hash, PrivateKey.wrap(TestStates.bytes32(1).toArray())),
-                () -> CompletableFuture.completedFuture(null)));
+                () -> CompletableFuture.completedFuture(null));
+        api = new HubApi(services);
     }
 
     ActorRef<DirectoryLog.Message> startLog() {

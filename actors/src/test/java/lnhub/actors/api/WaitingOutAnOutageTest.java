@@ -10,6 +10,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import lnhub.actors.NodeApi.CloseChannel;
 import lnhub.actors.NodeApi.CloseUpdate;
 import lnhub.actors.NodeApi.Refused;
@@ -68,7 +71,24 @@ class WaitingOutAnOutageTest {
 
         hub.show(1, TestStates.normal(1), false);
 
-        theChannelIsToldNothing(10, StreamWatch.EVERY);
+        theChannelIsToldNothing(10, ChannelFollower.POLL_EVERY);
+    }
+
+    /** Who is told that it is unavailable asks again, and opens two channels. */
+    @Test
+    void anOpeningThatCannotBeFollowedIsNotSaidToBeUnavailable() throws InterruptedException {
+        BlockingQueue<ChannelFollower.Update> updates = new LinkedBlockingQueue<>();
+        hub.database.close();
+        new ChannelFollower(hub.services, TestStates.funding(2), Optional.empty(), updates::add);
+        ChannelFollower.Update update = null;
+        for (int second = 0; update == null && second < 10_000; second++) {
+            ManualTime.get(hub.kit.system()).timePasses(ChannelFollower.POLL_EVERY);
+            update = updates.poll(10, TimeUnit.MILLISECONDS);
+        }
+        assertThat(update).isInstanceOfSatisfying(ChannelFollower.Lost.class, lost -> {
+            assertThat(lost.why()).hasMessageContaining("goes on");
+            assertThat(lost.why().code()).isEqualTo(Refused.Code.DEADLINE_EXCEEDED);
+        });
     }
 
     /** Until it has come the wallet keeps no reserve for it, and so payments on chain wait. */

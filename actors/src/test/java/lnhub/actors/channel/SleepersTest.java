@@ -86,7 +86,8 @@ class SleepersTest extends ChannelEntityFixture {
         Chain blocks = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
                 (proxy, method, arguments) -> CompletableFuture.completedFuture(Optional.of(
                         new Block((int) arguments[0], Bytes32.ZEROES, Bytes32.ZEROES, 0, mined))));
-        return new Sleepers(new WakeTable(tables), process, blocks, new Questions(Runnable::run), view.height());
+        return new Sleepers(new WakeTable(tables), process.waking(), process.fallenAsleep(), blocks,
+                new Questions(Runnable::run), view.height());
     }
 
     private Sleepers moved() throws SQLException {
