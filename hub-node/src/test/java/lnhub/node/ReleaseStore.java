@@ -25,12 +25,14 @@ import lnhub.node.sandbox.processes.LocalPostgres;
  * What a release stored for alice, hub and bob, with their chain, as a zip file for {@link UpgradeIT}. The hub's
  * database is H2, or a dump of PostgreSQL. It has a channel with each of the others, has forwarded one payment, made
  * {@link #INVOICES} of which the first and the last are paid, and paid {@link #PAYMENTS}. All keys are for regtest.
+ * In a store of the kind "closing" it has also force closed the channel with bob, who holds a forward.
  */
 final class ReleaseStore {
     static final List<String> NODES = List.of("alice", "hub", "bob");
     static final List<Long> INVOICES = List.of(3_000L, 1_000L, 2_000L);
     static final List<Long> PAYMENTS = List.of(600L, 400L, 500L);
     static final long FORWARD_SAT = 7_000;
+    static final long HELD_SAT = 200_000;
     static final String CHAIN = "chain";
     static final String DUMP = "hub.sql";
 
@@ -46,13 +48,13 @@ final class ReleaseStore {
         this.folder = folder;
     }
 
-    /** @param arguments the bin/hub of a release, h2 or postgres, and the zip file to write. Needs pg_dump */
+    /** @param arguments the bin/hub of a release, h2, postgres or closing, and the zip file. Needs pg_dump */
     public static void main(String[] arguments) throws Exception {
         Path folder = Files.createTempDirectory("store");
         ReleaseStore store = new ReleaseStore(Path.of(arguments[0]), folder);
         try (LocalPostgres postgres = arguments[1].equals("postgres")
                 ? new LocalPostgres(Files.createTempDirectory("postgres")) : null) {
-            store.fill(postgres == null ? "" : journal(postgres.database()));
+            store.fill(postgres == null ? "" : journal(postgres.database()), arguments[1].equals("closing"));
             if (postgres != null) {
                 Files.writeString(folder.resolve(DUMP), output(List.of("pg_dump", "--inserts", "--no-owner", "-U",
                         postgres.database().user(), postgres.database().url().substring("jdbc:".length())))
@@ -90,7 +92,7 @@ final class ReleaseStore {
         }
     }
 
-    private void fill(String journal) throws Exception {
+    private void fill(String journal, boolean closing) throws Exception {
         try (TestNetwork network = new TestNetwork(folder,
                 RegtestChain.open(folder.resolve(CHAIN), Clock.systemUTC()))) {
             try {
@@ -103,6 +105,9 @@ final class ReleaseStore {
                 open("alice", network);
                 open("bob", network);
                 pay();
+                if (closing) {
+                    forceCloseWithAForward();
+                }
             } finally {
                 processes.values().forEach(Process::destroy);
                 processes.values().forEach(process -> Await.get(process.onExit()));
@@ -144,13 +149,34 @@ final class ReleaseStore {
                 () -> !ask("hub", "fwdinghistory").path("forwarding_events").isEmpty());
     }
 
+    /** The commitment is left unconfirmed, with a CPFP child that holds a UTXO of the wallet. */
+    private void forceCloseWithAForward() throws IOException {
+        String held = ask("bob", "addholdinvoice", "11".repeat(32), Long.toString(HELD_SAT)).path("payment_request")
+                .asText();
+        processes.put("payment", new ProcessBuilder(command("alice", "payinvoice", held)).start());
+        Await.until("bob to hold it", () ->
+                ask("bob", "lookupinvoice", "11".repeat(32)).path("state").asText().equals("ACCEPTED"));
+        String point = ask("bob", "listchannels").at("/channels/0/channel_point").asText();
+        Await.get(processes.get("bob").destroyForcibly().onExit());
+        processes.put("close", new ProcessBuilder(command("hub", "closechannel", "--force", "--chan_point", point))
+                .start());
+        Await.until("the close", () -> !ask("hub", "pendingchannels").path("waiting_close_channels").isEmpty());
+        output(command("hub", "wallet", "bumpforceclosefee", "--sat_per_vbyte", "50", "--budget", "50000", point));
+        Await.until("the child", () -> ask("hub", "walletbalance").path("locked_balance").asLong() > 0
+                || ask("hub", "walletbalance").path("unconfirmed_balance").asLong() > 0);
+    }
+
     private String invoice(String node, long sat) {
         return ask(node, "addinvoice", "--amt", Long.toString(sat), "--memo", "for " + sat).path("payment_request")
                 .asText();
     }
 
-    /** By the release's own client. */
     private JsonNode ask(String node, String... verb) {
+        return json(output(command(node, verb)));
+    }
+
+    /** Of the release's own client. */
+    private List<String> command(String node, String... verb) {
         Path data = folder.resolve(node);
         List<String> command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(List.of(verb));
@@ -158,7 +184,7 @@ final class ReleaseStore {
         if (Files.exists(data.resolve("tls.cert"))) {
             command.add("--data-folder=" + data);
         }
-        return json(output(command));
+        return command;
     }
 
     private static String output(List<String> command) {

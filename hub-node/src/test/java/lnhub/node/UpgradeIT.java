@@ -77,6 +77,38 @@ class UpgradeIT {
         }
     }
 
+    /** Its forward was stored without the upstream expiry, and its wallet with a UTXO reserved for the claim. */
+    @Test
+    void aChannelThatAReleaseLeftClosingByForceIsSwept() throws Exception {
+        ReleaseStore.unzip("88f44a83-closing.zip", folder);
+        try (TestNetwork network = new TestNetwork(folder,
+                RegtestChain.open(folder.resolve(ReleaseStore.CHAIN), Clock.systemUTC()))) {
+            Cli hub = new Cli(network.start("hub"));
+            Cli alice = new Cli(network.start("alice"));
+            alice.ask("connect " + hub.uri());
+            network.awaitUsable(hub.node(), 1);
+
+            long beforeSat = walletSat(hub);
+            // The wallet answers between blocks, so no fixed number of them ends the channel.
+            for (int mined = 0; mined < 1_000 && hub.ask("closedchannels").path("channels").isEmpty(); mined += 2) {
+                network.mine(2);
+            }
+
+            assertThat(hub.ask("closedchannels").at("/channels/0/close_type").asText()).isEqualTo("LOCAL_FORCE_CLOSE");
+            Await.until("its half of the channel, with the HTLC", () -> walletSat(hub) - beforeSat > 400_000);
+            assertThat(hub.ask("walletbalance").path("locked_balance").asLong()).isZero();
+            assertThat(alice.ask("listpayments --include_incomplete").path("payments"))
+                    .filteredOn(each -> each.path("value_sat").asLong() == ReleaseStore.HELD_SAT)
+                    .map(each -> each.path("status").asText()).containsExactly("FAILED");
+            assertThat(hub.ask("listchannels --active_only").path("channels")).hasSize(1);
+        }
+    }
+
+    private static long walletSat(Cli hub) {
+        JsonNode balance = hub.ask("walletbalance");
+        return balance.path("total_balance").asLong() + balance.path("locked_balance").asLong();
+    }
+
     private void openListAndPay(String journal) throws IOException {
         try (TestNetwork network = new TestNetwork(folder,
                 RegtestChain.open(folder.resolve(ReleaseStore.CHAIN), Clock.systemUTC()))) {
