@@ -9,7 +9,10 @@ import lnhub.protocol.transactions.OutPoint;
 /** What the {@link Sweeper} needs of a wallet. */
 public interface FeeUtxos {
 
-    /** Confirmed P2WPKH UTXOs that are free, and those that are kept for fees until a block spends them. */
+    /**
+     * Confirmed P2WPKH UTXOs that are free, and those that are kept for fees until a block spends them. Where these are
+     * no more than the fee reserve, also the UTXOs of payments that are lost or displaced.
+     */
     CompletionStage<List<FeeInput>> feeUtxos();
 
     /**

@@ -21,6 +21,7 @@ import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.sweep.SweepPlanner;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,10 +108,20 @@ public final class Sweeper {
         Set<OutPoint> held = mempool.stream().flatMap(tx -> tx.inputs().stream()).collect(Collectors.toSet());
         List<FeeInput> kept = Stream.concat(utxos.stream().filter(utxo -> held.contains(utxo.outPoint())),
                 orders.stream().flatMap(order -> order.utxos().stream())).distinct().toList();
+        keepsUtxos |= !kept.isEmpty();
         return wallet.keepForFees(kept).thenApply(taken -> {
             keepsUtxos = !kept.isEmpty();
+            Set<OutPoint> ours = spentByClaims(channels, mempool);
             return orders.stream().filter(order -> order.utxos().stream().map(FeeInput::outPoint)
-                    .noneMatch(utxo -> taken.contains(utxo) && !held.contains(utxo))).toList();
+                    .noneMatch(utxo -> taken.contains(utxo) && !ours.contains(utxo))).toList();
         });
+    }
+
+    /** A claim that has displaced a payment must keep its UTXO to be bumped. No other order may replace a payment. */
+    private static Set<OutPoint> spentByClaims(List<ChannelSweeps> channels, List<MempoolTx> mempool) {
+        Set<Bytes32> claims = channels.stream().flatMap(channel -> channel.attempts().stream())
+                .map(ChannelSweeps.Attempt::txid).collect(Collectors.toSet());
+        return mempool.stream().filter(tx -> claims.contains(tx.txid())).flatMap(tx -> tx.inputs().stream())
+                .collect(Collectors.toSet());
     }
 }

@@ -12,8 +12,6 @@ import java.util.concurrent.TimeUnit;
 import lnhub.actors.api.FakeWallet;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FeeInput;
-import lnhub.protocol.claims.ReturnTransaction;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
@@ -87,23 +85,8 @@ class PublisherTest {
     }
 
     private static Bytes spending(String deposit) {
-        return ReturnTransaction.of(List.of(new FeeInput(ScriptedChain.transaction(deposit).outPoint(0), 1_000_000,
-                FeeInput.P2WPKH_WITNESS_SIZE)), 0, SCRIPT, 253).orElseThrow();
-    }
-
-    /** What was to replace a claim may be refused while that still waits: then the coin is not to be given back. */
-    @Test
-    void aRefusedClaimLeavesItsCoinUnusedUnlessTheMempoolSpendsIt() {
-        ChainTransaction deposit = ScriptedChain.transaction("deposit");
-        chain.add(deposit);
-        Publication claim = new Publication(ReturnTransaction.of(
-                List.of(new FeeInput(deposit.outPoint(0), 1_000_000, FeeInput.P2WPKH_WITNESS_SIZE)),
-                0, SCRIPT, 253).orElseThrow(), Optional.empty(), true);
-        assertThat(publisher.publish(claim).toCompletableFuture().join()).as("it is taken").isFalse();
-        chain.refuse(new Published.Rejected(Published.Cause.FEE_TOO_LOW, "insufficient fee"));
-        assertThat(publisher.publish(claim).toCompletableFuture().join()).isTrue();
-        chain.untold(ScriptedChain.transaction("the claim before", deposit.outPoint(0)));
-        assertThat(publisher.publish(claim).toCompletableFuture().join()).isFalse();
+        return Bytes.fromHex("0200000001" + ScriptedChain.transaction(deposit).txid().toHex() + "00000000" + "00"
+                + "fdffffff" + "01" + "40420f0000000000" + "22" + SCRIPT.toHex() + "00000000");
     }
 
     /** A channel whose funding_signed the database has lost is forgotten when its funding is not found. */

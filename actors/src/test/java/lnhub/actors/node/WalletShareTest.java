@@ -61,11 +61,11 @@ class WalletShareTest {
     }
 
     @Test
-    void itSaysWhatRateTheWalletPaysForAllEnds() {
+    void theSweeperIsToldWhatAllChannelsHaveAdmitted() {
         share.follow(view, null, () -> false);
-        assertThat(view.allEndsPerKw(4_000)).as("before the wallet has answered").isZero();
-        share.has(HEIGHT, new Wallet.Balance(WALLET_SAT, 0, 0, WALLET_SAT));
-        assertThat(view.allEndsPerKw(4_000)).isEqualTo(WALLET_SAT / 4);
+        assertThat(view.admittedWeight()).isZero();
+        channels.remote().claimWeight("another", 4_000);
+        assertThat(view.admittedWeight()).isEqualTo(4_000);
     }
 
     @Test

@@ -67,19 +67,4 @@ class WalletWhileChannelsWakeTest {
 
         assertThat(promisedToAll()).isLessThanOrEqualTo(WALLET_SAT);
     }
-
-    /** Where the rate is not known, which is 0, Race lets each claim venture half of a whole reserve. */
-    @Test
-    void norDoRacesVentureMoreMeanwhile() {
-        channels.remote().claimWeight("another", CHANNELS * 4_000L);
-        counted = true;
-        look.run();
-        long knownPerKw = view.allEndsPerKw(4_000);
-        assertThat(knownPerKw).isEqualTo(2_500);
-
-        counted = false;
-        ScriptedChain.nextBlock(view);
-
-        assertThat(view.allEndsPerKw(4_000)).isBetween(1L, knownPerKw);
-    }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
@@ -24,10 +25,15 @@ import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.WalletTakenOver;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.sweep.ChannelSweeps;
+import lnhub.protocol.sweep.Estimates;
+import lnhub.protocol.sweep.SweepOrder;
+import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +43,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("proof")
 @Timeout(300)
 class SharedWalletTest {
+    private static final int MOST_HTLCS = 2 * 483;
     private static final Bytes SCRIPT = Bytes.fromHex("0014" + "11".repeat(20));
     private static final Bytes32 PURPOSE = Bytes32.fromHex("a1".repeat(32));
 
@@ -66,6 +73,20 @@ class SharedWalletTest {
         return new FeeInput(outPoint(number), 1_000, FeeInput.P2WPKH_WITNESS_SIZE);
     }
 
+    /** Each HTLC has a transaction and a UTXO of its own. */
+    private static ChannelSweeps sweeps(int htlcs) {
+        return new ChannelSweeps(new ChannelRef(PURPOSE), 900_000, new Estimates(2_500, 1_000, 500, 253), SCRIPT, true,
+                1_000_000, IntStream.range(0, htlcs).mapToObj(i -> new SweepRequest(outPoint(i), i, 10_000_000,
+                        5_000_000, 0, 706, 900_000, 900_080, Optional.empty())).toList(),
+                IntStream.range(0, htlcs).mapToObj(i -> new ChannelSweeps.Attempt(PURPOSE, List.of(outPoint(i)),
+                        List.of(feeInput(i)), 25_000, 3)).toList());
+    }
+
+    private static List<SweepOrder> orders(int htlcs) {
+        return IntStream.range(0, htlcs).mapToObj(i -> new SweepOrder(new ChannelRef(PURPOSE), List.of(outPoint(i)),
+                List.of(feeInput(i)), 30_000, 25_000, 1)).toList();
+    }
+
     private static OutPoint outPoint(int number) {
         return new OutPoint(Bytes32.fromHex("%064x".formatted(number)), number);
     }
@@ -86,19 +107,14 @@ class SharedWalletTest {
         assertThat(get(two.wallet.send(PURPOSE, SCRIPT, 6, 254))).isEqualTo(TestWallet.FUNDED);
         assertThat(get(two.wallet.sent(TestWallet.TXID, SCRIPT))).contains(TestWallet.FUNDED);
         assertThat(get(two.wallet.sent(PURPOSE, SCRIPT))).isEmpty();
-        one.own.reserved.add(CompletableFuture.completedFuture(List.of(feeInput(1), feeInput(2))));
-        assertThat(get(two.wallet.reserveForFees(PURPOSE, 9, 255, 70))).containsExactly(feeInput(1), feeInput(2));
+        one.own.orders.add(CompletableFuture.completedFuture(orders(2)));
+        assertThat(get(two.wallet.sweep(sweeps(2)))).isEqualTo(orders(2));
         assertThat(one.own.asked).containsExactly("fund " + SCRIPT.toHex() + " 5 253",
-                "send " + SCRIPT.toHex() + " 6 254", "reserve " + PURPOSE + " 9 255 70");
-        one.own.reserved.add(CompletableFuture.completedFuture(List.of(feeInput(3))));
-        assertThat(get(two.wallet.reserveFreeForFees(PURPOSE, 8, 256))).containsExactly(feeInput(3));
-        assertThat(one.own.asked).last().isEqualTo("reserve free " + PURPOSE + " 8 256");
+                "send " + SCRIPT.toHex() + " 6 254", "sweep");
+        assertThat(one.own.swept).containsExactly(sweeps(2));
         assertThat(get(two.wallet.signFeeInputs(SCRIPT, Optional.empty())).toHex()).isEqualTo(SCRIPT.toHex() + "ff");
         get(two.wallet.release(TestWallet.TXID));
-        get(two.wallet.releaseFees(PURPOSE));
-        assertThat(one.own.released).containsExactly(TestWallet.TXID, PURPOSE);
-        get(two.wallet.releaseLeft(PURPOSE, List.of(outPoint(1))));
-        assertThat(one.own.asked).last().isEqualTo("left " + PURPOSE + " " + List.of(outPoint(1)));
+        assertThat(one.own.released).containsExactly(TestWallet.TXID);
         assertThat(two.wallet.scriptOf(SCRIPT.toHex())).isEqualTo(SCRIPT);
         assertThat(get(two.wallet.lease(PURPOSE, List.of(outPoint(1), outPoint(2)), 77))).containsExactly(outPoint(2));
         get(two.wallet.endLease(PURPOSE, List.of(outPoint(1))));
@@ -149,36 +165,34 @@ class SharedWalletTest {
         assertThat(get(two.wallet.utxos())).isEmpty();
         List<Wallet.Coin> coins = new ArrayList<>();
         List<Wallet.FundedTransaction> unseen = new ArrayList<>();
-        List<FeeInput> fees = new ArrayList<>();
         for (int i = 0; i < 10_000; i++) {
             coins.add(new Wallet.Coin(new Unspent(outPoint(i), i, SCRIPT, i, 1), "bcrt1 address " + i, i % 2 == 0));
-            fees.add(feeInput(i));
         }
         for (int i = 0; i < 20; i++) {
             unseen.add(new Wallet.FundedTransaction(Bytes.wrap(new byte[100_000 + i]), TestWallet.TXID, i, i));
         }
         one.own.coins = coins;
         one.own.unseen = unseen;
-        one.own.reserved.add(CompletableFuture.completedFuture(fees));
+        one.own.orders.add(CompletableFuture.completedFuture(orders(MOST_HTLCS)));
         assertThat(get(two.wallet.utxos())).isEqualTo(coins);
         assertThat(get(two.wallet.unseen())).isEqualTo(unseen);
-        assertThat(get(two.wallet.reserveForFees(PURPOSE, 1, 253))).isEqualTo(fees);
+        assertThat(get(two.wallet.sweep(sweeps(MOST_HTLCS)))).isEqualTo(orders(MOST_HTLCS));
     }
 
     @Test
     void whenTheOwnerDiesTheNextIsAskedForWhatMayBeRepeated() throws Exception {
         WalletMember one = started(new WalletMember("one"));
         WalletMember two = started(new WalletMember("two"));
-        CompletionStage<List<FeeInput>> reserving = two.wallet.reserveForFees(PURPOSE, 9, 255);
+        CompletionStage<List<SweepOrder>> sweeping = two.wallet.sweep(sweeps(1));
         CompletionStage<Wallet.FundedTransaction> funding = two.wallet.fund(SCRIPT, 5, 253);
         assertThat(List.of(one.own.asked.take(), one.own.asked.take())).hasSize(2);
-        two.own.reserved.add(CompletableFuture.completedFuture(List.of(feeInput(4))));
+        two.own.orders.add(CompletableFuture.completedFuture(orders(1)));
         one.die(two);
         assertThat(failure(funding)).isInstanceOf(ChainException.class)
                 .hasMessageContaining("may have happened or not");
-        assertThat(get(reserving)).containsExactly(feeInput(4));
+        assertThat(get(sweeping)).isEqualTo(orders(1));
         assertThat(get(two.wallet.newAddress())).isEqualTo("two-1");
-        assertThat(two.own.asked).containsExactly("reserve " + PURPOSE + " 9 255 0");
+        assertThat(two.own.asked).containsExactly("sweep");
     }
 
     @Test

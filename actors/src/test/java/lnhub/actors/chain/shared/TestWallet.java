@@ -10,7 +10,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import lnhub.actors.chain.Wallet;
-import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.sweep.ChannelSweeps;
+import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -23,7 +24,8 @@ final class TestWallet implements Wallet {
 
     final AtomicInteger keys = new AtomicInteger();
     final Queue<CompletionStage<FundedTransaction>> funded = new ConcurrentLinkedQueue<>();
-    final Queue<CompletionStage<List<FeeInput>>> reserved = new ConcurrentLinkedQueue<>();
+    final Queue<CompletionStage<List<SweepOrder>>> orders = new ConcurrentLinkedQueue<>();
+    final Queue<ChannelSweeps> swept = new ConcurrentLinkedQueue<>();
     final LinkedBlockingQueue<String> asked = new LinkedBlockingQueue<>();
     final LinkedBlockingQueue<Bytes32> released = new LinkedBlockingQueue<>();
     final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -105,33 +107,15 @@ final class TestWallet implements Wallet {
     }
 
     @Override
-    public CompletionStage<List<FeeInput>> reserveForFees(Bytes32 purpose, long amountSat, int feeratePerKw,
-            long worthSat) {
-        asked.add("reserve " + purpose + " " + amountSat + " " + feeratePerKw + " " + worthSat);
-        return next(reserved);
-    }
-
-    @Override
-    public CompletionStage<List<FeeInput>> reserveFreeForFees(Bytes32 purpose, long amountSat, int feeratePerKw) {
-        asked.add("reserve free " + purpose + " " + amountSat + " " + feeratePerKw);
-        return next(reserved);
+    public CompletionStage<List<SweepOrder>> sweep(ChannelSweeps sweeps) {
+        swept.add(sweeps);
+        asked.add("sweep");
+        return next(orders);
     }
 
     @Override
     public CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent) {
         return CompletableFuture.completedFuture(Bytes.fromHex(transaction.toHex() + "ff"));
-    }
-
-    @Override
-    public CompletionStage<Void> releaseFees(Bytes32 purpose) {
-        released.add(purpose);
-        return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public CompletionStage<Void> releaseLeft(Bytes32 purpose, List<OutPoint> left) {
-        asked.add("left " + purpose + " " + left);
-        return CompletableFuture.completedFuture(null);
     }
 
     @Override
