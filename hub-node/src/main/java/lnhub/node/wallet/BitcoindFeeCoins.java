@@ -35,14 +35,16 @@ final class BitcoindFeeCoins {
     }
 
     /** As {@link lnhub.actors.wallet.FeeUtxos#feeUtxos}. */
-    List<FeeInput> utxos() throws InterruptedException {
+    List<FeeInput> utxos(long reserveSat) throws InterruptedException {
         locks.set();
         Set<FeeInput> all = new LinkedHashSet<>(locks.freeForFees());
-        all.addAll(ofDisplaced());
         for (FeeInput kept : reservedCoins.fees()) {
             if (await(chain.unspentOutput(kept.outPoint())).isPresent()) {
                 all.add(kept);
             }
+        }
+        if (FeeCoinSelection.isShort(all, reserveSat)) {
+            all.addAll(ofDisplaced());
         }
         return List.copyOf(all);
     }
@@ -56,7 +58,7 @@ final class BitcoindFeeCoins {
         taken.removeAll(reservedCoins.feeCoins());
         taken.retainAll(outPoints(wanted));
         if (!taken.isEmpty()) {
-            taken.removeAll(outPoints(utxos()));
+            taken.removeAll(outPoints(utxos(Long.MAX_VALUE)));
         }
         List<FeeInput> released =
                 locks.keepForFees(wanted.stream().filter(coin -> !taken.contains(coin.outPoint())).toList());

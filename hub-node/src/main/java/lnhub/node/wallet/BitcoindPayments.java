@@ -103,12 +103,20 @@ final class BitcoindPayments {
      *
      * @return none where the reserve may be kept only if coins of other kinds pay
      */
-    private static List<OutPoint> few(Order order, List<Listed> payers, long keptSat) {
+    private static List<OutPoint> few(Order order, List<Listed> confirmed, List<Listed> payers, long keptSat) {
         List<Listed> bySize = payers.stream().filter(coin -> !FeeCoins.isCrumb(coin.script(), coin.amountSat()))
                 .sorted(Comparator.comparingLong(Listed::amountSat)).toList();
         if (sumSat(bySize) - keptSat < order.amountSat + order.leastFeeSat(1)) {
             return List.of();
         }
+        Set<OutPoint> reserve = FeeCoinSelection.reserve(confirmed.stream()
+                .filter(coin -> !FeeCoins.isCrumb(coin.script(), coin.amountSat()))
+                .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList(), keptSat);
+        List<Listed> others = bySize.stream().filter(coin -> !reserve.contains(coin.outPoint())).toList();
+        return fewOf(order, sumSat(others) >= order.amountSat + order.leastFeeSat(others.size()) ? others : bySize);
+    }
+
+    private static List<OutPoint> fewOf(Order order, List<Listed> bySize) {
         Optional<Listed> alone = bySize.stream()
                 .filter(coin -> coin.amountSat() >= order.amountSat + order.leastFeeSat(1)).findFirst();
         List<OutPoint> chosen = new ArrayList<>();
@@ -136,7 +144,7 @@ final class BitcoindPayments {
         long neededSat;
         try {
             boolean any = order.coins.coins().isEmpty();
-            CoinChoice coins = any && keptSat > 0 ? order.from(few(order, payers, keptSat)) : order.coins;
+            CoinChoice coins = any && keptSat > 0 ? order.from(few(order, confirmed, payers, keptSat)) : order.coins;
             Made made = rpc.make(Map.of(order.address, order.amountSat), change, order.feeratePerKw, coins, any);
             neededSat = order.amountSat + made.feeSat();
             if (keptSat == 0) {

@@ -1,6 +1,7 @@
 package lnhub.node.wallet;
 
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -58,7 +59,8 @@ public final class BitcoindWallet implements Wallet, FeeUtxos {
     private volatile LongSupplier feeReserve = () -> 0;
     private Subscription subscription;
 
-    private BitcoindWallet(Chain chain, BitcoindConfig config, BitcoindWalletRpc rpc, WalletState state) {
+    private BitcoindWallet(Chain chain, BitcoindConfig config, BitcoindWalletRpc rpc, WalletState state,
+            Duration firstRoundAfter) {
         this.chain = chain;
         this.rpc = rpc;
         this.addresses = new Addresses(config.network());
@@ -66,7 +68,7 @@ public final class BitcoindWallet implements Wallet, FeeUtxos {
         this.locks = new BitcoindLocks(reservedCoins, rpc);
         this.payments = new BitcoindPayments(rpc, locks, () -> feeReserve.getAsLong(),
                 address -> reservedCoins.scripts().anyMatch(addresses.script(address)::equals));
-        this.sweeper = new Sweeper(chain, this, InstantSource.system(), Sweeper.FIRST_ROUND_AFTER);
+        this.sweeper = new Sweeper(chain, this, InstantSource.system(), firstRoundAfter);
         this.spends = new BitcoindSpends(rpc, reservedCoins);
         this.fees = new BitcoindFeeCoins(chain, rpc, reservedCoins, locks, spends);
     }
@@ -83,10 +85,15 @@ public final class BitcoindWallet implements Wallet, FeeUtxos {
      */
     public static BitcoindWallet open(Chain chain, BitcoindConfig config, String name, WalletStore store)
             throws InterruptedException {
+        return open(chain, config, name, store, Sweeper.FIRST_ROUND_AFTER);
+    }
+
+    static BitcoindWallet open(Chain chain, BitcoindConfig config, String name, WalletStore store,
+            Duration firstRoundAfter) throws InterruptedException {
         BitcoindWalletRpc rpc = new BitcoindWalletRpc(config, name);
         try {
             rpc.load(!store.isKept());
-            return new BitcoindWallet(chain, config, rpc, rpc.state(store)).start();
+            return new BitcoindWallet(chain, config, rpc, rpc.state(store), firstRoundAfter).start();
         } catch (RuntimeException | InterruptedException failed) {
             rpc.close();
             throw failed;
@@ -336,7 +343,7 @@ public final class BitcoindWallet implements Wallet, FeeUtxos {
 
     @Override
     public CompletionStage<List<FeeInput>> feeUtxos() {
-        return turn.run(fees::utxos);
+        return turn.run(() -> fees.utxos(feeReserve.getAsLong()));
     }
 
     @Override

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.transactions.OutPoint;
 
 /**
  * Which coins pay. The smallest one that suffices alone, so that large coins stay whole for large channels and few
@@ -41,7 +43,7 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
         long neededSat;
         try {
             CoinSelection selection = purse.all ? all(purse.payers, amountSat, scriptLength, feeratePerKw)
-                    : select(purse.payers, amountSat, scriptLength, feeratePerKw);
+                    : sparingReserve(purse, amountSat, scriptLength, feeratePerKw, keptSat);
             neededSat = amountSat + selection.feeSat;
             if (mostSat >= neededSat) {
                 return selection;
@@ -50,6 +52,18 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
             neededSat = insufficient.neededSat();
         }
         throw lacking(neededSat, sumSat(purse.payers), mostSat, keptSat);
+    }
+
+    private static CoinSelection sparingReserve(
+            Purse purse, long amountSat, int scriptLength, int feeratePerKw, long keptSat) {
+        Set<OutPoint> reserve = FeeCoinSelection.reserve(FeeCoinSelection.of(purse.free.stream()
+                .filter(coin -> !FeeCoins.isCrumb(coin.output().scriptPubkey(), coin.amountSat())).toList()), keptSat);
+        try {
+            return select(purse.payers.stream().filter(coin -> !reserve.contains(coin.outPoint())).toList(), amountSat,
+                    scriptLength, feeratePerKw);
+        } catch (InsufficientFunds withoutReserve) {
+            return select(purse.payers, amountSat, scriptLength, feeratePerKw);
+        }
     }
 
     private static long mostSat(Purse purse, long keptSat) {

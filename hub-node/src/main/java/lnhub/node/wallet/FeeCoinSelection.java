@@ -1,7 +1,11 @@
 package lnhub.node.wallet;
 
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
@@ -23,6 +27,28 @@ final class FeeCoinSelection {
 
     static List<FeeInput> of(List<WalletLedger.OwnOutput> coins) {
         return coins.stream().map(coin -> of(coin.outPoint(), coin.amountSat())).toList();
+    }
+
+    /**
+     * The smallest UTXOs that make up the fee reserve. Payments spend them only where the others cannot pay: claims
+     * need confirmed ones, and a payee can pin the change.
+     */
+    static Set<OutPoint> reserve(List<FeeInput> utxos, long reserveSat) {
+        Set<OutPoint> reserve = new HashSet<>();
+        long sumSat = 0;
+        for (FeeInput utxo : utxos.stream()
+                .sorted(Comparator.comparingLong(FeeInput::amountSat).thenComparing(FeeInput::outPoint)).toList()) {
+            if (sumSat < reserveSat) {
+                reserve.add(utxo.outPoint());
+                sumSat += utxo.amountSat();
+            }
+        }
+        return reserve;
+    }
+
+    /** Only then claims get the coins of a payment that is lost or displaced: it may come back after all. */
+    static boolean isShort(Collection<FeeInput> utxos, long reserveSat) {
+        return utxos.stream().mapToLong(FeeInput::amountSat).sum() <= reserveSat;
     }
 
     /**

@@ -63,6 +63,11 @@ final class ReadBlocks {
         }
     }
 
+    /** Whether a block is of the branch that was read. */
+    boolean isRead(Tip block) {
+        return recent.contains(block) || !recent.isEmpty() && block.height() < recent.getFirst().height();
+    }
+
     void undone(Block block) {
         recent.remove(block.tip());
         remember(block.parent());

@@ -49,6 +49,8 @@ final class SeedCoins {
     private final Stranded stranded;
     private WalletLedger ledger;
     private int tipHeight;
+    /** A payment to an address from this one on shows that the store lacks some that were handed out. */
+    private int expectedAddresses;
     private volatile LongSupplier feeReserve = () -> 0;
 
     /** A coin of ours as it is shown. @param locked whether it is reserved */
@@ -112,12 +114,36 @@ final class SeedCoins {
     /** @return as {@link ReadBlocks#end} */
     synchronized OptionalInt caughtUp() {
         ledger.caughtUp();
+        expectedAddresses = keys.next(Branch.EXTERNAL);
         OptionalInt again = blocks.end();
         if (again.isPresent()) {
             ledger = new WalletLedger(keys, listener);
             blocks.beginning().ifPresent(this::restore);
         }
         return again;
+    }
+
+    /**
+     * Blocks that were read may have paid addresses that come into view only now.
+     *
+     * @return for {@link #readAgainFor}; empty where no unexpected address was paid
+     */
+    synchronized OptionalInt widenSearch() {
+        int next = keys.next(Branch.EXTERNAL);
+        return next > expectedAddresses ? OptionalInt.of(next + keys.lookFurther(WalletKeys.GAP)) : OptionalInt.empty();
+    }
+
+    /** In their order, up to the tip. */
+    synchronized void readAgain(Block block) {
+        if (blocks.isRead(block.tip())) {
+            listener.reading(block);
+            block.transactions().forEach(tx -> ledger.confirmed(tx, block.height()));
+        }
+    }
+
+    synchronized void readAgainFor(int addresses) {
+        reservedCoins.save();
+        expectedAddresses = addresses;
     }
 
     private int taken() {
@@ -194,6 +220,7 @@ final class SeedCoins {
 
     synchronized Bytes takeScript(Branch branch) {
         Bytes script = keys.takeNext(branch);
+        expectedAddresses += branch == Branch.EXTERNAL ? 1 : 0;
         reservedCoins.save();
         return script;
     }
@@ -308,16 +335,17 @@ final class SeedCoins {
                 .map(WalletState.Funded::funded).filter(entry -> !ledger.has(entry.txid())).toList();
     }
 
-    void requireHeld() {
-        reservedCoins.requireHeld();
-    }
-
     // --- the fees of claims ---
 
-    /** Also the coins of a payment that is lost or displaced: it may come back, but a claim matters more. */
     synchronized List<FeeInput> feeUtxos() {
+        List<FeeInput> usual = feeUtxos(reservedCoins.all());
+        return FeeCoinSelection.isShort(usual, feeReserve.getAsLong())
+                ? feeUtxos(stranded.keptFromClaims(ledger::isDisplaced)) : usual;
+    }
+
+    private List<FeeInput> feeUtxos(Set<OutPoint> reserved) {
         return Stream.concat(reservedCoins.fees().stream().filter(coin -> isInChain(coin.outPoint())),
-                FeeCoinSelection.of(free(stranded.keptFromClaims(ledger::isDisplaced))).stream()).toList();
+                FeeCoinSelection.of(free(reserved)).stream()).toList();
     }
 
     /** Those that a payment or a lease has. */

@@ -1,8 +1,10 @@
 package lnhub.node.wallet;
 
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
@@ -16,6 +18,8 @@ import org.slf4j.LoggerFactory;
 /** Keeps the coins of a {@link SeedWallet} in step with the chain. */
 final class SeedFollower implements BlockListener {
     private static final Logger LOG = LoggerFactory.getLogger(SeedFollower.class);
+    /** A bitcoind that lacks up to a day is not waited for, so a recovery may get these blocks as new ones. */
+    private static final int LAG_BLOCKS = 144;
 
     private final Chain chain;
     private final SeedCoins coins;
@@ -58,8 +62,26 @@ final class SeedFollower implements BlockListener {
             mempool.lookForLost();
             mempool.publishAgain();
             mempool.look();
+            OptionalInt addresses = coins.widenSearch();
+            if (addresses.isPresent()) {
+                return readLastDayAgain(block.height(), addresses.getAsInt());
+            }
         }
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Never fails: it is tried again with the next block. */
+    private CompletionStage<Void> readLastDayAgain(int tipHeight, int addresses) {
+        LOG.info("an address was paid that the wallet has no record of: it reads the last {} blocks once more",
+                LAG_BLOCKS);
+        CompletionStage<Void> read = CompletableFuture.completedFuture(null);
+        for (int height : IntStream.rangeClosed(Math.max(0, tipHeight - LAG_BLOCKS), tipHeight).toArray()) {
+            read = read.thenCompose(before -> chain.block(height)).thenAccept(old -> old.ifPresent(coins::readAgain));
+        }
+        return read.thenRun(() -> coins.readAgainFor(addresses)).exceptionally(failure -> {
+            LOG.warn("the wallet could not read the last blocks once more: {}", failure.getMessage());
+            return null;
+        });
     }
 
     @Override

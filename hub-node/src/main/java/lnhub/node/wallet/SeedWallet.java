@@ -1,6 +1,7 @@
 package lnhub.node.wallet;
 
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,12 +59,12 @@ public final class SeedWallet implements Wallet, FeeUtxos {
     /** A request that is repeated waits for the one before: that has the coins, and the network may yet refuse it. */
     private final Map<Bytes, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
 
-    private SeedWallet(Chain chain, BitcoinNetwork network, SeedCoins coins) {
+    private SeedWallet(Chain chain, BitcoinNetwork network, SeedCoins coins, Duration firstRoundAfter) {
         this.chain = chain;
         this.network = network;
         this.coins = coins;
         this.mempool = new SeedMempool(chain, coins);
-        this.sweeper = new Sweeper(chain, this, InstantSource.system(), Sweeper.FIRST_ROUND_AFTER);
+        this.sweeper = new Sweeper(chain, this, InstantSource.system(), firstRoundAfter);
         this.follower = new SeedFollower(chain, coins, mempool, sweeper, ready);
     }
 
@@ -75,19 +76,20 @@ public final class SeedWallet implements Wallet, FeeUtxos {
      */
     public static SeedWallet open(
             Chain chain, DeterministicKey account, BitcoinNetwork network, IntSupplier birthHeight, WalletStore store) {
-        return open(chain, account, network, birthHeight, store, LedgerListener.NOBODY);
+        return open(chain, account, network, birthHeight, store, LedgerListener.NOBODY, Sweeper.FIRST_ROUND_AFTER);
     }
 
     /** The same, with a list of its transactions. */
     public static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
             IntSupplier birthHeight, WalletStore store, TransactionLog transactions) {
-        return open(chain, account, network, birthHeight, store, (LedgerListener) transactions.whileHeld(store));
+        return open(chain, account, network, birthHeight, store, transactions.whileHeld(store),
+                Sweeper.FIRST_ROUND_AFTER);
     }
 
-    private static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
-            IntSupplier birthHeight, WalletStore store, LedgerListener transactions) {
+    static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
+            IntSupplier birthHeight, WalletStore store, LedgerListener transactions, Duration firstRoundAfter) {
         SeedCoins coins = new SeedCoins(account, store, transactions);
-        SeedWallet wallet = new SeedWallet(chain, network, coins);
+        SeedWallet wallet = new SeedWallet(chain, network, coins, firstRoundAfter);
         wallet.follower.start(birthHeight);
         return wallet;
     }

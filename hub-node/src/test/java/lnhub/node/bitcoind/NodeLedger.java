@@ -14,8 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import lnhub.actors.chain.Published;
+import lnhub.actors.wallet.MempoolConflicts;
 import lnhub.protocol.channel.TestLedger;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -31,6 +33,7 @@ abstract class NodeLedger implements TestLedger, AutoCloseable {
 
     private BitcoindRpc rpc;
     private BitcoindNode node;
+    private BitcoindChain chain;
     private int height;
     private int nextReward;
     /** Pays whatever is paid; confirmed. */
@@ -47,6 +50,7 @@ abstract class NodeLedger implements TestLedger, AutoCloseable {
         disconnect();
         rpc = new BitcoindRpc(config);
         node = new BitcoindNode(config);
+        chain = new BitcoindChain(config);
         height = ask(node::tip).height();
     }
 
@@ -62,6 +66,7 @@ abstract class NodeLedger implements TestLedger, AutoCloseable {
         if (rpc != null) {
             rpc.close();
             node.close();
+            chain.close();
         }
     }
 
@@ -140,6 +145,11 @@ abstract class NodeLedger implements TestLedger, AutoCloseable {
     @Override
     public List<ChainTransaction> waitingSpends(List<OutPoint> outputs) {
         return ask(() -> node.unconfirmedSpends(Set.copyOf(outputs)));
+    }
+
+    @Override
+    public List<MempoolTx> mempool(Set<OutPoint> outputs) {
+        return MempoolConflicts.of(chain, outputs).toCompletableFuture().join();
     }
 
     @Override

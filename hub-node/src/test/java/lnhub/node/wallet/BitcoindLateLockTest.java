@@ -1,11 +1,11 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.offered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +24,6 @@ class BitcoindLateLockTest extends RealBitcoindFixture {
         }
         mine(1, TestMoney.ADDRESS);
         balance(500_000, 0, 0);
-        assertThat(get(wallet.reserveForFees(Bytes32.ZEROES, 100_000, 253))).hasSize(1);
+        assertThat(offered(fees())).containsExactly(500_000L);
     }
 }

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -62,7 +63,7 @@ class BitcoindSpendsTest extends RealBitcoindFixture {
     }
 
     private FeeInput reserve() throws Exception {
-        return get(wallet.reserveForFees(PURPOSE, 100_000, 253)).getFirst();
+        return keepOnly(fees(), COIN_SAT).getFirst();
     }
 
     private void thePeersCommitmentWinsWhileTheHubIsDown() throws Exception {
@@ -70,7 +71,7 @@ class BitcoindSpendsTest extends RealBitcoindFixture {
         commitment(50_000);
         mine(1, TestMoney.ADDRESS);
         wallet = open(chain, kept);
-        get(wallet.releaseFees(PURPOSE));
+        keepOnly(fees());
     }
 
     @Test
@@ -118,7 +119,7 @@ class BitcoindSpendsTest extends RealBitcoindFixture {
         rpc.call("logging", JsonNodeFactory.instance.arrayNode().add("rpc"));
         for (int i = 0; i < claims; i++) {
             assertThat(get(chain.publish(child(reserve(), 1_000 + i)))).isInstanceOf(Published.Rejected.class);
-            get(wallet.releaseFees(PURPOSE));
+            keepOnly(fees());
         }
         assertThat(bitcoind.calls("gettransaction")).isBetween(1L, 5L * claims);
     }

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,11 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
-import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.WalletTakenOver;
-import lnhub.node.Await;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.node.bitcoind.RealBitcoind;
@@ -53,7 +52,7 @@ class BitcoindWalletTest extends WalletLeasesContract {
 
     @Override
     Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), NAME, kept.store());
+        return BitcoindWallet.open(on, bitcoind.config(), NAME, kept.store(), ManualSweeper.NEVER);
     }
 
     @AfterEach
@@ -109,7 +108,8 @@ class BitcoindWalletTest extends WalletLeasesContract {
         Set<OutPoint> reserved = inputs(get(wallet.fund(FUNDING, 400_000, 253)));
         try (BitcoindWalletRpc own = new BitcoindWalletRpc(bitcoind.config(), NAME)) {
             own.unlock(reserved);
-            Set<OutPoint> kept = Set.copyOf(get(wallet.reserveForFees(Bytes32.ZEROES, 250_000, 253)).stream()
+            assertThat(get(fees().feeUtxos())).extracting(FeeInput::outPoint).doesNotContainAnyElementsOf(reserved);
+            Set<OutPoint> kept = Set.copyOf(keepOnly(fees(), 500_000).stream()
                     .map(FeeInput::outPoint).toList());
             assertThat(kept).isNotEmpty().doesNotContainAnyElementsOf(reserved);
             own.unlock(reserved);
@@ -183,7 +183,7 @@ class BitcoindWalletTest extends WalletLeasesContract {
     @Test
     void theWalletOfAnotherBitcoindIsNotTakenForThisOne() throws Exception {
         deposit(500_000);
-        assertThat(get(wallet.reserveForFees(Bytes32.ZEROES, 100_000, 253))).hasSize(1);
+        keepOnly(fees(), 500_000);
         try (RealBitcoind other = RealBitcoind.start()) {
             assertThatThrownBy(() -> BitcoindWallet.open(chain, other.config(), NAME, kept.store()))
                     .isInstanceOf(ChainException.class).hasMessageContaining("restorewallet");
@@ -253,13 +253,13 @@ class BitcoindWalletTest extends WalletLeasesContract {
     @Test
     void norWhileBitcoindListsTheFirstAsAbandoned() throws Exception {
         deposit(500_000, 600_000);
-        FeeInput coin = reserve(PURPOSE, 550_000).getFirst();
+        FeeInput coin = keepOnly(fees(), 600_000).getFirst();
         Bytes claim = get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
                 List.of(TestMoney.input(coin.outPoint())),
                 List.of(TestMoney.pay(coin.amountSat() - 500, get(wallet.closingScript()))), 0)), Optional.empty()));
         publish(claim);
         Bytes32 undone = mine(1, TestMoney.ADDRESS);
-        get(wallet.releaseFees(PURPOSE));
+        keepOnly(fees());
         balance(1_099_500, 0, 0);
         FundedTransaction first = get(wallet.send(Wallet.UNNAMED, FUNDING, 1_000_000, 253));
         rpc.call("invalidateblock", undone.reversed().toHex());
@@ -308,50 +308,6 @@ class BitcoindWalletTest extends WalletLeasesContract {
         Wallet.Balance shown = get(wallet.balance());
         assertThat(get(wallet.unseen())).isEmpty();
         assertThat(shown.confirmedSat() + shown.lockedSat()).isZero();
-    }
-
-    /** bitcoind was away when it was to be published, and never takes it alone. An HTLC is due. */
-    @Test
-    void paysForAPaymentThatNoMempoolHasEverHad() throws Exception {
-        deposit(500_000);
-        publishNothing();
-        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 100_000, 253));
-        OutPoint change = new OutPoint(payment.txid(), 1 - payment.outputIndex());
-        assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
-        mineEmpty(1);
-
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (get(chain.unconfirmedSpends(Set.of(change))).isEmpty()) {
-            assertThat(System.nanoTime()).as("a child comes in time").isLessThan(end);
-            assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
-        }
-        mine(1, TestMoney.ADDRESS);
-        assertThat(amounts(reserve(PURPOSE, 20_000))).singleElement().matches(sat -> sat > 390_000);
-    }
-
-    /** With a child it would outbid what has taken its place, and pay whom the operator has decided not to. */
-    @Test
-    void aPaymentThatWasReplacedIsNotBroughtBackForItsChange() throws Exception {
-        deposit(500_000);
-        FundedTransaction funding = get(wallet.fund(FUNDING, 300_000, 253));
-        deposit(500_000);
-        FundedTransaction payment = get(wallet.send(Wallet.UNNAMED, FUNDING, 100_000, 253));
-        Transaction instead = new Transaction(2, inputs(payment).stream().map(TestMoney::input).toList(),
-                List.of(TestMoney.pay(499_500)), 0);
-        assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(instead), Optional.empty()))))
-                .isInstanceOf(Published.Accepted.class);
-        assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
-        publish(funding.signedTx());
-        rpc.call("generateblock", TestMoney.ADDRESS, JsonNodeFactory.instance.arrayNode());
-        Set<OutPoint> change = Set.of(new OutPoint(payment.txid(), 1 - payment.outputIndex()),
-                new OutPoint(funding.txid(), 1 - funding.outputIndex()));
-        // The smaller change has its turn after the larger.
-        Await.until("a child", () -> {
-            assertThatThrownBy(() -> reserve(PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
-            return !Await.get(chain.unconfirmedSpends(change)).isEmpty();
-        });
-        assertThat(get(chain.unmined(payment.txid()))).isEmpty();
-        assertThat(get(chain.unmined(TestMoney.txid(instead)))).isPresent();
     }
 
     /** A block is undone, and miners leave what it paid to the wallet in the mempool for a day. */

@@ -2,11 +2,13 @@ package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import lnhub.actors.chain.Block;
+import lnhub.actors.wallet.Sweeper;
 import lnhub.node.bitcoind.TestMoney;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,8 +46,8 @@ class BlockWhileGettingReadyTest extends SeedWalletFixture {
                 late.forEach(Runnable::run);
             }
         });
-        follower = new SeedFollower(chain, coins, new SeedMempool(chain, coins), new StuckCoins(chain,
-                (bare, parent) -> new CompletableFuture<>(), spent -> new CompletableFuture<>()), ready);
+        follower = new SeedFollower(chain, coins, new SeedMempool(chain, coins),
+                new Sweeper(chain, wallet, InstantSource.system(), ManualSweeper.NEVER), ready);
         follower.start(() -> 0);
         get(atTheTip);
         regtest.generate(1, TestMoney.SCRIPT);

@@ -1,9 +1,21 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
+import static lnhub.node.wallet.ManualSweeper.offered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import fr.acinq.bitcoin.ByteVector;
+import fr.acinq.bitcoin.ScriptWitness;
 import fr.acinq.bitcoin.Transaction;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import lnhub.actors.chain.InsufficientFunds;
@@ -12,65 +24,113 @@ import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Balance;
 import lnhub.actors.chain.Wallet.Coin;
+import lnhub.actors.chain.WalletTakenOver;
+import lnhub.actors.wallet.FeeUtxos;
+import lnhub.actors.wallet.Sweeper;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.sweep.ChannelSweeps;
+import lnhub.protocol.sweep.ChannelSweeps.Attempt;
+import lnhub.protocol.sweep.Estimates;
+import lnhub.protocol.sweep.SweepOrder;
+import lnhub.protocol.sweep.SweepRequest;
+import lnhub.protocol.transactions.CoinChoice;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How every wallet pays the fees of claims. */
 abstract class ClaimFeesContract extends WalletFixture {
-    List<FeeInput> reserve(Bytes32 purpose, long amountSat) throws Exception {
-        return get(wallet.reserveForFees(purpose, amountSat, 1_000));
-    }
+    private static final long HTLC_SAT = 150_000;
+    private static final int HTLC_INPUT_WEIGHT = 4 * 41 + 3;
 
-    static List<Long> amounts(List<FeeInput> coins) {
-        return coins.stream().map(FeeInput::amountSat).toList();
+    private FeeInput keep(long amountSat) throws Exception {
+        return keepOnly(fees(), amountSat).getFirst();
     }
 
     @Test
     void keepsCoinsForFees() throws Exception {
         deposit(100_000, 200_000, 300_000);
-        List<FeeInput> first = reserve(PURPOSE, 150_000);
-        assertThat(amounts(first)).containsExactly(200_000L);
-        assertThat(first.getFirst().maxWitnessSize()).isEqualTo(FeeInput.P2WPKH_WITNESS_SIZE);
+        assertThat(keep(200_000).maxWitnessSize()).isEqualTo(FeeInput.P2WPKH_WITNESS_SIZE);
         balance(400_000, 0, 200_000);
-        assertThat(reserve(PURPOSE, 1)).isEqualTo(first);
-        // Spending the coin costs 273 sat at this rate: what it brings is less than what it is.
-        assertThat(amounts(reserve(OTHER_PURPOSE, 100_000))).containsExactly(300_000L);
+        keepOnly(fees(), 200_000, 300_000);
         restart();
         balance(100_000, 0, 500_000);
-        List<FeeInput> more = reserve(PURPOSE, 200_000);
-        assertThat(amounts(more)).containsExactly(200_000L, 100_000L);
-        assertThat(more.getFirst()).isEqualTo(first.getFirst());
+        assertThat(offered(fees())).containsExactly(100_000L, 200_000L, 300_000L);
+        List<OutPoint> all = keepOnly(fees(), 100_000, 200_000, 300_000).stream().map(FeeInput::outPoint).toList();
         balance(0, 0, 600_000);
         assertThatThrownBy(() -> get(wallet.fund(FUNDING, 50_000, 253))).hasCauseInstanceOf(InsufficientFunds.class);
+        assertThat(get(wallet.lease(PURPOSE, all, Integer.MAX_VALUE))).as("not leased").isEqualTo(all);
         assertThat(get(wallet.utxos())).allMatch(Coin::locked);
-        get(wallet.releaseFees(PURPOSE));
-        get(wallet.releaseFees(Bytes32.ZEROES));
+        keep(300_000);
         balance(300_000, 0, 300_000);
         restart();
         balance(300_000, 0, 300_000);
         check(get(wallet.fund(FUNDING, 250_000, 253)), 250_000, 253);
     }
 
-    /** A claim pays what there is rather than nothing. */
     @Test
-    void keepsAllThereIsWhenThatDoesNotSuffice() throws Exception {
-        deposit(100_000, 50_000);
-        assertThat(amounts(reserve(PURPOSE, 60_000))).containsExactly(100_000L);
-        balance(50_000, 0, 100_000);
-        assertThat(amounts(reserve(PURPOSE, 160_000))).containsExactly(100_000L, 50_000L);
-        balance(0, 0, 150_000);
-        assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 1_000)).hasCauseInstanceOf(InsufficientFunds.class);
-        assertThatThrownBy(() -> reserve(PURPOSE, 0)).hasCauseInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> get(wallet.reserveForFees(PURPOSE, 1, 252)))
-                .hasCauseInstanceOf(IllegalArgumentException.class);
+    void whatAPaymentOrALeaseHasTakenFirstIsNotKept() throws Exception {
+        deposit(100_000, 200_000, 300_000);
+        List<FeeInput> all = get(fees().feeUtxos()).stream().sorted(Comparator.comparing(FeeInput::amountSat)).toList();
+        OutPoint leased = all.getFirst().outPoint();
+        OutPoint spent = all.getLast().outPoint();
+        get(wallet.lease(PURPOSE, List.of(leased), Integer.MAX_VALUE));
+        get(wallet.fund(FUNDING, 250_000, 253, new CoinChoice(List.of(spent), 1)));
+        assertThat(get(fees().keepForFees(all))).containsExactlyInAnyOrder(leased, spent);
+        assertThat(offered(fees())).containsExactly(200_000L);
+    }
+
+    @Test
+    void opensAStoreThatKeepsCoinsByPurpose() throws Exception {
+        deposit(100_000, 200_000, 300_000);
+        keepOnly(fees(), 100_000, 200_000);
+        wallet.close();
+        ObjectNode store = (ObjectNode) new ObjectMapper().readTree(kept.text());
+        JsonNode coins = store.path("fees").path(0).path("coins");
+        ArrayNode purposes = store.putArray("fees");
+        purposes.addObject().put("purpose", PURPOSE.toHex()).putArray("coins").add(coins.get(0));
+        purposes.addObject().put("purpose", OTHER_PURPOSE.toHex()).putArray("coins").add(coins.get(1));
+        kept.put(store.toString());
+        wallet = open(chain, kept);
+        balance(300_000, 0, 300_000);
+        keepOnly(fees());
+        balance(600_000, 0, 0);
+    }
+
+    @Test
+    void theNextOwnerKeepsThemAndTheOneBeforeChangesNothing() throws Exception {
+        deposit(100_000, 200_000);
+        keep(100_000);
+        Wallet before = wallet;
+        FeeUtxos replaced = fees();
+        try (before) {
+            wallet = open(chain, kept);
+            balance(200_000, 0, 100_000);
+            assertThatThrownBy(() -> keepOnly(replaced)).hasCauseInstanceOf(WalletTakenOver.class);
+        }
+        restart();
+        balance(200_000, 0, 100_000);
+    }
+
+    @Test
+    void aCoinIsKeptAgainAfterAWriteWhoseAnswerWasLost() throws Exception {
+        deposit(100_000);
+        FeeInput coin = keep(100_000);
+        kept.loseAnswers(written -> true);
+        assertThatThrownBy(() -> keepOnly(fees())).hasCauseInstanceOf(UncheckedIOException.class);
+        kept.loseAnswers(written -> false);
+        assertThat(keep(100_000)).isEqualTo(coin);
+        balance(0, 0, 100_000);
+        keepOnly(fees());
+        balance(100_000, 0, 0);
     }
 
     /** A transaction of a coin of the wallet and the test's own, which is signed already, that pays to the wallet. */
@@ -101,7 +161,7 @@ abstract class ClaimFeesContract extends WalletFixture {
     @Test
     void signsItsFeeInputsAndNoOthers() throws Exception {
         deposit(100_000);
-        FeeInput coin = reserve(PURPOSE, 50_000).getFirst();
+        FeeInput coin = keep(100_000);
         Transaction claim = claim(coin, reward(), 20_000);
         Bytes signed = signed(claim);
         assertThat(publish(signed)).isInstanceOf(Published.Accepted.class);
@@ -142,43 +202,28 @@ abstract class ClaimFeesContract extends WalletFixture {
     }
 
     @Test
-    void keepsACoinForItsPurposeUntilItsSpendIsInABlock() throws Exception {
+    void offersAKeptCoinUntilItsSpendIsInABlock() throws Exception {
         deposit(100_000, 150_000);
-        FeeInput coin = reserve(PURPOSE, 50_000).getFirst();
-        Transaction own = reward();
-        Transaction claim = claim(coin, own, 20_000);
-        publish(signed(claim));
-        assertThat(reserve(PURPOSE, 50_000)).containsExactly(coin);
-        Bytes32 block = mine(1, TestMoney.ADDRESS);
+        FeeInput coin = keep(100_000);
+        Transaction claim = claim(coin, reward(), 20_000);
         long paidSat = claim.txOut.getFirst().amount.toLong();
-        balance(150_000 + paidSat, 0, 0);
-        assertThat(amounts(reserve(PURPOSE, 50_000))).containsExactly(150_000L);
-        rpc.call("invalidateblock", block.reversed().toHex());
-        balance(0, paidSat, 150_000);
-        assertThat(reserve(PURPOSE, 50_000)).first().isEqualTo(coin);
-        get(wallet.releaseFees(PURPOSE));
+        publish(signed(claim));
         balance(150_000, paidSat, 0);
-    }
-
-    /** Whoever asked may have died before it heard the answer, and need nothing when it is back. */
-    @Test
-    void givesBackWhatNobodyAsksForAnyMore() throws Exception {
-        deposit(100_000, 150_000);
-        reserve(PURPOSE, 50_000);
-        // A wallet counts from its next look at the chain, which may come many blocks late. A start has one.
-        restart();
-        balance(150_000, 0, 100_000);
-        mine(ReservedCoins.ABANDONED / 2, TestMoney.ADDRESS);
-        balance(150_000, 0, 100_000);
-        mine(ReservedCoins.ABANDONED, TestMoney.ADDRESS);
-        balance(250_000, 0, 0);
-        check(get(wallet.fund(FUNDING, 200_000, 253)), 200_000, 253);
+        assertThat(offered(fees())).containsExactly(100_000L, 150_000L);
+        Bytes32 block = mine(1, TestMoney.ADDRESS);
+        balance(150_000 + paidSat, 0, 0);
+        assertThat(offered(fees())).containsExactly(150_000L, paidSat);
+        keepOnly(fees());
+        rpc.call("invalidateblock", block.reversed().toHex());
+        balance(150_000, paidSat, 0);
+        assertThat(get(fees().keepForFees(List.of(coin)))).as("as the claim names it").isEmpty();
+        assertThat(offered(fees())).containsExactly(100_000L, 150_000L);
     }
 
     @Test
     void aCoinWhoseClaimWasReplacedIsStillKept() throws Exception {
         deposit(100_000);
-        FeeInput coin = reserve(PURPOSE, 50_000).getFirst();
+        FeeInput coin = keep(100_000);
         Transaction own = reward();
         Transaction claim = claim(coin, own, 20_000);
         publish(signed(claim));
@@ -189,36 +234,29 @@ abstract class ClaimFeesContract extends WalletFixture {
         assertThatThrownBy(() -> get(wallet.fund(FUNDING, 50_000, 253))).hasCauseInstanceOf(InsufficientFunds.class);
         mine(1, TestMoney.ADDRESS);
         balance(0, 0, 100_000);
-        assertThat(reserve(PURPOSE, 50_000)).containsExactly(coin);
+        assertThat(get(fees().feeUtxos())).containsExactly(coin);
     }
 
-    /** It is named before the replacement is in the mempool too, and by a purpose that does not have it. */
     @Test
     void aCoinThatAReplacementHasLeftIsFreeBeforeTheNextBlock() throws Exception {
         deposit(40_000, 300_000);
         Transaction own = reward();
-        FeeInput small = reserve(PURPOSE, 10_000).getFirst();
-        publish(signed(claim(small, own, 10_000)));
-        FeeInput large = reserve(PURPOSE, 100_000).getLast();
-        get(wallet.releaseLeft(PURPOSE, List.of(small.outPoint())));
-        get(wallet.releaseLeft(OTHER_PURPOSE, List.of(large.outPoint())));
-        assertThat(reserve(PURPOSE, 100_000)).containsExactly(small, large);
+        publish(signed(claim(keep(40_000), own, 10_000)));
+        FeeInput large = keepOnly(fees(), 40_000, 300_000).getLast();
         assertThat(publish(signed(claim(large, own, 50_000)))).isInstanceOf(Published.Accepted.class);
-        get(wallet.releaseLeft(PURPOSE, List.of(small.outPoint())));
-        assertThat(reserve(OTHER_PURPOSE, 10_000)).containsExactly(small);
-        restart();
-        assertThat(reserve(PURPOSE, 100_000)).containsExactly(large);
+        keep(300_000);
+        assertThat(offered(fees())).containsExactly(40_000L, 300_000L);
+        check(get(wallet.fund(FUNDING, 30_000, 253)), 30_000, 253);
     }
 
     /** A full mempool throws a claim out, or a peer does, and the same transaction gets into a block after all. */
     @Test
     void aClaimThatWasOutOfTheMempoolForAWhileLeavesOtherCoinsOfUse() throws Exception {
         deposit(100_000, 150_000, 200_000);
-        List<FeeInput> others = reserve(Bytes32.ZEROES, 160_000);
         Transaction peers = reward();
         mine(1, TestMoney.ADDRESS);
         Transaction own = reward();
-        Transaction claim = claim(reserve(PURPOSE, 50_000).getFirst(), own, 20_000);
+        Transaction claim = claim(keepOnly(fees(), 100_000, 200_000).getFirst(), own, 20_000);
         long paidSat = claim.txOut.getFirst().amount.toLong();
         assertThat(publish(signed(claim))).isInstanceOf(Published.Accepted.class);
         balance(150_000, paidSat, 200_000);
@@ -227,11 +265,10 @@ abstract class ClaimFeesContract extends WalletFixture {
         balance(150_000, 0, 300_000);
         assertThat(publish(signed(claim))).isInstanceOf(Published.Accepted.class);
         mine(1, TestMoney.ADDRESS);
-        get(wallet.releaseFees(PURPOSE));
-        assertThat(amounts(reserve(OTHER_PURPOSE, 120_000))).containsExactly(150_000L);
+        keepOnly(fees(), 150_000, 200_000);
         balance(paidSat, 0, 350_000);
         restart();
-        assertThat(reserve(Bytes32.ZEROES, 160_000)).isEqualTo(others);
+        balance(paidSat, 0, 350_000);
     }
 
     /** What spends the first is replaced, and the replacement by one that leaves that alone. */
@@ -250,7 +287,7 @@ abstract class ClaimFeesContract extends WalletFixture {
     @ValueSource(booleans = {true, false})
     void aCoinWhoseClaimLostItsParentIsFreeAgain(boolean afterABlock) throws Exception {
         deposit(100_000);
-        FeeInput coin = reserve(PURPOSE, 50_000).getFirst();
+        FeeInput coin = keep(100_000);
         Transaction own = reward();
         long ownSat = own.txOut.getFirst().amount.toLong();
         Transaction parent = TestMoney.spend(own, TestMoney.pay(330_000), TestMoney.pay(ownSat - 331_000));
@@ -264,9 +301,8 @@ abstract class ClaimFeesContract extends WalletFixture {
             mine(1, TestMoney.ADDRESS);
             balance(0, 0, 100_000);
         }
-        get(wallet.releaseFees(PURPOSE));
-        assertThat(reserve(OTHER_PURPOSE, 50_000)).containsExactly(coin);
-        get(wallet.releaseFees(OTHER_PURPOSE));
+        keepOnly(fees());
+        assertThat(get(fees().feeUtxos())).containsExactly(coin);
         balance(100_000, 0, 0);
         check(get(wallet.fund(FUNDING, 50_000, 253)), 50_000, 253);
     }
@@ -286,9 +322,9 @@ abstract class ClaimFeesContract extends WalletFixture {
             assertThatThrownBy(() -> get(wallet.send(Wallet.UNNAMED, FUNDING, amountSat, 253)))
                     .hasCauseInstanceOf(InsufficientFunds.class);
         }
-        assertThat(amounts(reserve(PURPOSE, 250_000))).containsExactly(300_000L);
+        keep(300_000);
         assertThatThrownBy(() -> get(wallet.fund(FUNDING, 100_000, 253))).hasCauseInstanceOf(InsufficientFunds.class);
-        get(wallet.releaseFees(PURPOSE));
+        keepOnly(fees());
         check(get(wallet.fund(FUNDING, 259_000, 253)), 259_000, 253);
     }
 
@@ -300,5 +336,92 @@ abstract class ClaimFeesContract extends WalletFixture {
         wallet.feeReserve(() -> 5_000);
         assertThatThrownBy(() -> get(wallet.fund(FUNDING, 999_000, 253))).hasCauseInstanceOf(InsufficientFunds.class);
         check(get(wallet.fund(FUNDING, 994_000, 253)), 994_000, 253);
+    }
+
+    /** The change of a payment may stay unconfirmed for days, and its payee can pin it. */
+    @Test
+    void paymentsLeaveTheCoinsOfTheReserveWhereOthersCanPay() throws Exception {
+        deposit(100_000, 110_000, 120_000, 1_000_000);
+        wallet.feeReserve(() -> 300_000);
+        check(get(wallet.fund(FUNDING, 20_000, 253)), 20_000, 253);
+        assertThat(offered(fees())).containsExactly(100_000L, 110_000L, 120_000L);
+    }
+
+    /** A stated limit: nothing is paid to hurry the change. */
+    @Test
+    void theOnlyCoinPaysAndClaimsWaitForItsChange() throws Exception {
+        deposit(1_000_000);
+        wallet.feeReserve(() -> 300_000);
+        long feeSat = get(wallet.send(Wallet.UNNAMED, FUNDING, 20_000, 253)).feeSat();
+        assertThat(offered(fees())).isEmpty();
+        wallet.feeReserve(() -> 0);
+        mine(1, TestMoney.ADDRESS);
+        balance(980_000 - feeSat, 0, 0);
+        assertThat(offered(fees()).stream().mapToLong(Long::longValue).sum()).isEqualTo(980_000 - feeSat);
+    }
+
+    /** The real sweeper on this wallet and its mempool: a first bid, a bump, and an eviction for a larger claim. */
+    @Test
+    void theSweeperBumpsAClaimAndThenGivesItsCoinToAMoreValuableOne() throws Exception {
+        deposit(100_000);
+        Sweeper sweeper = new Sweeper(chain, fees(), InstantSource.system(), Duration.ZERO);
+        OutPoint small = htlc(HTLC_SAT);
+        OutPoint large = htlc(10 * HTLC_SAT);
+        SweepOrder first = get(sweeper.sweep(list(small, HTLC_SAT, 1_000, List.of()))).getFirst();
+        balance(0, 0, 100_000);
+        List<Attempt> waiting = List.of(carryOut(first, HTLC_SAT, 0));
+        assertThat(get(sweeper.sweep(list(small, HTLC_SAT, 1_000, waiting)))).as("while it pays enough").isEmpty();
+
+        SweepOrder bump = get(sweeper.sweep(list(small, HTLC_SAT, 30_000, waiting))).getFirst();
+        assertThat(bump.utxos()).isEqualTo(first.utxos());
+        Attempt stuck = carryOut(bump, HTLC_SAT, 1);
+        get(sweeper.sweep(list(small, HTLC_SAT, 30_000, List.of(stuck))));
+
+        SweepOrder urgent = get(sweeper.sweep(list(large, 10 * HTLC_SAT, 30_000, List.of()))).getFirst();
+        carryOut(urgent, 10 * HTLC_SAT, 0);
+        assertThat(get(chain.unmined(stuck.txid()))).isEmpty();
+        mine(1, TestMoney.ADDRESS);
+        balance(100_000 - urgent.feeSat(), 0, 0);
+    }
+
+    @Test
+    void theSweeperFreesTheCoinOfAClaimThatIsNotWantedAnyMore() throws Exception {
+        deposit(100_000);
+        Sweeper sweeper = new Sweeper(chain, fees(), InstantSource.system(), Duration.ZERO);
+        ChannelSweeps list = list(htlc(HTLC_SAT), HTLC_SAT, 1_000, List.of());
+        assertThat(get(sweeper.sweep(list))).hasSize(1);
+        balance(0, 0, 100_000);
+        get(sweeper.sweep(new ChannelSweeps(list.channel(), list.height(), list.estimates(), list.script(), true, 0,
+                List.of(), List.of())));
+        balance(100_000, 0, 0);
+    }
+
+    /** Confirmed, and for anybody to take. */
+    private OutPoint htlc(long amountSat) throws Exception {
+        pay(FUNDING, amountSat);
+        mine(1, TestMoney.ADDRESS);
+        return get(chain.block(get(chain.tip()).height())).orElseThrow().transactions().getLast().outPoint(0);
+    }
+
+    private ChannelSweeps list(OutPoint htlc, long amountSat, int estimatePerKw, List<Attempt> attempts)
+            throws Exception {
+        int height = get(chain.tip()).height();
+        // As in an HTLC transaction, its amount goes on to an output of its own.
+        int weight = HTLC_INPUT_WEIGHT + 4 * (8 + 1 + FUNDING.length());
+        return new ChannelSweeps(new ChannelRef(htlc.txid()), height, Estimates.of(blocks -> estimatePerKw, 253),
+                get(wallet.closingScript()), true, 0, List.of(new SweepRequest(htlc, 0, amountSat, amountSat / 2, 0,
+                        weight, 0, height + 40, Optional.empty())), attempts);
+    }
+
+    private Attempt carryOut(SweepOrder order, long amountSat, int waited) throws Exception {
+        FeeInput coin = order.utxos().getFirst();
+        Transaction claim = new Transaction(2,
+                List.of(TestMoney.input(order.outputs().getFirst()), TestMoney.input(coin.outPoint())),
+                List.of(TestMoney.pay(amountSat, FUNDING),
+                        TestMoney.pay(coin.amountSat() - order.feeSat(), get(wallet.closingScript()))), 0)
+                .updateWitness(0, new ScriptWitness(List.of(new ByteVector(new byte[] {0x51}))));
+        assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(claim), Optional.empty()))))
+                .isInstanceOf(Published.Accepted.class);
+        return new Attempt(TestMoney.txid(claim), order.outputs(), order.utxos(), order.feeratePerKw(), waited);
     }
 }

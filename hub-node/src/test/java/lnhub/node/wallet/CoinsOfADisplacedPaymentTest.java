@@ -1,5 +1,7 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
+import static lnhub.node.wallet.ManualSweeper.offered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fr.acinq.bitcoin.ByteVector;
@@ -22,7 +24,6 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
-import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,8 +65,7 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
     private void begin(boolean ofTheSeed, long... coinsSat) throws Exception {
         if (ofTheSeed) {
             wallet.close();
-            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
-                    new MemoryWalletStore().store());
+            wallet = ManualSweeper.seedWallet(chain, new MemoryWalletStore().store());
         }
         deposit(coinsSat);
         wallet.feeReserve(() -> RESERVE_SAT);
@@ -73,7 +73,7 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
 
     private Bytes oldChild() throws Exception {
         Bytes child = child(CHILD_FEE_SAT);
-        get(wallet.releaseFees(PURPOSE));
+        keepOnly(fees());
         return child;
     }
 
@@ -82,21 +82,18 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
         mine(1, TestMoney.ADDRESS);
         Transaction commitment = TestMoney.of(
                 get(chain.block(get(chain.tip()).height())).orElseThrow().transactions().getLast());
-        FeeInput coin = get(wallet.reserveForFees(PURPOSE, feeSat, 253)).getFirst();
+        FeeInput coin = keepOnly(fees(), offered(fees()).stream().filter(sat -> sat > feeSat).findFirst()
+                .orElseThrow()).getFirst();
         return get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
                 List.of(TestMoney.input(commitment), TestMoney.input(coin.outPoint())),
                 List.of(TestMoney.pay(ANCHOR_SAT + coin.amountSat() - feeSat, get(wallet.closingScript()))), 0)
                 .updateWitness(0, new ScriptWitness(List.of(new ByteVector(new byte[] {0x51}))))), Optional.empty()));
     }
 
-    private void aClaimGetsCoins(boolean paying, boolean displaced) throws Exception {
+    private void aClaimGetsCoins() throws Exception {
         Bytes child = oldChild();
-        if (paying) {
-            get(wallet.send(Wallet.UNNAMED, FUNDING, 900_000, 253));
-        }
-        if (displaced) {
-            assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
-        }
+        get(wallet.send(Wallet.UNNAMED, FUNDING, 900_000, 253));
+        assertThat(get(chain.publish(child))).isInstanceOf(Published.Accepted.class);
         if (ask(1, BETWEEN_BLOCKS) == 0) {
             aClaimGetsWithin(BLOCKS, 1);
         }
@@ -112,12 +109,14 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
         assertThat(gotSat).as("what a claim gets of %s", get(wallet.balance())).isGreaterThanOrEqualTo(leastSat);
     }
 
-    /** Again and again, as a channel does: the wallet reads blocks and brings coins back in its own time. */
+    /** Again and again, as a channel does: the wallet reads blocks in its own time. */
     private long ask(long leastSat, Duration atMost) throws Exception {
         long gotSat = 0;
         for (long end = System.nanoTime() + atMost.toNanos(); gotSat < leastSat && System.nanoTime() < end;) {
-            gotSat = get(wallet.reserveForFees(OTHER_PURPOSE, 20_000, BLOCKS_PER_KW).exceptionally(none -> List.of()))
-                    .stream().mapToLong(FeeInput::amountSat).sum();
+            List<FeeInput> utxos = get(fees().feeUtxos());
+            Set<OutPoint> taken = get(fees().keepForFees(utxos));
+            gotSat = utxos.stream().filter(utxo -> !taken.contains(utxo.outPoint())).mapToLong(FeeInput::amountSat)
+                    .sum();
         }
         return gotSat;
     }
@@ -137,37 +136,16 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
         return enough ? List.of(inOrder) : List.of();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void withoutThePaymentTheCoinIsTakenOutOfTheChild(boolean ofTheSeed) throws Exception {
-        begin(ofTheSeed, 1_300_000);
-        aClaimGetsCoins(false, true);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void withoutTheChildThePaymentIsPaidFor(boolean ofTheSeed) throws Exception {
-        begin(ofTheSeed, 1_300_000);
-        aClaimGetsCoins(true, false);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void withBothTheOnlyCoinComesBack(boolean ofTheSeed) throws Exception {
-        begin(ofTheSeed, 1_300_000);
-        aClaimGetsCoins(true, true);
-    }
-
     @Test
     void theOtherCoinOfThePaymentPaysForAClaimInTheWalletOfBitcoind() throws Exception {
         begin(false, 600_000, 700_000);
-        aClaimGetsCoins(true, true);
+        aClaimGetsCoins();
     }
 
     @Test
     void andInThatOfTheSeed() throws Exception {
         begin(true, 600_000, 700_000);
-        aClaimGetsCoins(true, true);
+        aClaimGetsCoins();
     }
 
     /** As an operator may name them. That of the child is too small to be taken out of it, or to pay for a claim. */
@@ -216,7 +194,7 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
         assertThat(get(chain.unmined(payment.txid()))).isEmpty();
 
         outbid(child);
-        get(wallet.releaseFees(OTHER_PURPOSE));
+        keepOnly(fees());
         rpc.call("generateblock", TestMoney.ELSEWHERE, List.of());
 
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
@@ -291,12 +269,12 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
     @Test
     void aClaimGetsTheCoinOfADeadFundingWhileTheMempoolIsLoaded() throws Exception {
         aFundingIsKeptOut(false, true);
-        get(wallet.releaseFees(OTHER_PURPOSE));
+        keepOnly(fees());
         pay(get(wallet.closingScript()), 10_000);
         mine(1, TestMoney.ADDRESS);
         mempoolLoads = true;
 
-        assertThat(get(wallet.reserveForFees(OTHER_PURPOSE, 20_000, BLOCKS_PER_KW)))
+        assertThat(keepOnly(fees(), LARGE_SAT))
                 .extracting(FeeInput::amountSat).contains(LARGE_SAT);
     }
 
@@ -310,16 +288,16 @@ class CoinsOfADisplacedPaymentTest extends RealBitcoindFixture {
     @Test
     void andAgainWhenTheMempoolHasDroppedAClaimThatGaveItBack() throws Exception {
         aFundingIsKeptOut(false, true);
-        get(wallet.releaseFees(OTHER_PURPOSE));
+        keepOnly(fees());
         pay(get(wallet.closingScript()), 10_000);
         mine(1, TestMoney.ADDRESS);
         Bytes claim = child(20_000);
         assertThat(get(chain.publish(claim))).isInstanceOf(Published.Accepted.class);
-        get(wallet.releaseFees(PURPOSE));
+        keepOnly(fees());
         theMempoolDropsAll();
         assertThat(get(chain.unmined(TestMoney.txid(Transaction.read(claim.toArray()))))).isEmpty();
 
-        assertThat(get(wallet.reserveForFees(OTHER_PURPOSE, 20_000, BLOCKS_PER_KW)))
+        assertThat(keepOnly(fees(), LARGE_SAT))
                 .extracting(FeeInput::amountSat).contains(LARGE_SAT);
     }
 }

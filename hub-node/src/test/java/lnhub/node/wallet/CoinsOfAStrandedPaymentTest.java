@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fr.acinq.bitcoin.ByteVector;
@@ -13,8 +14,6 @@ import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
-import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,13 +59,13 @@ class CoinsOfAStrandedPaymentTest extends RealBitcoindFixture {
         wallet.close();
         wallet = ofTheSeed ? ofTheSeed(store) : open(chain, kept);
 
-        List<FeeInput> coins = get(wallet.reserveForFees(PURPOSE, 10_000, 2_500).exceptionally(none -> List.of()));
+        List<FeeInput> coins = get(fees().feeUtxos());
 
         assertThat(coins).as("what a claim gets of %s", get(wallet.balance())).isNotEmpty();
     }
 
     private Wallet ofTheSeed(MemoryWalletStore store) {
-        return SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, store.store());
+        return ManualSweeper.seedWallet(chain, store.store());
     }
 
     @ParameterizedTest
@@ -85,10 +84,7 @@ class CoinsOfAStrandedPaymentTest extends RealBitcoindFixture {
         aClaimGetsCoins(true, true);
     }
 
-    /**
-     * It has given the coin back in a spike, and waits in the mempool, where it keeps the payment out. Without the coin
-     * it cannot be raised.
-     */
+    /** It waits in the mempool, where it keeps the payment out. Without the coin it cannot be raised. */
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void aClaimThatStillSpendsThatCoinGetsItAgain(boolean ofTheSeed, boolean otherIsBack) throws Exception {
@@ -98,22 +94,22 @@ class CoinsOfAStrandedPaymentTest extends RealBitcoindFixture {
             wallet = ofTheSeed(store);
         }
         Transaction htlc = htlcInABlock();
-        Bytes32 purpose = StuckCoinsContract.purpose(htlc);
         Bytes deposit = strand(true);
         rpc.call("generateblock", TestMoney.ELSEWHERE, List.of());
         rpc.call("generateblock", TestMoney.ELSEWHERE, List.of());
         wallet.close();
         wallet = ofTheSeed ? ofTheSeed(store) : open(chain, kept);
-        FeeInput coin = askedForAWhile(purpose).getFirst();
+        FeeInput coin = askedForAWhile().getFirst();
+        keepOnly(fees(), coin.amountSat());
         publishClaim(htlc, coin);
         if (otherIsBack) {
             rpc.call("generateblock", TestMoney.ELSEWHERE, List.of(deposit.toHex()));
             wallet.close();
             wallet = ofTheSeed ? ofTheSeed(store) : open(chain, kept);
         }
-        get(wallet.releaseFees(purpose));
 
-        assertThat(askedForAWhile(purpose)).contains(coin);
+        assertThat(askedForAWhile()).contains(coin);
+        assertThat(get(fees().keepForFees(List.of(coin)))).as("what the payment has").isEmpty();
     }
 
     private void publishClaim(Transaction htlc, FeeInput coin) throws Exception {
@@ -125,10 +121,10 @@ class CoinsOfAStrandedPaymentTest extends RealBitcoindFixture {
     }
 
     /** As a channel does: the wallet hears of the mempool in its own time. */
-    private List<FeeInput> askedForAWhile(Bytes32 purpose) throws Exception {
+    private List<FeeInput> askedForAWhile() throws Exception {
         List<FeeInput> coins = List.of();
         for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); coins.isEmpty() && System.nanoTime() < end;) {
-            coins = get(wallet.reserveForFees(purpose, 20_000, 5_000).exceptionally(none -> List.of()));
+            coins = get(fees().feeUtxos());
         }
         return coins;
     }

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fr.acinq.bitcoin.Transaction;
@@ -12,8 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import lnhub.node.bitcoind.TestMoney;
-import lnhub.protocol.claims.FeeCoins;
-import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -37,12 +36,10 @@ class CrumbsWithChosenIdsTest extends SeedWalletFixture {
     void keepNoClaimWaitingForItsCoin() throws Exception {
         deposit(COIN_SAT);
         flood(get(wallet.closingScript()));
-        Bytes32 purpose = FeeCoins.purpose(new OutPoint(Bytes32.ZEROES, 0));
         long began = System.nanoTime();
         Duration before = computed();
         for (int request = 0; request < REQUESTS; request++) {
-            assertThat(get(wallet.reserveForFees(purpose, 100_000, 2_500))).extracting(FeeInput::amountSat)
-                    .containsExactly(COIN_SAT);
+            keepOnly(wallet, COIN_SAT);
             // The wallet has used no more than either: one counts other programs too, the other the test beside this.
             long nanos = Math.min(System.nanoTime() - began, computed().minus(before).toNanos());
             assertThat(Duration.ofNanos(nanos)).as("%d requests", request + 1).isLessThan(Duration.ofMinutes(1));

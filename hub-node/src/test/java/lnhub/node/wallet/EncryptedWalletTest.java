@@ -27,7 +27,7 @@ class EncryptedWalletTest extends RealBitcoindFixture {
     }
 
     private Bytes signedClaim() throws Exception {
-        FeeInput coin = get(wallet.reserveForFees(PURPOSE, 10_000, 253)).getFirst();
+        FeeInput coin = get(fees().feeUtxos()).getFirst();
         Transaction bare = new Transaction(2, List.of(TestMoney.input(coin.outPoint())),
                 List.of(TestMoney.pay(coin.amountSat() - 10_000, get(wallet.closingScript()))), 0);
         return get(wallet.signFeeInputs(TestMoney.raw(bare), Optional.empty()));

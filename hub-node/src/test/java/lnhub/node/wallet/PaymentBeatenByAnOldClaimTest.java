@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,17 +17,16 @@ import org.junit.jupiter.api.Test;
 
 /** A claim that no mempool has gives its coin back, and a payment takes that. Whoever has the claim can publish it. */
 class PaymentBeatenByAnOldClaimTest extends SeedWalletFixture {
-    private static final Bytes32 PURPOSE = Bytes32.fromHex("a1".repeat(32));
     private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
 
     @Test
     void itIsNotCalledPaidOnceNoBlockCanHaveIt() throws Exception {
         deposit(500_000, 600_000);
-        FeeInput coin = get(wallet.reserveForFees(PURPOSE, 550_000, 253)).getFirst();
+        FeeInput coin = keepOnly(wallet, 600_000).getFirst();
         Bytes claim = get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
                 List.of(TestMoney.input(coin.outPoint())),
                 List.of(TestMoney.pay(coin.amountSat() - 5_000, get(wallet.closingScript()))), 0)), Optional.empty()));
-        get(wallet.releaseFees(PURPOSE));
+        keepOnly(wallet);
         FundedTransaction first = get(wallet.send(REQUEST, FUNDING, 1_000_000, 253));
         assertThat(inputs(first)).contains(coin.outPoint());
 

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,18 +44,18 @@ class PaymentBehindALostClaimTest extends RealBitcoindFixture {
 
     private Lost loseBoth() throws Exception {
         deposit(500_000, 600_000);
-        FeeInput coin = get(wallet.reserveForFees(PURPOSE, 550_000, 253)).getFirst();
+        FeeInput coin = keepOnly(fees(), 600_000).getFirst();
         Bytes claim = get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
                 List.of(TestMoney.input(coin.outPoint())),
                 List.of(TestMoney.pay(coin.amountSat() - 500, get(wallet.closingScript()))), 0)), Optional.empty()));
         get(chain.publish(claim));
         Bytes32 undone = mine(1, TestMoney.ADDRESS);
-        get(wallet.releaseFees(PURPOSE));
+        keepOnly(fees());
         balance(1_099_500, 0, 0);
         FundedTransaction first = get(wallet.send(REQUEST, FUNDING, 1_000_000, 253));
         undoAndLose(undone);
         // The claim is due again, and gets its coin back.
-        assertThat(get(wallet.reserveForFees(PURPOSE, 550_000, 253))).containsExactly(coin);
+        assertThat(keepOnly(fees(), 600_000)).containsExactly(coin);
         return new Lost(claim, first);
     }
 
@@ -80,13 +81,15 @@ class PaymentBehindALostClaimTest extends RealBitcoindFixture {
         mine(1, TestMoney.ADDRESS);
         pay(get(wallet.closingScript()), 100_000);
         mine(1, TestMoney.ADDRESS);
-        get(wallet.releaseFees(PURPOSE));
+        keepOnly(fees());
         List<OutPoint> spent = List.copyOf(inputs(lost.payment()));
         assertThat(get(wallet.lease(OTHER_PURPOSE, spent, Long.MAX_VALUE))).containsExactlyElementsOf(spent);
         assertThat(inputs(get(wallet.fund(FUNDING, 50_000, 253)))).doesNotContainAnyElementsOf(spent);
 
-        FeeInput other = get(wallet.reserveForFees(OTHER_PURPOSE, 5_000_000, 253)).stream()
+        wallet.feeReserve(() -> 5_000_000);
+        FeeInput other = get(fees().feeUtxos()).stream()
                 .filter(coin -> spent.contains(coin.outPoint())).findAny().orElseThrow();
+        assertThat(get(fees().keepForFees(List.of(other)))).isEmpty();
         get(chain.publish(get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
                 List.of(TestMoney.input(other.outPoint())), List.of(TestMoney.pay(400_000)), 0)), Optional.empty()))));
         mine(ReservedCoins.BURIED, TestMoney.ADDRESS);

@@ -23,7 +23,7 @@ abstract class RealBitcoindFixture extends WalletFixture {
 
     @Override
     Wallet open(Chain on, MemoryWalletStore kept) throws Exception {
-        return BitcoindWallet.open(on, bitcoind.config(), WALLET_NAME, kept.store());
+        return BitcoindWallet.open(on, bitcoind.config(), WALLET_NAME, kept.store(), ManualSweeper.NEVER);
     }
 
     @AfterEach

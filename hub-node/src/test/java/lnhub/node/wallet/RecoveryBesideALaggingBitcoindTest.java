@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A bitcoind that lacks less than a day is not waited for. The wallet is ready at its tip, and takes the blocks that
- * follow for new ones: it does not read them a second time.
+ * follow for new ones.
  */
 @Tag("ci")
 class RecoveryBesideALaggingBitcoindTest extends SeedWalletFixture {
@@ -28,7 +28,6 @@ class RecoveryBesideALaggingBitcoindTest extends SeedWalletFixture {
     }
 
     @Test
-    @Tag("found")
     void soTheyAreWhereTheBlocksComeLater() throws Exception {
         Bytes32 first = paidOutOfOrder();
         regtest.invalidate(first);

@@ -23,7 +23,6 @@ import lnhub.node.sandbox.chain.RegtestServer;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
-import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -55,7 +54,7 @@ abstract class SeedWalletFixture {
     }
 
     SeedWallet open() {
-        return SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+        return ManualSweeper.seedWallet(chain, kept.store());
     }
 
     void restart() {

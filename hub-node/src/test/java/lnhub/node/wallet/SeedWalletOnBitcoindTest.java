@@ -5,7 +5,6 @@ import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Wallet;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.RealBitcoind;
-import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
@@ -24,7 +23,7 @@ class SeedWalletOnBitcoindTest extends WalletLeasesContract {
 
     @Override
     Wallet open(Chain on, MemoryWalletStore kept) {
-        return SeedWallet.open(on, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+        return ManualSweeper.seedWallet(on, kept.store());
     }
 
     @AfterEach

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,17 +13,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.FeeRates;
-import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Coin;
 import lnhub.actors.chain.Wallet.FundedTransaction;
-import lnhub.node.Await;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.EmbeddedChainTest;
@@ -98,25 +95,11 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         balance(750_000 - sent.feeSat(), 0, 0);
     }
 
-    /** Its change is all of the reserve, and a full mempool has thrown it out. */
-    @Test
-    void aPaymentThatHasFallenBehindDoesNotKeepTheReserveFromAClaim() throws Exception {
-        deposit(5_000_000);
-        wallet.feeReserve(() -> 300_000);
-        Bytes32 txid = get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 100_000, 253)).txid();
-        regtest.mempoolMinimum(5_000);
-        assertThat(get(chain.unmined(txid))).isEmpty();
-        Await.until("coins for a claim", () -> {
-            regtest.generate(1, TestMoney.SCRIPT);
-            return Await.get(wallet.reserveForFees(Bytes32.ZEROES, 5_000, 2_500).handle((coins, no) -> no == null));
-        });
-    }
-
     /** Somebody else was quicker, and the mempool forgets the claim without telling: its coin is whole again. */
     @Test
     void aCoinOfAClaimThatLostPaysForTheNext() throws Exception {
         deposit(100_000);
-        FeeInput coin = get(wallet.reserveForFees(Bytes32.ZEROES, 50_000, 253)).getFirst();
+        FeeInput coin = keepOnly(wallet, 100_000).getFirst();
         Transaction own = regtest.nodeAt(regtest.tip().height() - 99).orElseThrow().block().tx.getFirst();
         long ownSat = own.txOut.getFirst().amount.toLong();
         Transaction claim = TestMoney.sign(new Transaction(2,
@@ -126,9 +109,9 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         balance(0, 0, 0);
         regtest.submit(TestMoney.spend(own, TestMoney.pay(ownSat - 200_000)));
         regtest.generate(1, TestMoney.SCRIPT);
-        get(wallet.releaseFees(Bytes32.ZEROES));
+        keepOnly(wallet);
         balance(100_000, 0, 0);
-        assertThat(get(wallet.reserveForFees(Bytes32.ZEROES, 50_000, 253))).containsExactly(coin);
+        assertThat(get(wallet.feeUtxos())).containsExactly(coin);
     }
 
     @Test
@@ -218,39 +201,6 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
         assertThatThrownBy(() -> get(first)).hasMessageContaining("nothing was paid");
         assertThat(regtest.unconfirmed()).isEmpty();
         assertThat(get(wallet.balance()).confirmedSat()).isEqualTo(1_100_000);
-    }
-
-    /** A claim lacks its change, and the refusal comes while the wallet still asks what a child should pay. */
-    @Test
-    void aPaymentThatIsRefusedIsNotMadeByAChildThatTheAnswerOvertakes() throws Exception {
-        deposit(500_000);
-        regtest.mempoolMinimum(2_000);
-        wallet.close();
-        CompletableFuture<FeeRates> rates = new CompletableFuture<>();
-        Chain late = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Chain.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "publish" -> chain.publish((Bytes) arguments[0]).whenComplete((no, e) -> asked.complete(null))
-                            .thenCombine(mayAnswer, (answer, now) -> answer);
-                    case "feeRates" -> rates;
-                    case "publishPackage" -> CompletableFuture.completedFuture(
-                            get((CompletionStage<?>) method.invoke(chain, arguments)));
-                    default -> method.invoke(chain, arguments);
-                });
-        wallet = SeedWallet.open(late, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
-        CompletionStage<FundedTransaction> first = wallet.send(Wallet.UNNAMED, FUNDING, 250_000, 253);
-        get(asked);
-        Callable<Boolean> claimAsks = () -> {
-            assertThatThrownBy(() -> get(wallet.reserveForFees(Bytes32.ZEROES, 20_000, 2_500)))
-                    .hasCauseInstanceOf(InsufficientFunds.class);
-            return rates.getNumberOfDependents() > 0;
-        };
-        claimAsks.call();
-        regtest.generate(1, TestMoney.SCRIPT);
-        until(claimAsks);
-        mayAnswer.complete(null);
-        assertThatThrownBy(() -> get(first)).hasMessageContaining("nothing was paid");
-        rates.complete(get(chain.feeRates()));
-        assertThat(regtest.unconfirmed().size()).as("the payment and its child").isZero();
     }
 
     /** A block that comes while the coins are being looked up must not let the payment be made twice. */

@@ -5,11 +5,11 @@ import java.time.InstantSource;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.wallet.FeeUtxos;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.EmbeddedChainTest;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.chain.RegtestServer;
-import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,8 +48,7 @@ class SharedWalletContractTest extends WalletLeasesContract {
     Wallet open(Chain on, MemoryWalletStore kept) {
         closeOwn();
         return process.wallet("wallet-" + ++opened, takenOver -> {
-            own = SeedWallet.open(on, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
-                    kept.store(takenOver));
+            own = ManualSweeper.seedWallet(on, kept.store(takenOver));
             return own;
         }, failure -> { });
     }
@@ -57,6 +56,13 @@ class SharedWalletContractTest extends WalletLeasesContract {
     @Override
     Class<? extends Exception> notKept() {
         return ChainException.class;
+    }
+
+    /** The sweeper runs at the owner, which has the wallet open once it answers. */
+    @Override
+    FeeUtxos fees() throws Exception {
+        get(wallet.leases());
+        return own;
     }
 
     private void closeOwn() {

@@ -1,5 +1,7 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
+import static lnhub.node.wallet.ManualSweeper.offered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fr.acinq.bitcoin.Transaction;
@@ -60,13 +62,12 @@ class StrangersPaymentsTest extends RealBitcoindFixture {
     void whatWasOfferedAndTakenBackDoesNotKeepTheWalletFromOpening() throws Exception {
         offerAndTakeBack();
         restart();
-        assertThat(get(wallet.reserveForFees(PURPOSE, 100_000, 253))).extracting(FeeInput::amountSat)
-                .containsExactly(COIN_SAT);
+        assertThat(offered(fees())).filteredOn(sat -> sat > DUST_SAT).containsExactly(COIN_SAT);
     }
 
     @Test
     void norAClaimFromGettingTheCoinOfOneThatWasLost() throws Exception {
-        FeeInput coin = get(wallet.reserveForFees(OTHER_PURPOSE, 100_000, 253)).getFirst();
+        FeeInput coin = keepOnly(fees(), COIN_SAT).getFirst();
         Transaction own = reward(2);
         long ownSat = own.txOut.getFirst().amount.toLong();
         Transaction claim = TestMoney.sign(new Transaction(2, List.of(TestMoney.input(coin.outPoint()),
@@ -77,8 +78,7 @@ class StrangersPaymentsTest extends RealBitcoindFixture {
         offer(own, 0, 50_000);
         offerAndTakeBack();
         restart();
-        get(wallet.releaseFees(OTHER_PURPOSE));
-        assertThat(get(wallet.reserveForFees(PURPOSE, 2 * COIN_SAT, 253))).extracting(FeeInput::amountSat)
-                .containsExactly(COIN_SAT);
+        keepOnly(fees());
+        assertThat(offered(fees())).filteredOn(sat -> sat > DUST_SAT).containsExactly(COIN_SAT);
     }
 }

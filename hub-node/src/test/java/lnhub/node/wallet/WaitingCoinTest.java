@@ -1,5 +1,7 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
+import static lnhub.node.wallet.ManualSweeper.offered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +18,7 @@ import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.chain.Wallet.Balance;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.persistence.journal.JournalConfig;
@@ -37,7 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A block is undone, and what it paid to the wallet finds no room in the mempool for a day. It is valid still. */
 @Tag("proof")
 class WaitingCoinTest extends SeedWalletFixture {
-    private static final Bytes32 PURPOSE = Bytes32.fromHex("a1".repeat(32));
     private static final Bytes32 REQUEST = Bytes32.fromHex("b1".repeat(32));
 
     private HikariDataSource database;
@@ -49,8 +51,10 @@ class WaitingCoinTest extends SeedWalletFixture {
         Schema.migrate(database);
         table = new WalletTransactions(database);
         wallet.close();
+        WalletStore store = kept.store();
         wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
-                kept.store(), TransactionLog.open(table, InstantSource.system(), changed -> { }));
+                store, TransactionLog.open(table, InstantSource.system(), changed -> { }).whileHeld(store),
+                ManualSweeper.NEVER);
     }
 
     @AfterEach
@@ -229,8 +233,8 @@ class WaitingCoinTest extends SeedWalletFixture {
         depositDearly(100_000);
         depositDearly(100_000);
         balance(shown -> shown.confirmedSat() == 200_000);
-        assertThat(get(wallet.reserveForFees(PURPOSE, 1_000_000, 253))).extracting(FeeInput::amountSat)
-                .containsExactly(100_000L, 100_000L);
+        wallet.feeReserve(() -> 1_000_000);
+        assertThat(offered(wallet)).containsExactly(100_000L, 100_000L);
     }
 
     /** Where its coin cannot be told from one that is gone for good, only a claim that finds no other does. */
@@ -245,8 +249,9 @@ class WaitingCoinTest extends SeedWalletFixture {
         regtest.mempoolMinimum(0);
         assertThat(table.find(payment.txid())).as("it stays listed").isPresent();
         assertThatThrownBy(() -> get(wallet.fund(FUNDING, 7_000_000, 253))).hasCauseInstanceOf(InsufficientFunds.class);
-        assertThat(get(wallet.reserveForFees(PURPOSE, 10_000, 253))).extracting(FeeInput::amountSat)
-                .containsExactly(6_000_000L);
+        assertThat(offered(wallet)).containsExactly(6_000_000L);
+        keepOnly(wallet, 6_000_000);
+        wallet.feeReserve(() -> 7_000_000);
         return payment;
     }
 
@@ -256,15 +261,14 @@ class WaitingCoinTest extends SeedWalletFixture {
         FundedTransaction payment = seemsLost(waiting);
         waiting.forEach(regtest::submit);
         depositDearly(50_000);
-        balance(50_000, 100_000 - payment.feeSat(), 6_000_000);
-        assertThat(get(wallet.reserveForFees(Bytes32.ZEROES, 1_000_000, 253))).extracting(FeeInput::amountSat)
-                .containsExactly(50_000L);
+        balance(new Balance(50_000, 100_000 - payment.feeSat(), 6_000_000, 7_000_000)::equals);
+        assertThat(offered(wallet)).containsExactly(50_000L, 6_000_000L);
     }
 
     @Test
     void whereAClaimHasTakenItsOtherCoinItsRequestSaysSo() throws Exception {
         seemsLost(new ArrayList<>());
-        FeeInput coin = get(wallet.reserveForFees(Bytes32.ZEROES, 10_000, 253)).getFirst();
+        FeeInput coin = keepOnly(wallet, 5_000_000, 6_000_000).getFirst();
         regtest.submit(get(wallet.signFeeInputs(TestMoney.raw(new Transaction(2,
                 List.of(TestMoney.input(coin.outPoint())), List.of(TestMoney.pay(4_990_000)), 0)), Optional.empty())));
         regtest.generate(ReservedCoins.BURIED, TestMoney.SCRIPT);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What every wallet must do, whoever keeps its keys and whatever chain it is on. */
-abstract class WalletContract extends StuckCoinsContract {
+abstract class WalletContract extends ClaimFeesContract {
     @Test
     @Timeout(900)
     void isPaidAtAddressesThatAreNeverHandedOutTwice() throws Exception {
@@ -361,17 +361,5 @@ abstract class WalletContract extends StuckCoinsContract {
         mine(ReservedCoins.ABANDONED + 1, TestMoney.ELSEWHERE);
         balance(5_000_000, 0, 0);
         check(get(wallet.fund(FUNDING, 4_000_000, 253)), 4_000_000, 253);
-    }
-
-    /** With a second small coin it would be too dear, give both back, and get the same two whenever it asks. */
-    @Test
-    void addsACoinThatDoesAloneToOneThatAClaimStillSpends() throws Exception {
-        deposit(50_000, 60_000, 500_000);
-        Transaction commitment = parent(330);
-        Bytes32 purpose = purpose(commitment);
-        child(commitment, reserve(purpose, 1_000).getFirst());
-        balance(560_000, 50_000 + 330 - 400, 0);
-        get(wallet.releaseFees(purpose));
-        assertThat(amounts(reserve(purpose, 80_000))).containsExactly(50_000L, 500_000L);
     }
 }

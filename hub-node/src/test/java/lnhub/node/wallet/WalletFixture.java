@@ -15,6 +15,7 @@ import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Balance;
 import lnhub.actors.chain.Wallet.FundedTransaction;
+import lnhub.actors.wallet.FeeUtxos;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.BitcoindRpc;
@@ -80,6 +81,10 @@ abstract class WalletFixture {
     void restart() throws Exception {
         wallet.close();
         wallet = open(chain, kept);
+    }
+
+    FeeUtxos fees() throws Exception {
+        return (FeeUtxos) wallet;
     }
 
     static <T> T get(CompletionStage<T> stage) throws Exception {

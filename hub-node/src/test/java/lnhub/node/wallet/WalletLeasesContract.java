@@ -1,9 +1,9 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import fr.acinq.bitcoin.Transaction;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +15,6 @@ import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.Wallet.Lease;
-import lnhub.node.Await;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
@@ -164,52 +163,14 @@ abstract class WalletLeasesContract extends WalletContract {
         get(wallet.lease(NAME, List.of(leased), untilS));
         assertRefused(new CoinChoice(List.of(leased), 1), leased.txid().reversed() + ":" + leased.index()
                 + " is leased, or kept");
-        OutPoint forFees = get(wallet.reserveForFees(PURPOSE, 250_000, 253)).getFirst().outPoint();
+        OutPoint forFees = keepOnly(fees(), 300_000).getFirst().outPoint();
         assertRefused(new CoinChoice(List.of(forFees), 1), "is leased, or kept for a channel or for the fees");
-        get(wallet.releaseFees(PURPOSE));
+        keepOnly(fees());
         assertRefused(new CoinChoice(List.of(new OutPoint(OTHER_NAME, 0)), 1), "is no unspent coin of the wallet");
         assertRefused(new CoinChoice(large.coins(), 99), "confirmations, and 99 are needed");
         wallet.feeReserve(() -> 600_000);
         assertThatThrownBy(() -> get(wallet.fund(FUNDING, 900_000, 253, large))).cause()
                 .isInstanceOf(InsufficientFunds.class).hasMessageContaining("600000 sat are kept as the fee reserve");
         assertThat(inputs(get(wallet.fund(FUNDING, 600_000, 253, large)))).containsExactlyElementsOf(large.coins());
-    }
-
-    /** Somebody pays us by a transaction to which a program has added a larger coin of the wallet. */
-    @Test
-    void leavesAloneWhatBringsInACoinThatLooksLikeItsOwn() throws Exception {
-        bringsBackAnotherCoinBesideAPaymentOf(400_000);
-    }
-
-    @Test
-    void bringsBackOtherCoinsBesideWhatItCannotReplace() throws Exception {
-        bringsBackAnotherCoinBesideAPaymentOf(700_000);
-    }
-
-    private void bringsBackAnotherCoinBesideAPaymentOf(long sat) throws Exception {
-        deposit(500_000, 100_000);
-        Transaction own = reward();
-        Transaction theirs = TestMoney.spend(own, TestMoney.pay(sat),
-                TestMoney.pay(own.txOut.getFirst().amount.toLong() - sat - 5_000));
-        assertThat(publish(TestMoney.raw(theirs))).isInstanceOf(Published.Accepted.class);
-        mine(1, TestMoney.ADDRESS);
-        Transaction commitment = parent(330);
-        mine(1, TestMoney.ADDRESS);
-        var coins = reserve(PURPOSE, 550_000);
-        Transaction payment = TestMoney.sign(new Transaction(2,
-                List.of(TestMoney.input(theirs), TestMoney.input(coins.getFirst().outPoint())),
-                List.of(TestMoney.pay(sat + 500_000 - 400, get(wallet.closingScript()))), 0), theirs);
-        assertThat(publish(get(wallet.signFeeInputs(TestMoney.raw(payment), Optional.empty()))))
-                .isInstanceOf(Published.Accepted.class);
-        Transaction child = child(commitment, coins.getLast());
-        balance(0, sat + 600_330 - 2 * 400, 0);
-        get(wallet.releaseFees(PURPOSE));
-        Await.until("a replacement", () -> {
-            assertThatThrownBy(() -> reserve(OTHER_PURPOSE, 20_000)).hasCauseInstanceOf(InsufficientFunds.class);
-            assertThat(Await.get(chain.unmined(TestMoney.txid(payment)))).as("what pays us").isPresent();
-            return Await.get(chain.unmined(TestMoney.txid(child))).isEmpty();
-        });
-        mine(1, TestMoney.ADDRESS);
-        balance(sat + 600_000 - 400 - 1_098, 0, 0);
     }
 }

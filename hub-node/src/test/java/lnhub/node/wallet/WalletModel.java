@@ -30,8 +30,7 @@ final class WalletModel {
     final Map<Bytes32, ChainTransaction> open = new LinkedHashMap<>();
     /** Those of them that have lacked a coin for a day. */
     final Set<Bytes32> mayBeGivenUp = new HashSet<>();
-    /** With their purposes. */
-    final Map<OutPoint, Bytes32> feeCoins = new HashMap<>();
+    final Set<OutPoint> feeCoins = new HashSet<>();
     /** Those of them that blocks have had unspent all the time. */
     final Set<OutPoint> steadyFeeCoins = new HashSet<>();
 
@@ -90,7 +89,7 @@ final class WalletModel {
             List<Bytes32> spenders = open.values().stream().filter(tx -> tx.inputSpending(outPoint).isPresent())
                     .map(ChainTransaction::txid).toList();
             if (coin.locked()) {
-                assertThat(feeCoins.containsKey(outPoint) || !spenders.isEmpty())
+                assertThat(feeCoins.contains(outPoint) || !spenders.isEmpty())
                         .as("a reason to lock %s", coin).isTrue();
             } else {
                 assertThat(!steadyFeeCoins.contains(outPoint) && mayBeGivenUp.containsAll(spenders))

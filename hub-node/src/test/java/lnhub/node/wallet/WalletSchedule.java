@@ -1,6 +1,7 @@
 package lnhub.node.wallet;
 
 import static lnhub.node.wallet.SeedWalletFixture.get;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import fr.acinq.bitcoin.Script;
 import fr.acinq.bitcoin.Transaction;
@@ -8,6 +9,7 @@ import fr.acinq.bitcoin.TxOut;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -117,8 +119,9 @@ final class WalletSchedule {
     }
 
     private void open() throws Exception {
+        WalletStore store = kept.store();
         wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> BIRTH,
-                kept.store(), TransactionLog.open(table, CLOCK, changed -> { }));
+                store, TransactionLog.open(table, CLOCK, changed -> { }).whileHeld(store), ManualSweeper.NEVER);
         chain.tell(random);
         get(wallet.balance());
     }
@@ -285,11 +288,14 @@ final class WalletSchedule {
 
     /** A claim gets coins, perhaps spends one, and perhaps gives them back. */
     private void fees() throws Exception {
-        Bytes32 purpose = PaymentName.of("claim " + random.nextInt(2), "");
-        List<FeeInput> coins = unlessRefused(wallet.reserveForFees(purpose, 20_000, 300)).orElse(List.of());
+        List<FeeInput> coins = get(wallet.feeUtxos()).stream().sorted(Comparator.comparing(FeeInput::outPoint))
+                .limit(1 + random.nextInt(2)).toList();
+        assertThat(get(wallet.keepForFees(coins))).as("offered, and taken by a payment").isEmpty();
         List<OutPoint> outPoints = coins.stream().map(FeeInput::outPoint).toList();
         trace.add("keep for fees " + outPoints);
-        outPoints.stream().filter(coin -> model.feeCoins.put(coin, purpose) == null).forEach(model.steadyFeeCoins::add);
+        model.feeCoins.retainAll(outPoints);
+        model.steadyFeeCoins.retainAll(outPoints);
+        outPoints.stream().filter(model.feeCoins::add).forEach(model.steadyFeeCoins::add);
         if (!coins.isEmpty() && random.nextBoolean()) {
             Transaction bare = new Transaction(2, List.of(TestMoney.input(outPoints.getFirst())),
                     List.of(TestMoney.pay(coins.getFirst().amountSat() - 500 - random.nextInt(4_000), address)), 0);
@@ -297,9 +303,9 @@ final class WalletSchedule {
         }
         if (random.nextBoolean()) {
             trace.add("give them back");
-            get(wallet.releaseFees(purpose));
-            model.feeCoins.values().removeIf(purpose::equals);
-            model.steadyFeeCoins.retainAll(model.feeCoins.keySet());
+            get(wallet.keepForFees(List.of()));
+            model.feeCoins.clear();
+            model.steadyFeeCoins.clear();
         }
     }
 

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import static lnhub.node.wallet.ManualSweeper.keepOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +35,6 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
-import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,8 +46,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proof")
 @Timeout(300)
 class WalletTakeoverTest {
-    private static final Bytes32 PURPOSE = Bytes32.fromHex("a1".repeat(32));
-
     @TempDir
     private Path directory;
 
@@ -79,7 +77,7 @@ class WalletTakeoverTest {
     }
 
     private SeedWallet open(Runnable takenOver) {
-        return SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+        return ManualSweeper.seedWallet(chain,
                 new DatabaseWalletStore(tables, "seed", directory.resolve("wallet.dat"), () -> true, takenOver));
     }
 
@@ -118,7 +116,7 @@ class WalletTakeoverTest {
     void whatTheOwnerReservedIsKeptByTheNext() throws Exception {
         deposit(500_000, 600_000, 700_000, 800_000);
         FundedTransaction funded = get(one.fund(TestMoney.SCRIPT, 450_000, 253));
-        List<FeeInput> kept = get(two.reserveForFees(PURPOSE, 550_000, 253));
+        List<FeeInput> kept = keepOnly(opened.join(), 600_000);
         Set<String> addresses = new HashSet<>();
         for (int i = 0; i < 5; i++) {
             assertThat(addresses.add(get(one.newAddress()))).isTrue();
@@ -134,7 +132,6 @@ class WalletTakeoverTest {
         }
         assertThat(addresses.add(until(two::newAddress))).isTrue();
         assertThat(get(two.unseen())).contains(funded);
-        assertThat(get(two.reserveForFees(PURPOSE, 550_000, 253))).isEqualTo(kept);
         kept.forEach(coin -> reserved.add(coin.outPoint()));
         assertThat(get(two.utxos())).filteredOn(coin -> reserved.contains(coin.output().outPoint()))
                 .hasSize(reserved.size()).allMatch(Wallet.Coin::locked);
