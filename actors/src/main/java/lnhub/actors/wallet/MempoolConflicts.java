@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.chain.Chain;
+import lnhub.actors.chain.Unmined;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.transactions.OutPoint;
@@ -36,8 +37,18 @@ public final class MempoolConflicts {
     }
 
     private static CompletionStage<Optional<MempoolTx>> weighed(Chain chain, ChainTransaction spend) {
-        return chain.unmined(spend.txid()).thenApply(found -> found.map(paid -> new MempoolTx(spend.txid(),
-                spend.inputs().stream().map(ChainTransaction.Input::outPoint).toList(), paid.alone().feeSat(),
-                paid.alone().weight())));
+        return chain.unmined(spend.txid()).thenApply(found -> found.map(paid -> toReplace(spend, paid)));
+    }
+
+    /**
+     * A replacement pays for the descendants too (BIP 125, rule 3). Were they left out, a pinned claim would get a UTXO
+     * in every round, be refused, and keep it from the others. The weight grows with the fee, since the feerate to beat
+     * is that of the transaction itself (rule 6).
+     */
+    private static MempoolTx toReplace(ChainTransaction spend, Unmined paid) {
+        long feeSat = paid.alone().feeSat() + paid.descendantsFeeSat();
+        double times = Math.max(1, (double) feeSat / Math.max(1, paid.alone().feeSat()));
+        return new MempoolTx(spend.txid(), spend.inputs().stream().map(ChainTransaction.Input::outPoint).toList(),
+                feeSat, (long) (paid.alone().weight() * times));
     }
 }

@@ -49,6 +49,7 @@ class SweeperTest {
     private volatile CompletableFuture<List<FeeInput>> utxos = CompletableFuture.completedFuture(List.of(utxo(1)));
     private volatile CompletableFuture<Set<OutPoint>> taken = CompletableFuture.completedFuture(Set.of());
     private volatile CompletableFuture<List<ChainTransaction>> mempool = CompletableFuture.completedFuture(List.of());
+    private volatile long descendantsFeeSat;
     private volatile Instant now = Instant.EPOCH;
     private Sweeper sweeper = sweeper(Duration.ZERO);
 
@@ -56,7 +57,7 @@ class SweeperTest {
         Unconfirmed paid = new Unconfirmed(1_200, 400);
         Chain chain = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
                 (_, method, _) -> method.getName().equals("unconfirmedSpends") ? mempool
-                        : CompletableFuture.completedFuture(Optional.of(new Unmined(paid, paid))));
+                        : CompletableFuture.completedFuture(Optional.of(new Unmined(paid, paid, descendantsFeeSat))));
         return new Sweeper(chain, new FeeUtxos() {
             @Override
             public CompletionStage<List<FeeInput>> feeUtxos() {
@@ -199,6 +200,15 @@ class SweeperTest {
         mempoolSpends(htlc(1), utxo(1));
         assertThat(get(sweeper.sweep(list(1, SOON, new ChannelSweeps.Attempt(WAITING, List.of(htlc(1)),
                 List.of(utxo(1)), 333, 1))))).flatExtracting(SweepOrder::utxos).containsExactly(utxo(1));
+    }
+
+    @ParameterizedTest(name = "the rival's descendants pay {0} sat")
+    @CsvSource({"0, false", "300000, true"})
+    void aClaimThatCannotOutbidAPinLeavesTheUtxoToAnother(long feeSat, boolean leaves) throws Exception {
+        descendantsFeeSat = feeSat;
+        mempoolSpends(htlc(1), utxo(2));
+        assertThat(get(sweeper.sweep(list(1, SOON)))).hasSize(leaves ? 0 : 1);
+        assertThat(get(sweeper.sweep(list(2, LATE)))).hasSize(leaves ? 1 : 0);
     }
 
     @ParameterizedTest(name = "it fails to keep: {0}")

@@ -219,7 +219,8 @@ final class BitcoindNode implements AutoCloseable {
         return find(RpcError.INVALID_ADDRESS_OR_KEY, "getmempoolentry", txid.reversed().toHex()).map(entry -> {
             JsonNode fees = entry.path("fees");
             return new Unmined(unconfirmed(entry.path("weight").asLong(), fees.path("base")),
-                    unconfirmed(4 * entry.path("ancestorsize").asLong(), fees.path("ancestor")));
+                    unconfirmed(4 * entry.path("ancestorsize").asLong(), fees.path("ancestor")),
+                    Math.max(0, sat(fees.path("descendant")) - sat(fees.path("base"))));
         });
     }
 

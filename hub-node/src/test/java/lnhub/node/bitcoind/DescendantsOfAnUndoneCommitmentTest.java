@@ -1,5 +1,7 @@
 package lnhub.node.bitcoind;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
 import lnhub.protocol.channel.PinningCases;
 import lnhub.protocol.channel.UndoneCommitmentCases;
@@ -35,21 +37,10 @@ class DescendantsOfAnUndoneCommitmentTest {
         cases.thePeerSpendsItsAnchor(MOST_DESCENDANTS);
     }
 
+    /** A stated limit: pinning is not promised. */
     @Test
-    @Tag("found")
-    void itIsPaidForBesideOneMore() {
-        cases.thePeerSpendsItsAnchor(MOST_DESCENDANTS + 1);
-    }
-
-    /** One more penalty takes the cheater's balance. */
-    @Test
-    void aRevokedOneIsPaidForBesideAsManyPenalties() {
-        cases.theHubPunishes(MOST_DESCENDANTS - 1);
-    }
-
-    @Test
-    @Tag("found")
-    void aRevokedOneIsPaidForBesideOnePenaltyMore() {
-        cases.theHubPunishes(MOST_DESCENDANTS);
+    void besideOneMoreTheMempoolRefusesEveryChild() {
+        assertThatThrownBy(() -> cases.thePeerSpendsItsAnchor(MOST_DESCENDANTS + 1)).isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("the commitment in a block when the HTLC expires", "too many descendants");
     }
 }

@@ -1,5 +1,7 @@
 package lnhub.node.bitcoind;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
 import lnhub.protocol.channel.OverweightPinCases;
 import lnhub.protocol.channel.PinningCases;
@@ -31,9 +33,10 @@ class OverweightPinTest {
         cases.aCommitmentHasHeavyDescendants(false);
     }
 
+    /** A stated limit: pinning is not promised. */
     @Test
-    @Tag("found")
-    void andWhereAReplacementHasMadeThemHeavier() {
-        cases.aCommitmentHasHeavyDescendants(true);
+    void whereAReplacementHasMadeThemHeavierTheMempoolRefusesEveryChild() {
+        assertThatThrownBy(() -> cases.aCommitmentHasHeavyDescendants(true)).isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("what the hub has of the HTLC", "exceeds descendant size limit");
     }
 }

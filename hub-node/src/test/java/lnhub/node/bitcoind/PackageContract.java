@@ -139,6 +139,8 @@ abstract class PackageContract {
         Unmined second = get(chain.unmined(TestMoney.txid(child))).orElseThrow();
         assertThat(first.alone()).isEqualTo(new Unconfirmed(parent.weight(), parentSat));
         assertThat(second.alone().weight()).isEqualTo(child.weight());
+        assertThat(first.descendantsFeeSat()).isEqualTo(second.alone().feeSat());
+        assertThat(second.descendantsFeeSat()).isZero();
         assertThat(second.withAncestors().feeSat()).isEqualTo(parentSat + second.alone().feeSat());
         assertThat(second.withAncestors().weight()).isBetween((long) parent.weight() + child.weight(),
                 parent.weight() + child.weight() + 8L);

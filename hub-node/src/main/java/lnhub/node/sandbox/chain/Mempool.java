@@ -246,7 +246,7 @@ public final class Mempool implements CoinView {
         return found;
     }
 
-    private Set<TxId> withDescendants(TxId txid) {
+    Set<TxId> withDescendants(TxId txid) {
         Set<TxId> found = new LinkedHashSet<>(Set.of(txid));
         Deque<TxId> open = new ArrayDeque<>(found);
         while (!open.isEmpty()) {

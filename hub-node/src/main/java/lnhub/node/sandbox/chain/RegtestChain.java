@@ -304,6 +304,12 @@ public final class RegtestChain implements AutoCloseable {
                 mempool.ancestors(entry.tx()).stream().flatMap(ancestor -> mempool.entry(ancestor).stream()))).toList();
     }
 
+    /** 0 when it is not in the mempool. */
+    synchronized long feeWithDescendantsSat(TxId txid) {
+        return mempool.entry(txid).stream().flatMap(entry -> mempool.withDescendants(txid).stream())
+                .flatMap(each -> mempool.entry(each).stream()).mapToLong(Mempool.Entry::feeSat).sum();
+    }
+
     synchronized Optional<TxId> unconfirmedSpender(OutPoint outPoint) {
         return mempool.spender(outPoint);
     }

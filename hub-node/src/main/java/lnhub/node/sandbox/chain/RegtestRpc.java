@@ -279,7 +279,8 @@ final class RegtestRpc {
                 .put("ancestorcount", withAncestors.size())
                 .put("ancestorsize", withAncestors.stream().mapToLong(Mempool.Entry::virtualSize).sum());
         json.putObject("fees").put("base", RegtestJson.amount(entry.feeSat())).put("ancestor",
-                RegtestJson.amount(withAncestors.stream().mapToLong(Mempool.Entry::feeSat).sum()));
+                RegtestJson.amount(withAncestors.stream().mapToLong(Mempool.Entry::feeSat).sum()))
+                .put("descendant", RegtestJson.amount(chain.feeWithDescendantsSat(params.txid(0))));
         return json;
     }
 
