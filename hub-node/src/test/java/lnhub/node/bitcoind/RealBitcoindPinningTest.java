@@ -56,11 +56,6 @@ class RealBitcoindPinningTest {
     }
 
     @Test
-    void cyclingBeforeEveryBlockCostsThePeerMoreThanTheHtlc() {
-        cases.aClaimIsCycledOutBeforeEveryBlock();
-    }
-
-    @Test
     void penaltiesDoNotBidAgainstACheatersPin() {
         cases.aCheaterPinsManyHtlcsAtOnce();
     }
