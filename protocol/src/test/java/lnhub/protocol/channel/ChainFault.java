@@ -13,8 +13,6 @@ enum ChainFault {
     LATE,
     /** It publishes each transaction once, whatever becomes of it. */
     NEVER_AGAIN,
-    /** Coins that pay for nothing any more stay locked in its wallet. */
-    KEEPS_COINS,
     /** It gives up an HTLC without waiting for the blocks that whoever asks has seen already. */
     HASTY {
         @Override

@@ -2,9 +2,11 @@ package lnhub.protocol.channel;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -36,6 +38,7 @@ final class ChannelPlan {
     }
 
     final List<Htlc> htlcs = new ArrayList<>();
+    final Set<Htlc> overpaid = new HashSet<>();
     long hubSat = 100_000_000;
     CommitmentFormat format = CommitmentFormat.ANCHORS;
     boolean hubFunds;
@@ -45,6 +48,8 @@ final class ChannelPlan {
     boolean peerPaysForCommitment;
     Peer peer = Peer.RACES;
     long pinSat;
+    long bidSat;
+    boolean peerBatches;
     Optional<Map.Entry<Integer, Command.Hasten>> bump = Optional.empty();
 
     /** HTLCs of the peer's whose preimages the hub knows from the start. */
@@ -54,6 +59,12 @@ final class ChannelPlan {
 
     ChannelPlan incoming(int count, long sat, int expiry, int preimageAt) {
         return add(count, new Htlc(true, sat, expiry, 0, preimageAt));
+    }
+
+    /** Incoming forwards of which next to nothing was paid on: their sender chooses when the preimages come. */
+    ChannelPlan overpaid(int count, long sat, int expiry, int preimageAt) {
+        overpaid.add(incoming(count, sat, expiry, preimageAt).htlcs.getLast());
+        return this;
     }
 
     /** Slots that the peer fills to make the commitment heavy. */
@@ -77,6 +88,18 @@ final class ChannelPlan {
     /** The same with another expiry for each, one block after the other. */
     ChannelPlan outgoingInTurn(int count, long sat, int firstExpiry) {
         IntStream.range(0, count).forEach(index -> outgoing(1, sat, firstExpiry + index));
+        return this;
+    }
+
+    /** The same, and the peer has their preimages from the block before the first expires. */
+    ChannelPlan pinnableInTurn(int count, long sat, int firstExpiry) {
+        IntStream.range(firstExpiry, firstExpiry + count).forEach(expiry ->
+                outgoing(1, sat, expiry, expiry + Context.USUAL_CLTV_EXPIRY_DELTA, firstExpiry - 1));
+        return this;
+    }
+
+    ChannelPlan incomingInTurn(int count, long sat, int firstExpiry) {
+        IntStream.range(0, count).forEach(index -> incoming(1, sat, firstExpiry + index));
         return this;
     }
 
@@ -128,6 +151,18 @@ final class ChannelPlan {
         return this;
     }
 
+    /** Each of its claims pays this, and is in the mempool before the hub has heard of the block. */
+    ChannelPlan peerBids(long feeSat) {
+        bidSat = feeSat;
+        return this;
+    }
+
+    /** It takes all that it can of the hub's commitment in one transaction. */
+    ChannelPlan inOneTransaction() {
+        peerBatches = true;
+        return this;
+    }
+
     ChannelPlan peerPins(long feeSat) {
         peer = Peer.PINS;
         pinSat = feeSat;
@@ -147,8 +182,7 @@ final class ChannelPlan {
 
     @Override
     public String toString() {
-        return "channel(hub closes " + hubClosesAt + ", peer " + peerClosesAt + (revoked ? " revoked " : " ")
-                + peer + ", " + htlcs.stream().collect(Collectors.groupingBy(htlc -> htlc, Collectors.counting()))
-                + ")";
+        return "channel(hub closes " + hubClosesAt + ", peer " + peerClosesAt + (revoked ? " revoked " : " ") + peer
+                + ", " + htlcs.stream().collect(Collectors.groupingBy(htlc -> htlc, Collectors.counting())) + ")";
     }
 }

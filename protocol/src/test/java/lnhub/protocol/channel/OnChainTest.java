@@ -135,6 +135,41 @@ class OnChainTest {
         chained.mineUntilClosed(chained.alice, 40);
     }
 
+    /** Nobody ever pays for taking so little: two weeks after it has expired the channel ends without it. */
+    @Test
+    void htlcsThatCannotPayForThemselvesDoNotKeepTheChannelForEver() {
+        ChainedPair chained = open(CommitmentFormat.ANCHORS);
+        chained.pair.hold = true;
+        chained.pair.pay(chained.pair.alice, 1, 400_000, HEIGHT + 30);
+        chained.pair.pay(chained.pair.bob, 2, 400_000, HEIGHT + 30);
+        chained.pair.exchange();
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.ends().forEach(end -> end.tell(new Command.Settle(
+                0, new Settlement.Fulfilled(Onions.preimage(end == chained.alice ? 2 : 1)), Optional.empty())));
+        chained.mine(40);
+        assertThat(chained.ends()).allMatch(end -> end.end.state() instanceof OnChain);
+        int late = HEIGHT + 30 + 2_016;
+        chained.ends().forEach(end -> end.block(late, ledger.hash(ledger.height()), List.of()));
+        assertThat(chained.ends()).allMatch(end -> end.end.state() instanceof Closed)
+                .allMatch(end -> end.outcomes.size() == 1 && end.keptForFees().isEmpty());
+    }
+
+    /** The channel closes to somebody else's address: a coin of the wallet's pays a fee, and does not go there. */
+    @Test
+    void whatIsLeftOfTheWalletsCoinsStaysInTheWallet() {
+        ChainedPair chained = open(CommitmentFormat.ANCHORS);
+        TestNode alice = chained.pair.alice.node;
+        alice.walletScript = Optional.of(alice.coinScript());
+        chained.pair.hold = true;
+        chained.pair.pay(chained.pair.alice, 1, 100_000_000, HEIGHT + 30);
+        chained.pair.exchange();
+        long beforeSat = chained.book.grossSat(alice, Set.of());
+        chained.alice.tell(new Command.ForceClose("test"));
+        chained.mineUntilClosed(chained.alice, 90);
+        assertThat(chained.alice.outcomes).hasSize(1);
+        assertThat(chained.book.grossSat(alice, Set.of())).isGreaterThanOrEqualTo(beforeSat);
+    }
+
     // --- reorganisations ---
 
     /** A reorganisation takes a mutual close away, and no mempool takes it again: it is ended by force. */

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 final class Scenario {
     static final int NEVER = Integer.MAX_VALUE / 2;
+    private static final int DAY = 144;
 
     /** @param blocksAsk what gets into a block @param minimum what the mempool takes */
     record Fees(int blocksAsk, int estimate, int dayEstimate, int minimum) {
@@ -34,6 +35,7 @@ final class Scenario {
     final Map<Integer, Long> deposits = new HashMap<>();
     final Set<Integer> restarts = new HashSet<>();
     final Set<Integer> emptiedMempools = new HashSet<>();
+    int walletEmptiedAt = NEVER;
     int walletAwayFrom = NEVER;
     int walletAwayUntil = NEVER;
     int crashesPerMille;
@@ -56,6 +58,37 @@ final class Scenario {
     Scenario fees(int from, Fees market) {
         fees.put(from, market);
         return this;
+    }
+
+    /** So many blocks ask for this. The estimate for the next block says so, and that for a day knows it will pass. */
+    Scenario spike(int from, int blocks, int rate) {
+        Fees before = fees.floorEntry(from).getValue();
+        return fees(from, new Fees(rate, rate, before.dayEstimate(), before.minimum())).fees(from + blocks, before);
+    }
+
+    /** The mempool throws out what pays less, too. */
+    Scenario fullMempool(int from, int rate) {
+        return fees(from, new Fees(rate, rate, rate, rate));
+    }
+
+    /** For a day one block in so many takes the lower feerate, which is the estimate for a day. */
+    Scenario cheapBlocks(int every, int cheapRate, int rate) {
+        for (int block = 0; block < DAY; block++) {
+            fees(block, new Fees(block % every == every - 1 ? cheapRate : rate, rate, cheapRate, 1));
+        }
+        return fees(DAY, cheapRate);
+    }
+
+    /** Each block asks for so many percent more than the one before, and the estimate is a block behind. */
+    Scenario rising(int from, int percent, int topRate) {
+        double rate = fees.floorEntry(from).getValue().blocksAsk();
+        int block = from;
+        for (; rate < topRate; block++) {
+            int before = (int) rate;
+            rate = Math.min(topRate, rate * (100 + percent) / 100);
+            fees(block, (int) rate, before);
+        }
+        return fees(block, topRate);
     }
 
     Scenario channel(UnaryOperator<ChannelPlan> plan) {
@@ -93,6 +126,12 @@ final class Scenario {
     Scenario emptyMempool(int at) {
         emptiedMempools.add(at);
         return this;
+    }
+
+    /** The mempool is lost, and somebody else with the wallet's keys spends all its UTXOs. */
+    Scenario emptyWallet(int at) {
+        walletEmptiedAt = at;
+        return emptyMempool(at);
     }
 
     /** The wallet answers nothing meanwhile. */

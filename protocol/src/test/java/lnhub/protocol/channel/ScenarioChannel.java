@@ -40,6 +40,8 @@ final class ScenarioChannel {
     private static final long CHEATED_SAT = 10_000_000;
     /** The upstream channel needs so many blocks to claim with a preimage. */
     private static final int UPSTREAM_BLOCKS = 3;
+    /** Of an overpaid forward. */
+    private static final long PAID_ON_MSAT = 400_000;
 
     final ChannelPlan plan;
     final End hub;
@@ -93,7 +95,9 @@ final class ScenarioChannel {
                 sat++;
             }
             amounts.add(sat);
-            if (htlc.incoming()) {
+            if (plan.overpaid.contains(htlc)) {
+                overpay(firstPayment + amounts.size(), sat, TestNode.HEIGHT + htlc.expiry());
+            } else if (htlc.incoming()) {
                 pair.pay(peer, firstPayment + amounts.size(), sat * 1000, TestNode.HEIGHT + htlc.expiry());
             } else {
                 pair.forward(hub, firstPayment + amounts.size(), sat * 1000, TestNode.HEIGHT + htlc.expiry(),
@@ -105,6 +109,13 @@ final class ScenarioChannel {
                 .as("HTLCs that the channel has taken").isEqualTo(plan.htlcs.size());
         hub.effects.clear();
         peer.effects.clear();
+    }
+
+    private void overpay(long payment, long sat, int expiry) {
+        hub.node.relay = TestNode.always(hub.node.ref(1));
+        pair.offer(peer, payment, sat * 1000, expiry, Onions.build(payment, List.of(
+                Onions.between(hub.node, pair.scid, PAID_ON_MSAT, TestNode.HEIGHT + 1),
+                Onions.last(peer.node, PAID_ON_MSAT, TestNode.HEIGHT + 1, payment))).onion());
     }
 
     private ChannelPlan.Htlc planned(long amountMsat) {
@@ -147,10 +158,13 @@ final class ScenarioChannel {
         if (closed.isEmpty() || plan.peer == ChannelPlan.Peer.GONE) {
             return;
         }
-        for (Claim claim : peerClaims(closed.get(), block)) {
-            if (claim.isMature(TestNode.HEIGHT + block + 1) && chain.book.spends(Set.of(claim.outPoint())).isEmpty()) {
-                take(claim, blocksAskPerKw);
-            }
+        List<Claim> open = peerClaims(closed.get(), block).stream().filter(claim ->
+                claim.isMature(TestNode.HEIGHT + block + 1) && chain.book.spends(Set.of(claim.outPoint())).isEmpty())
+                .toList();
+        if (plan.peerBatches && !open.isEmpty()) {
+            take(open, blocksAskPerKw);
+        } else {
+            open.forEach(claim -> take(List.of(claim), blocksAskPerKw));
         }
     }
 
@@ -158,7 +172,7 @@ final class ScenarioChannel {
         List<Bytes> transactions = new ArrayList<>(List.of(commitment.transaction()));
         if (plan.peerPaysForCommitment) {
             AnchorClaim.of(ChainClaims.channel(peerParams()), commitment.commitment(), true).flatMap(anchor ->
-                    signed(anchor, 2 * blocksAskPerKw * (2_000 + 172L * plan.htlcs.size()) / 1000))
+                    signed(List.of(anchor), 2 * blocksAskPerKw * (2_000 + 172L * plan.htlcs.size()) / 1000))
                     .ifPresent(transactions::add);
         }
         chain.publish(peer.node, transactions);
@@ -192,16 +206,24 @@ final class ScenarioChannel {
         return claims;
     }
 
-    private void take(Claim claim, long blocksAskPerKw) {
+    private void take(List<Claim> claims, long blocksAskPerKw) {
+        List<OutPoint> outputs = claims.stream().map(Claim::outPoint).toList();
         if (plan.peer == ChannelPlan.Peer.PINS_UNSEEN) {
-            pinnedUnseen.add(claim.outPoint());
+            pinnedUnseen.addAll(outputs);
             return;
         }
         boolean pinning = plan.peer == ChannelPlan.Peer.PINS;
-        boolean waits = chain.ledger.waitingSpends(List.of(claim.outPoint())).stream()
+        boolean waits = chain.ledger.waitingSpends(outputs).stream()
                 .anyMatch(waiting -> chain.book.isMadeBy(waiting.txid(), peer.node));
-        if (!waits && (peerTried.add(claim.outPoint()) || !pinning)) {
-            signed(claim, pinning ? plan.pinSat : 2 * blocksAskPerKw * (claim.weight() + 600) / 1000).ifPresent(raw -> {
+        if (!waits && (peerTried.addAll(outputs) || !pinning)) {
+            long racingSat = 2 * blocksAskPerKw * (claims.stream().mapToLong(Claim::weight).sum() + 600) / 1000;
+            long feeSat = pinning ? plan.pinSat : plan.bidSat > 0 ? plan.bidSat : racingSat;
+            // To sign with each block what no mempool takes would be most of a run's time.
+            if (claims.getFirst().secondStage().filter(Claim.SecondStage::alone).isEmpty()
+                    && chain.ledger.mempool(Set.copyOf(outputs)).stream().anyMatch(tx -> tx.feeSat() >= feeSat)) {
+                return;
+            }
+            signed(claims, feeSat).ifPresent(raw -> {
                 chain.publish(peer.node, List.of(raw));
                 if (pinning) {
                     pins.add(ChainTransaction.parse(raw).txid());
@@ -211,16 +233,16 @@ final class ScenarioChannel {
     }
 
     /** The peer has UTXOs without end. */
-    private Optional<Bytes> signed(Claim claim, long feeSat) {
+    private Optional<Bytes> signed(List<Claim> claims, long feeSat) {
         Bytes script = peer.node.coinScript();
         ClaimResult result;
-        if (claim.secondStage().filter(Claim.SecondStage::alone).isPresent()) {
-            result = ClaimTransaction.build(ClaimRequest.of(List.of(claim), script, 0, Long.MAX_VALUE));
+        if (claims.getFirst().secondStage().filter(Claim.SecondStage::alone).isPresent()) {
+            result = ClaimTransaction.build(ClaimRequest.of(claims, script, 0, Long.MAX_VALUE));
         } else {
             long coinSat = feeSat + 1_000;
             OutPoint coin = chain.ledger.pay(script, coinSat, 1).getFirst();
             chain.book.paid(coin, coinSat, script);
-            result = ClaimTransaction.paying(List.of(claim),
+            result = ClaimTransaction.paying(claims,
                     List.of(new FeeInput(coin, coinSat, FeeInput.P2WPKH_WITNESS_SIZE)), script, feeSat, 1);
         }
         return result instanceof ClaimTransaction built ? Optional.of(TestChain.signCoins(

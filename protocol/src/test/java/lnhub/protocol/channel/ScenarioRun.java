@@ -68,9 +68,13 @@ final class ScenarioRun {
     }
 
     static ScenarioRun of(Scenario scenario, SweepFault fault) {
+        return until(Scenario.NEVER, scenario, fault);
+    }
+
+    static ScenarioRun until(int lastBlock, Scenario scenario, SweepFault fault) {
         ScenarioRun run = new ScenarioRun(scenario, fault);
         run.act();
-        while (!run.hasEnded() && run.block() < run.lastLockTime + ENDS_WITHIN) {
+        while (!run.hasEnded() && run.block() < Math.min(lastBlock, run.lastLockTime + ENDS_WITHIN)) {
             run.mine();
             Optional.ofNullable(scenario.reorganisations.get(run.block())).ifPresent(run::reorganise);
             run.act();
@@ -111,11 +115,17 @@ final class ScenarioRun {
         if (scenario.emptiedMempools.contains(block)) {
             chain.ledger.crash();
         }
+        if (block == scenario.walletEmptiedAt) {
+            chain.utxos(hub).forEach(utxo -> chain.ledger.publish(List.of(CoinSpend.signed(utxo, hub, List.of(
+                    new ChainTransaction.Output(utxo.amountSat() / 2, new TestNode(0).coinScript()))))));
+        }
         chain.ledger.evictBelow(fees.minimum() * PER_KW);
         Optional.ofNullable(scenario.deposits.get(block)).ifPresent(sat -> chain.earn(hub, 1, sat));
         if (scenario.restarts.contains(block)) {
             IntStream.range(0, PROCESSES).forEach(dead::add);
         }
+        channels.stream().filter(channel -> channel.plan.bidSat > 0)
+                .forEach(channel -> channel.peerActs(block, chain.ledger.fullBelowPerKw));
         boolean up = block >= awayUntil;
         if (up) {
             hear(fees);

@@ -1,9 +1,12 @@
 package lnhub.protocol.claims;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
@@ -182,5 +185,13 @@ record Scene(CommitmentFormat format, ChannelKeys us, ChannelKeys them, boolean 
 
     static List<Claim> only(List<Claim> claims, Claim.Kind... kinds) {
         return claims.stream().filter(claim -> Set.of(kinds).contains(claim.kind())).toList();
+    }
+
+    /** What may share a transaction: one kind and lock time, and contested outputs apart from the others. */
+    static Collection<List<Claim>> batches(List<Claim> claims, long nextHeight) {
+        return claims.stream().filter(claim -> claim.isMature(nextHeight)).collect(Collectors.groupingBy(
+                claim -> claim.secondStage().filter(Claim.SecondStage::alone).isPresent() ? claim.outPoint()
+                        : List.of(claim.kind(), claim.lockTime(), claim.isContested(nextHeight)),
+                LinkedHashMap::new, Collectors.toList())).values();
     }
 }
