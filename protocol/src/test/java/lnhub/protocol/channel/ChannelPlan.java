@@ -182,7 +182,8 @@ final class ChannelPlan {
 
     @Override
     public String toString() {
-        return "channel(hub closes " + hubClosesAt + ", peer " + peerClosesAt + (revoked ? " revoked " : " ") + peer
-                + ", " + htlcs.stream().collect(Collectors.groupingBy(htlc -> htlc, Collectors.counting())) + ")";
+        return "channel(hub closes " + hubClosesAt + ", peer " + peerClosesAt + (revoked ? " revoked " : " ")
+                + peer + ", " + htlcs.stream().collect(Collectors.groupingBy(htlc -> htlc, Collectors.counting()))
+                + ")";
     }
 }

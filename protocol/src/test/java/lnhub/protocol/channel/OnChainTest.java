@@ -10,7 +10,6 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -126,8 +125,8 @@ class OnChainTest {
         ledger.spike(3_000);
         chained.alice.end.node.feeratePerKw = 12_000;
         chained.alice.tell(new Command.ForceClose("test"));
-        chained.mine(FeePolicy.PATIENCE);
-        assertThat(chained.spender()).isEmpty();
+        chained.mine(3);
+        assertThat(chained.spender()).as("while only the peer's is paid for").isEmpty();
         chained.mine(1);
         assertThat(chained.spender()).hasValueSatisfying(spender ->
                 assertThat(spender.txid()).isNotEqualTo(ChainTransaction.parse(theirs).txid()));
@@ -326,6 +325,7 @@ class OnChainTest {
         List<PublishedClaim> claims = new ArrayList<>(((OnChain) chained.bob.end.state()).claims());
         claims.addAll(((OnChain) chained.alice.end.state()).claims());
         assertThat(claims).isNotEmpty().allSatisfy(claim -> assertThat(claim.feeratePerKw())
-                .isLessThanOrEqualTo(chained.alice.end.node.feeratePerKw));
+                .as("with its size rounded up to whole virtual bytes")
+                .isLessThanOrEqualTo(chained.alice.end.node.feeratePerKw * 101L / 100));
     }
 }

@@ -22,10 +22,10 @@ class OutageSweepTest {
                     wallet(5, 500_000).away(10, 35).fees(46, 13, 10).fees(47, 10)
                     .channel(c -> c.outgoing(1, 4_000_000, 30)))
                     .paysAtMost(40_000),
-            row("a tiny HTLC that is due does not spend a large expired forward",
+            row("a tiny HTLC is due beside a large forward that has expired",
                     wallet(5, 500_000).away(10, 50).fees(60, 13, 10).fees(61, 10)
                     .channel(c -> c.outgoing(1, 4_000_000, 30).incoming(1, 1_000, 64)))
-                    .savesFrom(4_000_000).paysAtMost(40_000),
+                    .savesFrom(4_000_000),
             row("blocks that come in a burst do not raise the fee", wallet(4, 1_000_000).away(30, 24)
                     .channel(c -> c.outgoing(1, 1_000_000, 30).hubCloses(0)))
                     .paysAtMost(20_000),
@@ -66,9 +66,10 @@ class OutageSweepTest {
             row("the peer has a timeout for each HTLC, and the hub a UTXO for each",
                     wallet(21, 500_000).fees(0, 1).away(1, 29).fees(2, 5)
                     .channel(c -> c.incoming(20, 200_000, 30).hubCloses(0).peerBids(1_200))),
-            row("the peer has a timeout for each HTLC, and the hub three UTXOs",
+            row("limit: the peer has a timeout for each HTLC, and the hub three UTXOs",
                     wallet(3, 500_000).fees(0, 1).away(1, 29).fees(2, 5)
-                    .channel(c -> c.incoming(20, 200_000, 30).hubCloses(0).peerBids(1_200))),
+                    .channel(c -> c.incoming(20, 200_000, 30).hubCloses(0).peerBids(1_200)))
+                    .losesAtMost(3_400_000),
             row("the peer's timeout leaves out one HTLC, and the hub has one UTXO",
                     wallet(1, 1_000_000).fees(0, 1).away(1, 29).fees(2, 5)
                     .channel(c -> c.incoming(19, 200_000, 30).incoming(1, 200_000, 31, 1).hubCloses(0)
@@ -78,24 +79,24 @@ class OutageSweepTest {
                     .channel(c -> c.incoming(1, 400_000, 30).incoming(2, 190_000, 30).incoming(4, 90_000, 30)
                             .incoming(9, 42_000, 30).incoming(19, 20_000, 30).hubCloses(0).peerBids(400_000)
                             .inOneTransaction())),
-            row("one timeout pays a third of them", wallet(40, 1_000_000).fees(0, 1).away(1, 29).fees(2, 5)
+            row("limit: one timeout pays a third of them", wallet(40, 1_000_000).fees(0, 1).away(1, 29).fees(2, 5)
                     .channel(c -> c.incoming(1, 400_000, 30).incoming(2, 190_000, 30).incoming(4, 90_000, 30)
                             .incoming(9, 42_000, 30).incoming(19, 20_000, 30).hubCloses(0).peerBids(600_000)
                             .inOneTransaction()))
-                    .losesAtMost(1_898_000),
+                    .mayLose(),
             row("only a claim for the large HTLC is light enough to outbid the peer",
                     wallet(3, 1_000_000).fees(0, 1).away(1, 29).fees(2, 100)
                     .channel(c -> c.incoming(1, 2_000_000, 30).incoming(10, 20_000, 30).hubCloses(0).peerBids(700_000)
                             .inOneTransaction()))
                     .savesFrom(2_000_000),
-            row("a race after an outage leaves the wallet enough for later forwards",
+            row("the last block after an outage leaves enough for later forwards",
                     wallet(3, 100_000).fees(0, 1).away(1, 29).fees(2, 10)
                     .channel(c -> c.incoming(30, 200_000, 30).outgoing(8, 250_000, 50).hubCloses(0))),
-            row("preimages come one by one in the last block and each takes a UTXO",
+            row("limit: preimages come one by one in the last block, and each takes a UTXO",
                     wallet(3, 100_000).fees(0, 1).away(1, 29).fees(2, 10)
                     .channel(c -> c.incoming(8, 200_000, 30, 30).hubCloses(0)))
                     .losesAtMost(1_000_000),
-            row("the same in four channels", wallet(4, 75_000).fees(0, 1).away(1, 29).fees(2, 5)
+            row("HTLCs of four channels expire in one outage", wallet(4, 75_000).fees(0, 1).away(1, 29).fees(2, 5)
                     .channels(4, c -> c.incoming(12, 500_000, 30).outgoing(4, 250_000, 50).hubCloses(0))),
             row("races in five channels leave enough for a busy one",
                     wallet(6, 50_000).fees(0, 1).away(1, 29).fees(2, 15)

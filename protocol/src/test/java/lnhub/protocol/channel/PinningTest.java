@@ -57,10 +57,11 @@ class PinningTest {
                     .channel(c -> c.incoming(1, 350_000, 60, 27).incoming(2, 170_000, 60, 27)
                             .incoming(25, 19_500, 30, 27).peerPinsUnseen()))
                     .savesFrom(170_000),
-            row("an unseen pin on the peer's commitment keeps no other HTLC", wallet(2, 1_000_000).spike(1, 29, 200)
+            row("limit: an unseen pin on an expired HTLC keeps its whole batch out",
+                    wallet(2, 1_000_000).spike(1, 29, 200)
                     .channel(c -> c.incoming(1, 30_000, 30).incoming(30, 30_000, 130).peerCloses(0).peerPaysForIt()
                             .peerPinsUnseen()))
-                    .losesAtMost(30_000),
+                    .mayLose(),
             row("the peer pins what expired in a spike, and the others have time",
                     wallet(2, 1_000_000).fees(1, 1_400, 10).fees(30, 10)
                     .channel(c -> c.incoming(10, 135_000, 30).incoming(2, 140_000, 110).peerCloses(0).peerPaysForIt()

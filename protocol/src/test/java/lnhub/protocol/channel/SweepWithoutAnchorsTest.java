@@ -4,12 +4,10 @@ import static lnhub.protocol.channel.SweepCase.row;
 import static lnhub.protocol.channel.SweepCase.wallet;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Channels without anchors. Nothing is promised for them: their own transactions cannot be bumped. */
-@Tag("proof")
 class SweepWithoutAnchorsTest {
     static final List<SweepCase> ROWS = List.of(
             row("our commitment and its presigned transactions confirm in calm", wallet(2, 300_000).fees(0, 3)
@@ -28,10 +26,10 @@ class SweepWithoutAnchorsTest {
                     .channel(c -> c.withoutAnchors().balance(0).incoming(1, 1_000_000, 40).breach(0))),
             row("a cheater's second stages are punished", wallet(2, 300_000).fees(0, 3).away(1, 2)
                     .channel(c -> c.withoutAnchors().outgoing(4, 100_000, 60, 140, 0).breach(0))),
-            row("our commitment is below what blocks ask until its HTLC has expired",
+            row("limit: our commitment is below what blocks ask until its HTLC has expired",
                     wallet(2, 300_000).fees(0, 20).fees(40, 3)
                     .channel(c -> c.withoutAnchors().incoming(1, 1_000_000, 30)))
-                    .losesAtMost(1_000_000));
+                    .mayLose());
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("ROWS")

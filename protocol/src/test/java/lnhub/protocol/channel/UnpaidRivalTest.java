@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,7 @@ class UnpaidRivalTest {
     /** So many of those that have expired since he last looked. */
     private void timeOut(Rogue bob, Rogue.Kept his, int htlcs) {
         bob.claims(his, TestNode.HEIGHT, ledger.height(), chained.book, htlc -> Optional.empty()).stream()
+                .filter(child -> ChainTransaction.parse(child).lockTime() > 0)
                 .limit(htlcs).forEach(child -> assertThat(ledger.publish(List.of(child))).isEmpty());
     }
 }
