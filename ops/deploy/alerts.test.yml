@@ -43,6 +43,20 @@ tests:
           - {labels: '{alertname="HubWalletLow"}', value: 1}
           - {labels: '{alertname="HubPromisedFeerateLow"}', value: 1}
 
+  - name: a standby has become asynchronous
+    interval: 1m
+    input_series:
+      - {series: 'hub_database_unsafe{job="hub", instance="a", reason="fsync"}', values: '0x30'}
+      - {series: 'hub_database_unsafe{job="hub", instance="a", reason="standby"}', values: '0x10 1x20'}
+      - {series: 'hub_database_unsafe{job="hub", instance="b", reason="standby"}', values: '0x10 1x20'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: HubDatabaseUnsafe, exp_alerts: []}
+    promql_expr_test:
+      - expr: count by (alertname, reason) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="HubDatabaseUnsafe", reason="standby"}', value: 1}
+
   - name: payments find no room
     interval: 1m
     input_series:

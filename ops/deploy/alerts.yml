@@ -79,6 +79,16 @@ groups:
             Look at the database: is its disk full or slow, does it answer, what else is it doing? No channel says
             anything to its peer before its journal is written.
 
+      - alert: HubDatabaseUnsafe
+        expr: max by (job, reason) (hub_database_unsafe) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The database can lose confirmed commits: {{ $labels.reason }}."
+          action: >-
+            A lost commit can cost a channel's whole balance. Turn fsync and full_page_writes on, and make every standby
+            that may be promoted synchronous. The status page and the log name the remedy for each reason.
+
       - alert: HubPeersAway
         expr: sum by (job) (hub_channels{state="inactive"}) > sum by (job) (hub_channels{state="active"})
         for: 15m

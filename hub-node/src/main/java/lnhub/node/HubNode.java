@@ -56,11 +56,12 @@ import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
 import lnhub.ops.api.ProcessControl;
+import lnhub.ops.page.DatabaseCheck;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.journal.JournalTrial;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.Compaction;
-import lnhub.persistence.tables.Durability;
+import lnhub.persistence.tables.DurabilityMonitor;
 import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Processes;
 import lnhub.protocol.claims.FeePolicy;
@@ -101,6 +102,7 @@ public final class HubNode implements RunningNode {
     private Path dataFolder;
     private ActorSystem system;
     private ChainLag lag;
+    private Supplier<List<DatabaseCheck>> databaseChecks;
     private volatile NodeAssembly assembly;
 
     private HubNode() {
@@ -256,7 +258,7 @@ public final class HubNode implements RunningNode {
         NodeApi node = assembly.api(lightning, new KeptBackup(backups), this::stopAsTold);
         own(BackupFile.keep(backups, node.channelBackups()));
         api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access,
-                new ProcessControl(config.misread(), new LogLevels())));
+                new ProcessControl(config.misread(), databaseChecks, new LogLevels())));
     }
 
     private ServerAccess access(NodeConfig config, NodeSeed seed, HikariDataSource tables) throws IOException {
@@ -278,7 +280,8 @@ public final class HubNode implements RunningNode {
 
     private void prepareTables(HikariDataSource tables, Networks network) throws SQLException {
         Identity.claim(tables, nodeId, network.chainHash());
-        Durability.warnings(tables).forEach(LoggerFactory.getLogger(Durability.class)::warn);
+        DurabilityMonitor durability = own(DurabilityMonitor.start(tables));
+        databaseChecks = () -> DatabaseChecks.of(durability.risks(), network.isMainnet());
         own(Compaction.start(tables));
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.FiguresApi;
+import lnhub.ops.page.DatabaseCheck;
 import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.channel.PublishedClaim;
 import lnhub.protocol.units.Bytes;
@@ -17,6 +18,9 @@ import lnhub.protocol.units.ShortChannelId;
 /** Every figure that there can be; each of some channels has the same ones. */
 public final class FakeFigures implements FiguresApi {
     public static final int HEIGHT = 250;
+    public static final List<DatabaseCheck> DATABASE = List.of(
+            new DatabaseCheck("fsync", false, "It does not flush.", "Turn fsync on."),
+            new DatabaseCheck("standby", true, "A standby is asynchronous.", "Wait for it."));
     private static final Sum SUM = new Sum(3, 4_500);
     private static final Durations DURATIONS = new Durations(List.of(0.001, 0.002, Double.POSITIVE_INFINITY),
             List.of(5L, 6L, 7L), 1.5);

@@ -38,7 +38,7 @@ public final class TestAccess {
     public static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     /** With right settings, and a log of two subsystems that takes the level debug alone. */
-    public static final ProcessControl PROCESS = new ProcessControl(List.of(), new ProcessControl.Log() {
+    public static final ProcessControl PROCESS = new ProcessControl(List.of(), List::of, new ProcessControl.Log() {
         @Override
         public List<String> subsystems() {
             return List.of("api", "peer");

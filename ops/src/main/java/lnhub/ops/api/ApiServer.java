@@ -80,7 +80,7 @@ public final class ApiServer implements AutoCloseable {
         AccessCheck check = new AccessCheck(access.bakery());
         Strangers strangers = new Strangers(check, handlers);
         UnreadAnswers unread = new UnreadAnswers();
-        HubMetrics metrics = new HubMetrics(node);
+        HubMetrics metrics = new HubMetrics(node, process.databaseChecks());
         ends.push(metrics::close);
         List<ServerServiceDefinition> services = services(node, access, metrics, process)
                 .map(service -> ServerInterceptors.intercept(service, unread, check)).toList();
@@ -111,7 +111,7 @@ public final class ApiServer implements AutoCloseable {
                 // Some tools follow every open invoice by a stream, and begin them anew whenever they are looked at.
                 new InvoicesService(node, new OpenStreams()), new VersionService(node), new WalletKitService(node),
                 new PeersService(node), new SignerService(node), new HubService(node, metrics),
-                new PageService(node, process.misreadSettings()));
+                new PageService(node, process));
     }
 
     /** It calls the services as any client does, but without a network in between. */

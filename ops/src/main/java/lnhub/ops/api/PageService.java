@@ -47,9 +47,9 @@ final class PageService extends PageGrpc.PageImplBase {
     private final Kept<Earned> earned;
     private final Kept<OverviewResponse> overview;
 
-    PageService(NodeApi node, List<String> misreadSettings) {
+    PageService(NodeApi node, ProcessControl process) {
         this.node = node;
-        this.checkup = new Checkup(System::nanoTime, misreadSettings);
+        this.checkup = new Checkup(System::nanoTime, process.misreadSettings(), process.databaseChecks());
         this.live = new LiveForwards(updates -> node.news().htlcs(updates), clock);
         this.info = Kept.light(node::info, System::nanoTime);
         this.members = Kept.light(node::members, System::nanoTime);

@@ -1,13 +1,16 @@
 package lnhub.ops.api;
 
 import java.util.List;
+import java.util.function.Supplier;
+import lnhub.ops.page.DatabaseCheck;
 
 /**
  * What the API shows and changes of the process that serves it, as opposed to the node.
  *
  * @param misreadSettings a message for each setting that the process runs with although it is wrong
+ * @param databaseChecks never blocks
  */
-public record ProcessControl(List<String> misreadSettings, Log log) {
+public record ProcessControl(List<String> misreadSettings, Supplier<List<DatabaseCheck>> databaseChecks, Log log) {
     /** The levels of the process's log. */
     public interface Log {
         List<String> subsystems();

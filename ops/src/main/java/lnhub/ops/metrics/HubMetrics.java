@@ -11,7 +11,9 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import lnhub.actors.NodeApi;
+import lnhub.ops.page.DatabaseCheck;
 
 /**
  * What one process tells Prometheus. Micrometer tells of the JVM, by the names that everybody's dashboards know. A node
@@ -19,11 +21,13 @@ import lnhub.actors.NodeApi;
  */
 public final class HubMetrics implements AutoCloseable {
     private final NodeApi node;
+    private final Supplier<List<DatabaseCheck>> databaseChecks;
     private final List<Runnable> ends = new ArrayList<>();
     private PrometheusMeterRegistry registry;
 
-    public HubMetrics(NodeApi node) {
+    public HubMetrics(NodeApi node, Supplier<List<DatabaseCheck>> databaseChecks) {
         this.node = node;
+        this.databaseChecks = databaseChecks;
     }
 
     /** In Prometheus' text format. */
@@ -36,7 +40,7 @@ public final class HubMetrics implements AutoCloseable {
 
     private PrometheusMeterRegistry open() {
         PrometheusMeterRegistry opened = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        opened.getPrometheusRegistry().register(new NodeCollector(node));
+        opened.getPrometheusRegistry().register(new NodeCollector(node, databaseChecks));
         JvmGcMetrics collections = new JvmGcMetrics();
         List.<MeterBinder>of(collections, new JvmMemoryMetrics(), new JvmThreadMetrics(), new ProcessorMetrics(),
                 new UptimeMetrics(), new FileDescriptorMetrics()).forEach(binder -> binder.bindTo(opened));

@@ -27,6 +27,8 @@ enum Metric {
     JOURNAL_EVENTS("hub_journal_events_total", "Events written to the journal."),
     JOURNAL_BYTES("hub_journal_written_bytes_total", "Size of these events."),
     JOURNAL_LAG("hub_journal_lag_seconds", "How long the last write took, or the database has not answered so far."),
+    DATABASE_UNSAFE("hub_database_unsafe", "1 while the database can lose a confirmed commit for this reason.",
+            "reason"),
     HEIGHT("hub_chain_height", "The last block that this process knows."),
     BLOCK("hub_chain_block_timestamp_seconds", "When this process heard of that block, or began."),
     AWAKE("hub_channels_awake", "Channels that were awake at that block; the others did not hear of it."),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import lnhub.actors.FiguresApi.ChainFigures;
 import lnhub.actors.FiguresApi.ChannelFigures;
 import lnhub.actors.FiguresApi.Figures;
@@ -16,6 +17,7 @@ import lnhub.actors.FiguresApi.Sum;
 import lnhub.actors.NodeApi;
 import lnhub.actors.NodeApi.WalletBalance;
 import lnhub.actors.NodeMember;
+import lnhub.ops.page.DatabaseCheck;
 import lnhub.protocol.channel.PendingClaim;
 
 /** Asks the node at each scrape. What takes longer than a look is as it was at the scrape before. */
@@ -26,6 +28,7 @@ final class NodeCollector implements MultiCollector {
     private static final String OTHER = "other";
 
     private final NodeApi node;
+    private final Supplier<List<DatabaseCheck>> databaseChecks;
     private final Latest<WalletBalance> wallet;
     private final Latest<List<NodeMember>> members;
     private final Latest<List<PendingClaim>> claims;
@@ -33,8 +36,9 @@ final class NodeCollector implements MultiCollector {
     /** What an output on chain waits for before it is ours, as {@code hub pendingchannels} tells it. */
     private enum WaitsFor { MATURITY, FEE, CONFIRMATION }
 
-    NodeCollector(NodeApi node) {
+    NodeCollector(NodeApi node, Supplier<List<DatabaseCheck>> databaseChecks) {
         this.node = node;
+        this.databaseChecks = databaseChecks;
         this.wallet = new Latest<>(node::walletBalance);
         this.members = new Latest<>(node::members);
         this.claims = new Latest<>(node.figures()::claims);
@@ -50,6 +54,8 @@ final class NodeCollector implements MultiCollector {
                 samples.count(Metric.FAILURES, count, word(failure.fault()), failure.code()));
         samples.durations(Metric.FORWARD_DURATION, figures.forwards());
         journal(samples, figures.journal());
+        databaseChecks.get().forEach(check ->
+                samples.gauge(Metric.DATABASE_UNSAFE, check.failed() ? 1 : 0, check.name()));
         chain(samples, figures.chain());
         claims.get().ifPresent(pending -> claims(samples, pending, figures.chain().height(),
                 node.wallet().feeWithin(1).leastPerKw()));

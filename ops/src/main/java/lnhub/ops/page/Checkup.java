@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import lnhub.actors.NodeApi.Channel;
 import lnhub.actors.NodeApi.Htlc;
 import lnhub.actors.NodeApi.NodeInfo;
@@ -24,6 +25,7 @@ public final class Checkup {
 
     private final LongSupplier nanoTime;
     private final List<String> misreadSettings;
+    private final Supplier<List<DatabaseCheck>> databaseChecks;
     private Optional<Long> behindSince = Optional.empty();
 
     /**
@@ -40,14 +42,17 @@ public final class Checkup {
     }
 
     /** @param nanoTime only goes forward */
-    public Checkup(LongSupplier nanoTime, List<String> misreadSettings) {
+    public Checkup(LongSupplier nanoTime, List<String> misreadSettings, Supplier<List<DatabaseCheck>> databaseChecks) {
         this.nanoTime = nanoTime;
         this.misreadSettings = misreadSettings;
+        this.databaseChecks = databaseChecks;
     }
 
     /** What somebody must do comes first. No two have the same first sentence. */
     public synchronized List<Finding> findings(Facts facts) {
         List<Finding> findings = new ArrayList<>();
+        databaseChecks.get().stream().filter(DatabaseCheck::failed).forEach(check ->
+                findings.add(new Finding(true, "The database is unsafe: " + check.problem(), check.remedy())));
         misreadSettings.stream().distinct().forEach(fault -> findings.add(new Finding(true,
                 "A setting is wrong: " + fault + ".", "Correct it, and restart the hub.")));
         facts.info().ifPresent(info -> chain(info, findings));

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import lnhub.actors.NodeApi.Refused;
+import lnhub.ops.FakeFigures;
 import lnhub.ops.FakeNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class HubMetricsTest {
     private static final String PEER = FakeNode.PEER.toHex();
 
     private final FakeNode node = new FakeNode();
-    private final HubMetrics metrics = new HubMetrics(node);
+    private final HubMetrics metrics = new HubMetrics(node, () -> FakeFigures.DATABASE);
 
     @AfterEach
     void close() {
@@ -44,6 +45,7 @@ class HubMetricsTest {
                 "hub_forward_duration_seconds_bucket{le=\"+Inf\"} 18",
                 "hub_forward_duration_seconds_sum 1.5",
                 "hub_journal_lag_seconds 0.013",
+                "hub_database_unsafe{reason=\"fsync\"} 0.0", "hub_database_unsafe{reason=\"standby\"} 1.0",
                 "hub_chain_block_timestamp_seconds 1.7E9", "hub_channels_awake 2.0",
                 "hub_claims_satoshis{waits_for=\"maturity\"} 5000.0",
                 "hub_claims_satoshis{waits_for=\"fee\"} 6000.0",

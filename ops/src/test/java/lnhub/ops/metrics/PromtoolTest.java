@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lnhub.ops.FakeFigures;
 import lnhub.ops.FakeNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,7 +84,7 @@ class PromtoolTest {
     /** The JVM's names are Micrometer's. */
     @Test
     void theHubsMetricsAreNamedAsPrometheusAdvises() throws Exception {
-        try (HubMetrics metrics = new HubMetrics(new FakeNode())) {
+        try (HubMetrics metrics = new HubMetrics(new FakeNode(), () -> FakeFigures.DATABASE)) {
             passes(Files.writeString(folder.resolve("metrics"), metrics.scrape().lines()
                     .filter(line -> line.startsWith("hub_") || line.startsWith("# ") && line.contains(" hub_"))
                     .collect(Collectors.joining("\n", "", "\n"))), "check", "metrics");

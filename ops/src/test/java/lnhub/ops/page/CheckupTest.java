@@ -10,6 +10,7 @@ import lnhub.actors.NodeApi.PendingChannel;
 import lnhub.actors.NodeApi.WalletBalance;
 import lnhub.actors.NodeMember;
 import lnhub.actors.NodeMember.State;
+import lnhub.ops.FakeFigures;
 import lnhub.ops.FakeNode;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,8 @@ class CheckupTest {
     private static final WalletBalance RICH = new WalletBalance(1_000_000, 0, 0, 10_000, 25_000);
 
     private long nanos;
-    private final Checkup checkup = new Checkup(() -> nanos, List.of());
+    private List<DatabaseCheck> database = List.of();
+    private final Checkup checkup = new Checkup(() -> nanos, List.of(), () -> database);
 
     private static NodeInfo info(boolean synced) {
         NodeInfo info = new FakeNode().info().toCompletableFuture().join();
@@ -64,6 +66,15 @@ class CheckupTest {
                 what -> assertThat(what).contains("move away"));
         assertThat(found.get(2).todo()).contains("From block 270 on");
         assertThat(found.get(3).todo()).contains("Send 5,000 sat");
+    }
+
+    @Test
+    void anUnsafeDatabaseIsTheFirstFindingForAsLongAsItLasts() {
+        database = FakeFigures.DATABASE;
+        assertThat(findings(true, member(State.UNREACHABLE, 0, 3), List.of(), RICH)).hasSize(2).first()
+                .isEqualTo(new Finding(true, "The database is unsafe: A standby is asynchronous.", "Wait for it."));
+        database = List.of(FakeFigures.DATABASE.getFirst());
+        assertThat(findings(true, member(State.UP, 0, 3), List.of(), RICH)).isEmpty();
     }
 
     @Test

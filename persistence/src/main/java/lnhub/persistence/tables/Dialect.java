@@ -1,11 +1,9 @@
 package lnhub.persistence.tables;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -102,10 +100,8 @@ public enum Dialect {
         }
 
         @Override
-        List<String> durabilityWarnings(Connection connection) {
-            return List.of("The embedded H2 database survives a crash of this process but is NOT safe against a loss "
-                    + "of power: it does not flush every commit to the disk, and an event lost after its message was "
-                    + "sent can cost a channel's whole balance. Use PostgreSQL for real money.");
+        boolean has(Durability.Risk risk, Connection connection) {
+            return risk == Durability.Risk.EMBEDDED;
         }
     },
 
@@ -116,7 +112,6 @@ public enum Dialect {
                 OR (SELECT COUNT(*) FROM pg_stat_replication) > COALESCE(CAST(
                     SUBSTRING(current_setting('synchronous_standby_names') FROM '([0-9]+) *[(]') AS INTEGER), 1)
                 OR current_setting('synchronous_standby_names') = ''
-                OR current_setting('synchronous_commit') IN ('off', 'local', 'remote_write')
                 """;
 
         @Override
@@ -180,24 +175,16 @@ public enum Dialect {
         }
 
         @Override
-        List<String> durabilityWarnings(Connection connection) throws SQLException {
-            List<String> warnings = new ArrayList<>();
-            for (String setting : List.of("fsync", "synchronous_commit", "full_page_writes")) {
-                try (Statement statement = connection.createStatement();
-                        ResultSet row = statement.executeQuery("SHOW " + setting)) {
-                    row.next();
-                    if (row.getString(1).equals("off")) {
-                        warnings.add("PostgreSQL runs with " + setting + " = off: a crash or loss of power can lose "
-                                + "committed events, and with them a channel's balance. Set it to on.");
-                    }
-                }
-            }
-            if (!Sql.query(connection, LATE_STANDBY, row -> true).isEmpty()) {
-                warnings.add("PostgreSQL has a standby that may lack the latest commits: an asynchronous one is "
-                        + "unsafe. If it takes over, a channel's balance can be lost. Wait for it "
-                        + "(synchronous_standby_names, synchronous_commit = on), or never let it take over.");
-            }
-            return warnings;
+        boolean has(Durability.Risk risk, Connection connection) throws SQLException {
+            String query = switch (risk) {
+                case FSYNC -> "SELECT 1 WHERE current_setting('fsync') = 'off'";
+                case FULL_PAGE_WRITES -> "SELECT 1 WHERE current_setting('full_page_writes') = 'off'";
+                case SYNCHRONOUS_COMMIT ->
+                        "SELECT 1 WHERE current_setting('synchronous_commit') NOT IN ('on', 'remote_apply')";
+                case STANDBY -> LATE_STANDBY;
+                case EMBEDDED -> "SELECT 1 WHERE FALSE";
+            };
+            return !Sql.query(connection, query, row -> true).isEmpty();
         }
     };
 
@@ -270,7 +257,7 @@ public enum Dialect {
     }
 
     /** See {@link Durability}. */
-    abstract List<String> durabilityWarnings(Connection connection) throws SQLException;
+    abstract boolean has(Durability.Risk risk, Connection connection) throws SQLException;
 
     /** Where its migrations are. */
     String folder() {

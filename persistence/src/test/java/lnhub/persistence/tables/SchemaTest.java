@@ -160,25 +160,6 @@ class SchemaTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(Dialect.class)
-    void saysWhenACommitIsNotDurable(Dialect dialect) throws SQLException {
-        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
-            switch (dialect) {
-                case H2 -> assertThat(Durability.warnings(tables)).singleElement().asString()
-                        .contains("NOT safe against a loss of power");
-                case POSTGRESQL -> {
-                    assertThat(Durability.warnings(tables)).isEmpty();
-                    execute(tables, "ALTER ROLE postgres IN DATABASE " + database(tables)
-                            + " SET synchronous_commit = off");
-                    tables.getHikariPoolMXBean().softEvictConnections();
-                    assertThat(Durability.warnings(tables)).singleElement().asString()
-                            .contains("synchronous_commit = off");
-                }
-            }
-        }
-    }
-
     /** It shows itself by the kind of connection with which it asks for its primary's log. */
     @Test
     void saysWhenAStandbyMayLackTheLatestCommits() throws SQLException {
@@ -188,15 +169,8 @@ class SchemaTest {
             try (Connection standby = DriverManager.getConnection(url
                     + "&replication=database&preferQueryMode=simple&assumeMinServerVersion=10", "postgres", "")) {
                 assertThat(standby.isValid(0)).isTrue();
-                assertThat(Durability.warnings(tables)).singleElement().asString()
-                        .contains("synchronous_standby_names");
+                assertThat(Durability.risks(tables)).containsExactly(Durability.Risk.STANDBY);
             }
-        }
-    }
-
-    private static String database(HikariDataSource tables) throws SQLException {
-        try (Connection connection = tables.getConnection()) {
-            return connection.getCatalog();
         }
     }
 

@@ -9,8 +9,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
+import java.util.Set;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.tables.Durability.Risk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,11 +24,11 @@ class SecondStandbyTest {
                 + "&assumeMinServerVersion=10&ApplicationName=" + name, "postgres", "");
     }
 
-    private static List<String> warnings(String names, String user) throws IOException, SQLException {
+    private static Set<Risk> warnings(String names, String user) throws IOException, SQLException {
         return warnings(names, user, "on");
     }
 
-    private static List<String> warnings(String names, String user, String commit) throws IOException, SQLException {
+    private static Set<Risk> warnings(String names, String user, String commit) throws IOException, SQLException {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.builder().setServerConfig("fsync", "on")
                 .setServerConfig("synchronous_commit", commit).setServerConfig("full_page_writes", "on").start();
                 Connection admin = postgres.getPostgresDatabase().getConnection();
@@ -39,7 +40,7 @@ class SecondStandbyTest {
             awaitSetting(url);
             try (Connection _ = standby(url, "a"); Connection _ = standby(url, "b");
                     HikariDataSource tables = JournalConfig.dataSource(JournalConfig.postgres(url, user, ""), 1)) {
-                return Durability.warnings(tables);
+                return Durability.risks(tables);
             }
         }
     }
@@ -58,7 +59,7 @@ class SecondStandbyTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"a | postgres", "a | hub", "a, b | hub", "ANY 1 (a, b) | hub"})
     void oneForWhichNoCommitWaitsIsWarnedOf(String names, String user) throws IOException, SQLException {
-        assertThat(warnings(names, user)).singleElement().asString().contains("synchronous_standby_names");
+        assertThat(warnings(names, user)).containsExactly(Risk.STANDBY);
     }
 
     @ParameterizedTest
@@ -67,10 +68,10 @@ class SecondStandbyTest {
         assertThat(warnings(names, "hub")).isEmpty();
     }
 
-    /** With remote_write a standby answers before it has flushed: a loss of power that hits both takes the commit. */
+    /** With remote_write a standby answers before it has flushed, so the hub's connections do not use it. */
     @ParameterizedTest
-    @CsvSource({"remote_apply, 0", "remote_write, 1"})
-    void oneThatAnswersBeforeItsDiskHasTheCommitIsWarnedOf(String commit, int count) throws IOException, SQLException {
-        assertThat(warnings("2 (a, b)", "hub", commit)).hasSize(count);
+    @CsvSource({"remote_apply", "remote_write"})
+    void theHubWaitsForTheirDisksWhateverTheServersDefault(String commit) throws IOException, SQLException {
+        assertThat(warnings("2 (a, b)", "hub", commit)).isEmpty();
     }
 }

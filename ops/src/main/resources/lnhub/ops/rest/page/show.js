@@ -15,8 +15,9 @@ export function scid(id, separator = 'x') {
 function verdict(told) {
   const needed = told.findings.filter(finding => finding.needed).length;
   const words = needed === 0 ? 'All is well.' : needed === 1 ? 'One thing needs you.' : `${needed} things need you.`;
-  say(byId('verdict'), told.findings.some(finding => finding.what.startsWith('A setting is wrong'))
-      ? `A setting is wrong. ${words}` : words);
+  const unsafe = told.findings.find(finding => finding.what.startsWith('The database is unsafe'));
+  const misread = told.findings.some(finding => finding.what.startsWith('A setting is wrong'));
+  say(byId('verdict'), [unsafe?.what, misread && 'A setting is wrong.', words].filter(Boolean).join(' '));
   document.body.dataset.state = needed === 0 ? 'well' : 'needed';
   document.title = needed === 0 ? told.alias || 'hub' : `(${needed}) ${told.alias}`;
   say(byId('node'), [told.alias, told.network, `block ${number(told.block_height)}`].filter(Boolean).join(' \u00b7 '));
