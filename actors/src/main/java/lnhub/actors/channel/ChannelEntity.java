@@ -25,6 +25,7 @@ import lnhub.actors.forward.ChannelRecords;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
+import lnhub.protocol.channel.Barrier;
 import lnhub.protocol.channel.Channel;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
@@ -269,7 +270,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private Effect<Event.Recorded, ChannelState> decide(ChannelState state, Command command) {
         opening.notice(command);
         Decision decision = Channel.decide(state, attempts.checked(command), link, world());
-        return switch (hasWritten ? decision : decision.recordedBeforePublishing(state)) {
+        return switch (hasWritten ? decision : Barrier.afterRecovery(state, decision)) {
             case Decision.Recorded ours when Reflection.isAcceptedBy(ours, services) ->
                 decide(state, Reflection.REFUSAL);
             case Decision.Recorded recorded -> write(state, new Steps(List.of(new ChannelRecords.Step(state, command,

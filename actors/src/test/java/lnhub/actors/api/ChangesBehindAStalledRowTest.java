@@ -45,7 +45,7 @@ class ChangesBehindAStalledRowTest {
         ChannelState unfunded = hub.show(1, TestStates.accepted(1));
         stalled.get();
         for (int i = 0; i < CONNECTIONS; i++) {
-            unfunded = hub.show(1, unfunded.apply(new Event.Connected()));
+            unfunded = hub.show(1, unfunded.apply(new Event.WriteBarrier()));
         }
         hub.show(2, TestStates.normal(2));
         back.complete(null);

@@ -22,6 +22,7 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
+import lnhub.protocol.channel.Barrier;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Decision;
@@ -102,10 +103,10 @@ class CloseThatTheStandbyLacksTest extends ChannelEntityFixture {
     /** A second guard: the journal refuses a first record behind another than the one that was read. */
     @Test
     void whereAnotherHostHasWrittenInItsPlaceTheRecordClosesTheChannelAllTheSame() {
-        Decision first = Decision.of(Link.DOWN, new Effect.PublishAgain(closing.transaction().orElseThrow()))
-                .recordedBeforePublishing(closing);
+        Decision first = Barrier.afterRecovery(closing,
+                Decision.of(Link.DOWN, new Effect.PublishAgain(closing.transaction().orElseThrow())));
 
-        assertThat(first.appliedTo(TestStates.normal(1).apply(new Event.Connected()))).isEqualTo(closing);
+        assertThat(first.appliedTo(TestStates.normal(1).apply(new Event.WriteBarrier()))).isEqualTo(closing);
         assertThat(first.appliedTo(closing)).isSameAs(closing);
         ChannelState lost = closing.apply(new Event.DataLost("the peer has its secret"));
         assertThat(first.appliedTo(lost)).as("what must not be published any more").isSameAs(lost);

@@ -99,7 +99,7 @@ class AccountsTest {
 
     @Test
     void soIsAChannelWhoseEventsHaveAHole() throws SQLException {
-        hub.write(0, 103, new Event.Connected());
+        hub.write(0, 103, new Event.WriteBarrier());
         assertFound(new Counts(2 * HALF_MSAT, 0, 0, 0, 0), 1);
     }
 

@@ -34,7 +34,7 @@ public final class Channel {
         try {
             Decision decision = state.decide(command, following, context);
             boolean takesOver = command instanceof Command.CaughtUp && link.chainHeight().isEmpty();
-            return recordAcknowledgements(state, takesOver ? fencing(state, decision) : decision, context);
+            return recordAcknowledgements(state, takesOver ? Barrier.atTakeover(state, decision) : decision, context);
         } catch (Violation violation) {
             return recordAcknowledgements(state, answer(state, command, following, context, violation), context);
         }
@@ -54,17 +54,6 @@ public final class Channel {
         return isDue && decide(decided.appliedTo(state), new Command.Sign(), decided.link(), context)
                 instanceof Decision.Recorded signed && signed.events().getFirst() instanceof Event.CommitmentSent
                 ? Optional.of(signed) : Optional.empty();
-    }
-
-    /**
-     * Who had the channel before may still run for a moment, and take on HTLCs or preimages of which we would never
-     * hear while the peer stays away. After one record of ours its next append fails.
-     */
-    private static Decision fencing(ChannelState state, Decision decision) {
-        boolean mayMissOne = state instanceof Live live && !decision.link().acks().latest()
-                && (live.mayForwardLater() || !live.funded().commitments().received().isEmpty());
-        return mayMissOne && decision instanceof Decision.Unrecorded unrecorded ? new Decision.Recorded(
-                unrecorded.link(), List.of(new Event.Connected()), List.copyOf(unrecorded.effects())) : decision;
     }
 
     private static Decision answer(ChannelState state, Command command, Link before, Context context,

@@ -121,7 +121,7 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
                     Map.of(refused.incoming(), List.of(refused.htlcId())),
                     Map.of(refused.incoming(), refused.floor())));
             // A late host's first record, behind one that has taken the place of what a failover has lost.
-            case Event.Connected late -> this;
+            case Event.WriteBarrier late -> this;
             case Event.CloseRepeated late -> this;
             case Event.Restored backup -> NEW.apply(backup);
             default -> throw new IllegalStateException("cannot happen to a closed channel: " + event);

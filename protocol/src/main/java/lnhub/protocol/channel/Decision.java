@@ -39,26 +39,6 @@ public sealed interface Decision {
         return new Recorded(next.link(), joined(events(), next.events()), joined(effects(), next.effects()));
     }
 
-    /**
-     * For a channel that has written nothing since it was read. A database that has started again shows a record that
-     * its standby still lacks: where that takes over, the channel would go on, and revoke what it has published. So a
-     * write comes first, which is confirmed only with all before it. A close is recorded once more in it: the standby
-     * may have another host's record in its place (ops/decisions/older-database.md).
-     */
-    default Decision recordedBeforePublishing(ChannelState state) {
-        if (this instanceof Unrecorded && effects().stream().noneMatch(Decision::publishesFundingOrClose)) {
-            return this;
-        }
-        List<Event> all = joined(state instanceof OnChain ending ? ending.closeAgain().stream().toList() : List.of(),
-                events());
-        return new Recorded(link(), all.isEmpty() ? List.of(new Event.Connected()) : all, List.copyOf(effects()));
-    }
-
-    private static boolean publishesFundingOrClose(Effect effect) {
-        return effect instanceof Effect.PublishAgain
-                || effect instanceof Effect.PublishClaimAgain again && again.publication().parent().isPresent();
-    }
-
     private static <T> List<T> joined(List<? extends T> first, List<? extends T> second) {
         List<T> all = new ArrayList<>(first);
         all.addAll(second);

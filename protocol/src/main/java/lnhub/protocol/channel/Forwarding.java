@@ -232,11 +232,7 @@ final class Forwarding {
     static void settle(Live state, Command.Settle settle, DecisionDraft draft) {
         Optional<Htlc.Received> found = state.funded().commitments().received().get(settle.htlcId());
         if (isDurable(found, settle, state.funded().commitments())) {
-            settle.outgoing().ifPresent(outgoing -> {
-                // A failover may have left the preimage in our memory alone: then the database takes no record of ours.
-                found.flatMap(Htlc.Received::preimage).ifPresent(known -> draft.event(new Event.Connected()));
-                draft.effect(new Effect.AckSettlement(outgoing, settle.htlcId()));
-            });
+            settle.outgoing().ifPresent(outgoing -> draft.effect(new Effect.AckSettlement(outgoing, settle.htlcId())));
         } else if (found.isPresent() && found.get().isCommitted() && found.get().assignment().isPresent()
                 && !draft.link().isRemoving(settle.htlcId()) && !isAnothersFailure(state.funded(), settle)) {
             Assignment assignment = found.get().assignment().get();

@@ -41,6 +41,15 @@ class RefusalOfALostChoiceTest {
         assertClaimed(false, in.bob.node.policy.fulfillSafetyBlocks() - 1);
     }
 
+    /** The state may be an old one, in which nobody would pay us for that HTLC. */
+    @Test
+    void toAskForTheOutcomeBeginsNoHtlc() {
+        refusedAgain(false, in.bob.node.policy.fulfillSafetyBlocks() + 1);
+        in.bob.node.height++;
+        in.bob.tell(new Command.PayDebts());
+        assertThat(in.bob.last(Effect.OfferTo.class).orElseThrow().offer().untilMs()).isZero();
+    }
+
     @Test
     void theFirstIsNotAskedAgain() {
         refusedAgain(false, in.bob.node.policy.fulfillSafetyBlocks() - 1);
