@@ -16,36 +16,26 @@ import lnhub.protocol.units.ChannelRef;
  * @param heardMs when the oldest of {@code paid} and {@code revokedStored} came that no event has; 0 if none did
  */
 public record Acks(Set<Long> taken, Set<Origin> paid, Set<Long> stored, Map<ChannelRef, Long> floors,
-        long revokedStored, long heardMs, Assurance assurance) {
-    static final Acks NONE = new Acks(Set.of(), Set.of(), Set.of(), Map.of(), 0, 0, Assurance.NONE);
+        long revokedStored, long heardMs, StateTrust trust) {
+    static final Acks NONE = new Acks(Set.of(), Set.of(), Set.of(), Map.of(), 0, 0, StateTrust.RECOVERED);
 
     long sinceMs(long nowMs) {
         return heardMs == 0 ? nowMs : heardMs;
     }
 
-    /** Whether the peer's numbers have fitted the state that we recovered. */
-    boolean latest() {
-        return assurance != Assurance.NONE;
-    }
-
-    /** Whether they have fitted over the latest connection. Its last words may be heard after its end. */
-    boolean vouchForPeersWord() {
-        return assurance.compareTo(Assurance.NUMBERS) >= 0;
-    }
-
-    Acks assured(Assurance by) {
-        return with(assurance.atLeast(by));
+    Acks assured(StateTrust by) {
+        return with(trust.atLeast(by));
     }
 
     Acks contradicted() {
-        return with(assurance.contradicted());
+        return with(trust.contradicted());
     }
 
     Acks overANewConnection() {
-        return with(assurance.overANewConnection());
+        return with(trust.overANewConnection());
     }
 
-    private Acks with(Assurance other) {
+    private Acks with(StateTrust other) {
         return new Acks(taken, paid, stored, floors, revokedStored, heardMs, other);
     }
 }

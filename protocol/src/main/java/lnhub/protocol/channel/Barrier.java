@@ -33,7 +33,7 @@ public final class Barrier {
 
     /** The former host may still run, and accept HTLCs or preimages that we would miss while the peer is away. */
     static Decision atTakeover(ChannelState state, Decision decision) {
-        boolean mayMissOne = state instanceof Live live && !decision.link().acks().latest()
+        boolean mayMissOne = state instanceof Live live && !decision.link().trust().isMatchedByPeer()
                 && (live.mayForwardLater() || !live.funded().commitments().received().isEmpty());
         return mayMissOne ? recorded(decision, decision.events()) : decision;
     }

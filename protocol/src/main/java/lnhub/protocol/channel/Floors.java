@@ -46,7 +46,7 @@ final class Floors {
 
     /** What a refusal may record, by the rule of {@link #mayRise}: an offer that is far behind holds no floor. */
     static long forRefusal(Link link, ChannelRef incoming) {
-        long floor = link.acks().latest() ? link.acks().floors().getOrDefault(incoming, 0L) : 0;
+        long floor = link.trust().isMatchedByPeer() ? link.acks().floors().getOrDefault(incoming, 0L) : 0;
         return proposed(link, incoming).reduce(floor, Math::min);
     }
 
@@ -55,7 +55,8 @@ final class Floors {
      * database has lost, nor ahead of the record that signs a proposed one: that record may be lost alone.
      */
     private static boolean mayRise(Live state, Link link, ChannelRef incoming) {
-        return state.mayForwardLater() && link.acks().latest() && proposed(link, incoming).findAny().isEmpty();
+        return state.mayForwardLater() && state.trust(link).isMatchedByPeer()
+                && proposed(link, incoming).findAny().isEmpty();
     }
 
     /** The ids of that channel's HTLCs that are offered on here and not signed. */

@@ -89,8 +89,9 @@ final class Forwarding {
      * last records. Who heard of a refusal would pay over another channel, and the peer claims both. Offers come again.
      */
     private static boolean isPerhapsKnown(Live state, Link link, Context context) {
-        return state.isLost() || !link.acks().latest() && (state.mayForwardLater() || state instanceof Closing
-                || state instanceof OnChain ending && ending.isUndecided(link, context));
+        StateTrust trust = state.trust(link);
+        return trust == StateTrust.LOST || trust == StateTrust.RECOVERED && (state.mayForwardLater()
+                || state instanceof Closing || state instanceof OnChain ending && ending.isUndecided(link, context));
     }
 
     /**
@@ -199,7 +200,7 @@ final class Forwarding {
     static Decision refused(Live state, Link link, Command.OfferRefused refused, Context context) {
         Optional<Htlc.Received> assigned = assignedTo(state.funded(), refused.htlcId(), refused.outgoing());
         // Said to a later state that is lost, perhaps: once the peer has confirmed ours, both are repeated.
-        if (assigned.isEmpty() || link.isRemoving(refused.htlcId()) || !link.acks().latest()) {
+        if (assigned.isEmpty() || link.isRemoving(refused.htlcId()) || !link.trust().isMatchedByPeer()) {
             return Decision.none(link);
         }
         DecisionDraft draft = new DecisionDraft(link);

@@ -63,9 +63,14 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return phase == Phase.RESUMED || phase == Phase.UP;
     }
 
+    /** What the peer has shown since the channel was read. Never LOST: that is in the state, see {@link Live#trust}. */
+    StateTrust trust() {
+        return acks.trust();
+    }
+
     /** Whether the peer may hold the secret of the commitment that we take for our latest. */
     boolean mayBeRevoked() {
-        return !isUp() && acks.assurance() != Assurance.SIGNATURE;
+        return !isUp() && acks.trust() != StateTrust.SIGNED;
     }
 
     /**
@@ -122,13 +127,13 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     Link connected(Phase phase, Command.PeerFeatures features) {
         return new Link(phase, Optional.of(features), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT,
-                phase == Phase.UP ? acks.assured(Assurance.SIGNATURE) : acks.overANewConnection(), Optional.empty(),
+                phase == Phase.UP ? acks.assured(StateTrust.SIGNED) : acks.overANewConnection(), Optional.empty(),
                 closingFees.connected(), chain, Optional.empty(), patience.overANewConnection());
     }
 
     Link resumed() {
-        return new Link(Phase.RESUMED, features, proposed, received, signing, shutdown, acks.assured(Assurance.NUMBERS),
-                negotiation, closingFees, chain, half, patience);
+        return new Link(Phase.RESUMED, features, proposed, received, signing, shutdown,
+                acks.assured(StateTrust.REESTABLISHED), negotiation, closingFees, chain, half, patience);
     }
 
     /** The peer sends channel_ready first, and channel_reestablish only once it has ours. */
@@ -164,7 +169,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     /** The peer has signed what we take. */
     Link accepting() {
-        return new Link(Phase.UP, features, proposed, received, signing, shutdown, acks.assured(Assurance.SIGNATURE),
+        return new Link(Phase.UP, features, proposed, received, signing, shutdown, acks.assured(StateTrust.SIGNED),
                 negotiation, closingFees, chain, half, patience.accepting());
     }
 
@@ -305,29 +310,29 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     Link taking(long htlcId) {
         return with(new Acks(plus(acks.taken(), Set.of(htlcId)), acks.paid(), acks.stored(), acks.floors(),
-                acks.revokedStored(), acks.heardMs(), acks.assurance()));
+                acks.revokedStored(), acks.heardMs(), acks.trust()));
     }
 
     Link keepingTaken(Set<Long> live) {
         Set<Long> kept = new HashSet<>(acks.taken());
         kept.retainAll(live);
         return with(new Acks(kept, acks.paid(), acks.stored(), acks.floors(), acks.revokedStored(),
-                acks.heardMs(), acks.assurance()));
+                acks.heardMs(), acks.trust()));
     }
 
     Link paying(Origin origin, long nowMs) {
         return with(new Acks(acks.taken(), plus(acks.paid(), Set.of(origin)), acks.stored(), acks.floors(),
-                acks.revokedStored(), acks.sinceMs(nowMs), acks.assurance()));
+                acks.revokedStored(), acks.sinceMs(nowMs), acks.trust()));
     }
 
     Link storing(List<Long> htlcIds) {
         return with(new Acks(acks.taken(), acks.paid(), plus(acks.stored(), htlcIds), acks.floors(),
-                acks.revokedStored(), acks.heardMs(), acks.assurance()));
+                acks.revokedStored(), acks.heardMs(), acks.trust()));
     }
 
     Link storingRevoked(long upTo, long nowMs) {
         return with(new Acks(acks.taken(), acks.paid(), acks.stored(), acks.floors(), Math.max(upTo,
-                acks.revokedStored()), acks.sinceMs(nowMs), acks.assurance()));
+                acks.revokedStored()), acks.sinceMs(nowMs), acks.trust()));
     }
 
     /** After the acknowledgements went into the journal with some event. */
@@ -335,12 +340,12 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         Set<Origin> left = new HashSet<>(acks.paid());
         recorded.forEach(left::remove);
         return with(new Acks(acks.taken(), left, Set.of(), acks.floors(), acks.revokedStored(),
-                left.isEmpty() ? 0 : acks.heardMs(), acks.assurance()));
+                left.isEmpty() ? 0 : acks.heardMs(), acks.trust()));
     }
 
     /** Who has acknowledged these is asked again. */
     Link unheard() {
-        return with(new Acks(acks.taken(), Set.of(), acks.stored(), acks.floors(), 0, 0, acks.assurance()));
+        return with(new Acks(acks.taken(), Set.of(), acks.stored(), acks.floors(), 0, 0, acks.trust()));
     }
 
     Link raisingFloor(ChannelRef incoming, long floor) {
@@ -350,7 +355,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         Map<ChannelRef, Long> raised = new HashMap<>(acks.floors());
         raised.put(incoming, floor);
         return with(new Acks(acks.taken(), acks.paid(), acks.stored(), raised, acks.revokedStored(),
-                acks.heardMs(), acks.assurance()));
+                acks.heardMs(), acks.trust()));
     }
 
     private static <T> Set<T> plus(Set<T> set, Collection<T> more) {

@@ -61,7 +61,7 @@ public record Normal(Funded funded) implements Live {
                     .and(new DataLost(funded, FORGOTTEN).decide(spent, link, context));
         }
         Decision decision = Live.super.decide(command, link, context);
-        if (decision.link().acks().latest() && !link.acks().latest()) {
+        if (decision.link().trust().isMatchedByPeer() && !link.trust().isMatchedByPeer()) {
             return UnilateralClose.longExpired(funded, link, context)
                     .map(why -> UnilateralClose.fail(this, link, context, why)).orElse(decision);
         }
@@ -88,7 +88,7 @@ public record Normal(Funded funded) implements Live {
      * a negotiation back here, and would choose that we cannot close by force.
      */
     private static boolean hasForgotten(Link link) {
-        return !link.acks().latest();
+        return !link.trust().isMatchedByPeer();
     }
 
     /** Estimates come a moment after their block, a channel that sleeps hears of none, nor does a phone. */

@@ -100,7 +100,7 @@ final class UnilateralClose {
      */
     private static boolean isTooEarly(Live state, Link refusing, Context context, String text) {
         // Also where the funding does not seem deep: this bitcoind may lack blocks without knowing it.
-        boolean mayBeRevoked = state.maySignLater() && !refusing.acks().vouchForPeersWord();
+        boolean mayBeRevoked = state.maySignLater() && !refusing.trust().allowsCloseOnError();
         return (mayBeRevoked || TemporaryErrors.tellOfSpend(text, state, refusing))
                 && !refusing.patience().hasLastedADay(context.steadyMs());
     }
@@ -146,7 +146,7 @@ final class UnilateralClose {
      */
     static Decision withdrawn(Live state, Link link, Context context, String reason) {
         // One that is being closed hears its peer before that. A signature shows that it has not restarted.
-        boolean ofBatch = !reason.equals(Closed.GIVEN_UP) && link.acks().assurance() == Assurance.SIGNATURE;
+        boolean ofBatch = !reason.equals(Closed.GIVEN_UP) && link.trust() == StateTrust.SIGNED;
         boolean unsearched = link.chainHeight().isEmpty() ? !ofBatch && !(state instanceof AwaitingReady && link.isUp())
                 : reason.equals(Closed.GIVEN_UP) && !link.knowsAllBlocks(context.blockHeight(), context);
         if (unsearched || !state.funded().awaitsPublication() || state.isLost()

@@ -72,7 +72,7 @@ final class ForgetfulSimulation extends ChainSimulation {
         // An operator who closes by force before the peer has spoken has decided that the database is the latest.
         // The planted fault hides whether it has, and must be noticed by what a channel does unasked.
         boolean decides = command instanceof Command.ForceClose && node == forgetful
-                && (trusts || !entity.link.acks().latest());
+                && (trusts || !entity.link.trust().isMatchedByPeer());
         if (!decides) {
             super.handle(node, entity, command);
         }
