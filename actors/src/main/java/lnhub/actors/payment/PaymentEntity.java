@@ -269,7 +269,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private Effect<PaymentEvent, PaymentState> taken(long number) {
         return run(() -> {
             if (offers.replace(number, true) != null) {
-                timers.startSingleTimer(number, new AskAgain(number), PaymentPorts.ASK_AFTER_TAKEN);
+                timers.cancel(number);
             }
         });
     }

@@ -14,12 +14,6 @@ import lnhub.protocol.crypto.PublicKey;
  */
 public record PaymentPorts(PublicKey nodeId, RouteFinder routes, ChannelGateway channels, SecretSource secrets,
         InstantSource clock, OperatorList<PaymentView> list, Settings settings, PaymentNews news) {
-    /**
-     * When a channel that has taken an offer is asked about it again. A standby of the database may take over that
-     * lacks it: then nobody else would ever tell how it ends.
-     */
-    static final Duration ASK_AFTER_TAKEN = Duration.ofMinutes(30);
-
     /** Fails, and never throws. */
     CompletionStage<RouteFinder.Answer> find(RouteFinder.Wanted wanted) {
         try {

@@ -193,21 +193,6 @@ class PaymentCrashTest extends PaymentHarness {
         assertThat(channels.isQuiet()).isTrue();
     }
 
-    /**
-     * A standby of the database takes over under a running process. The channel has lost the HTLC, and refuses it once
-     * that has expired, but only who is asked answers: the payment would be in flight for ever.
-     */
-    @Test
-    void anOfferThatWasTakenIsMadeAgainNowAndThenSinceItsChannelMayHaveLostIt() {
-        Offer offer = payOver(route);
-        entity.tell(new PaymentCommand.Taken(1));
-        now();
-        time.timePasses(PaymentPorts.ASK_AFTER_TAKEN);
-        assertThat(nextOffer(route, 1)).isEqualTo(offer);
-        refuse(1);
-        assertThat(last().isOver()).isTrue();
-    }
-
     /** A channel records that it refuses: also of an offer made twice the refusal is final, and is acknowledged. */
     @Test
     void theRefusalOfAnOfferMadeTwiceIsBelieved() {

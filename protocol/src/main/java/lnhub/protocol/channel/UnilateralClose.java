@@ -213,8 +213,7 @@ final class UnilateralClose {
         if (due.isPresent()) {
             return fail(state, link, context, due.get());
         }
-        // What is known to be taken is offered again at the next look: a failover may have lost that it was.
-        return Channel.then(state.decideHere(new Command.NewBlock(height), link.keepingTaken(Set.of()), context),
+        return Channel.then(state.decideHere(new Command.NewBlock(height), link, context),
                 expiring(state, link, context).toArray(Effect.Unbinding[]::new));
     }
 
@@ -242,11 +241,6 @@ final class UnilateralClose {
             if (open && link.isUp() && height >= htlc.cltvExpiry() - context.policy().failUpstreamBlocks()
                     && htlc.assignment().orElse(null) instanceof Assignment.ToChannel to) {
                 effects.add(new Effect.TellExpiring(to.outgoing(), htlc.id(), height));
-                // A standby of the database may have taken over: then that channel can have lost what it had taken, and
-                // refuses what it does not know.
-                if (link.acks().taken().contains(htlc.id())) {
-                    Admission.repeat(htlc, state.funded(), link, context).ifPresent(effects::add);
-                }
             }
         }
         return effects;

@@ -45,21 +45,4 @@ class ForwardOfALostStateTest {
         assertThat(behind.tell(new Command.OfferRefused(0, first, Forwarding.BUSY.encode())).effects())
                 .noneMatch(Effect.OfferTo.class::isInstance);
     }
-
-    /**
-     * A standby takes over under a running process: this channel has lost nothing, and remembers that the first one has
-     * taken the HTLC, which has lost that. Nobody would answer any more, and Alice would close for it.
-     */
-    @Test
-    void whatWasTakenIsOfferedAgainBeforeThePeerClosesForIt() {
-        pair.bob.node.relay = TestNode.always(first);
-        pair.bob.tell(new Command.OfferTaken(0, first));
-        assertThat(pair.bob.tell(new Command.PayDebts()).effects()).noneMatch(Effect.OfferTo.class::isInstance);
-        pair.bob.node.height = (int) EXPIRY - pair.bob.node.policy.failUpstreamBlocks();
-        assertThat(pair.bob.tell(new Command.NewBlock(pair.bob.node.height)).effects())
-                .anyMatch(Effect.OfferTo.class::isInstance);
-        pair.bob.tell(new Command.OfferRefused(0, first, Forwarding.BUSY.encode()));
-        pair.exchange();
-        assertThat(pair.alice.commitments().offered().isEmpty()).as("failed back").isTrue();
-    }
 }
