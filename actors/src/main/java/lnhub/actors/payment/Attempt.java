@@ -8,9 +8,6 @@ import lnhub.protocol.units.ChannelRef;
 
 /** One try at a payment. @param end empty: its HTLC exists, or may */
 public record Attempt(AttemptStarted start, Optional<AttemptEnd> end) {
-    /** More than a standby can lack without the epoch telling. */
-    private static final long SURE_AFTER_MS = 15_000;
-
     boolean isOpen() {
         return end.isEmpty();
     }
@@ -21,11 +18,6 @@ public record Attempt(AttemptStarted start, Optional<AttemptEnd> end) {
 
     boolean isPaid() {
         return end.filter(PaymentSucceeded.class::isInstance).isPresent();
-    }
-
-    /** @param readMs when the journal was read: a peer who never signs its preimage has it told again and again */
-    boolean isPaidForGood(long readMs) {
-        return end.orElse(null) instanceof PaymentSucceeded paid && readMs - paid.atMs() >= SURE_AFTER_MS;
     }
 
     Attempt ended(AttemptEnd how) {

@@ -50,6 +50,11 @@ import lnhub.protocol.units.ChannelRef;
 final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEvent, PaymentState> {
     /** How long an entity that has nothing to do waits for what woke it up. */
     private static final Duration IDLE = Duration.ofSeconds(5);
+    /**
+     * A peer that never signs its preimage has it told again with each connection, which must not fill the journal.
+     * For the preimage to be unconfirmed after so many records, the primary must have restarted once for each.
+     */
+    private static final int MAX_BARRIERS = 3;
 
     private final Bytes32 paymentHash;
     private final PaymentPorts ports;
@@ -65,7 +70,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private boolean searching;
     /** The number of the last record that it has read: while that is the last, a former host can still write. */
     private long read;
-    private final long readMs;
+    private int recordsAfterSuccess;
     /** The offers under way by number, and whether the channel has said that it carries them, or how they ended. */
     private final Map<Long, Boolean> offers = new HashMap<>();
     /** Whether it has asked for the {@link Stop}. */
@@ -82,7 +87,6 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         this.passivate = passivate;
         this.wake = wake;
         this.backlog = backlog;
-        this.readMs = ports.clock().millis();
         this.watchers = new Watchers(context);
         this.listing = new Listing(ports.list(), context, timers);
     }
@@ -106,7 +110,10 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     @Override
     public EventHandler<PaymentState, PaymentEvent> eventHandler() {
-        return PaymentState::apply;
+        return (state, event) -> {
+            recordsAfterSuccess = event instanceof PaymentSucceeded ? 0 : recordsAfterSuccess + 1;
+            return state.apply(event);
+        };
     }
 
     @Override
@@ -259,9 +266,12 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         if (!state.isInFlight() || open.isEmpty()) {
             return Effect().none();
         }
-        boolean writes = lastSequenceNumber(context) == read || !state.isOver(ports.clock().millis());
-        return (writes ? Effect().persist(new PaymentEvent.Resumed()) : Effect().none())
-                .thenRun(() -> makeOffer(open.get().start(), state.offer(open.get())));
+        return writeBarrier().thenRun(() -> makeOffer(open.get().start(), state.offer(open.get())));
+    }
+
+    /** What was only read may not be on the synchronous standby yet, and a former host can still write behind it. */
+    private EffectBuilder<PaymentEvent, PaymentState> writeBarrier() {
+        return lastSequenceNumber(context) == read ? Effect().persist(new PaymentEvent.Resumed()) : Effect().none();
     }
 
     // --- what channels tell ---
@@ -287,9 +297,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         Runnable acknowledge = () -> acknowledge(settled.channel(), settled.number());
         Optional<Attempt> attempt = state.attempt(settled.number());
         if (attempt.filter(Attempt::isPaid).isPresent()) {
-            // A failover may have left the preimage in our memory alone: then the database takes no record of ours.
-            return (attempt.get().isPaidForGood(readMs) ? Effect().none()
-                    : Effect().persist(attempt.get().end().orElseThrow()))
+            return (recordsAfterSuccess < MAX_BARRIERS ? writeBarrier() : Effect().none())
                     .thenRun(acknowledge::run).thenRun(this::rest);
         }
         if (settled.settlement() instanceof Settlement.Fulfilled paid
@@ -305,9 +313,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         }
         context.getLog().error("{} tells of attempt {} at {}, of which the journal knows nothing",
                 settled.channel(), settled.number(), paymentHash);
-        // The record comes first: a late repetition could fail an attempt of that number. A search counts on the last.
-        return isBusy(state) || searching ? run(() -> rest(state)) : Effect()
-                .persist(new PaymentEvent.NumberUsed(settled.number())).thenRun(acknowledge::run).thenRun(this::rest);
+        return run(() -> rest(state));
     }
 
     /** Also of an attempt given up before, should a channel have taken it in spite of all: the preimage is a fact. */

@@ -73,8 +73,8 @@ public sealed interface PaymentEvent {
 
     /**
      * Before an attempt that was read from the journal is offered again. A former host could otherwise still end it,
-     * have its channel forget it, and the offer would be carried a second time. Also before each repetition that may
-     * begin an HTLC: a failover may have left the attempt in memory alone, and then the database takes no record.
+     * have its channel forget it, and the offer would be carried a second time. Also before a preimage that was only
+     * read is acknowledged. It is the payment's write barrier.
      */
     record Resumed() implements PaymentEvent {
     }
@@ -87,7 +87,7 @@ public sealed interface PaymentEvent {
     record OrderRefused(Bytes32 requestId, long untilMs, long atMs) implements PaymentEvent {
     }
 
-    /** A channel has told how an attempt ended that a failover has lost: no later one gets that number. */
+    /** No later attempt gets that number. Only earlier builds wrote this. */
     record NumberUsed(long number) implements PaymentEvent {
     }
 }

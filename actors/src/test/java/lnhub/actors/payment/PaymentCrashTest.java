@@ -96,22 +96,36 @@ class PaymentCrashTest extends PaymentHarness {
     }
 
     /**
-     * A standby without the record of the preimage takes nothing that follows it. Were the channel to forget it too,
+     * A restarted primary shows a record of the preimage that its standby may lack. Were the channel to forget it too,
      * the payment would be offered again and go out twice, or be said to have failed.
      */
     @Test
-    void aPreimageToldAgainIsNotAcknowledgedFromMemory() {
+    void aPreimageThatWasOnlyReadIsAcknowledgedAfterAWrite() {
         payOver(route);
         settle(route, 1, new Settlement.Fulfilled(preimage));
         expectAck(route, 1);
         PaymentView paid = now();
+        clock.advance(Duration.ofHours(1).toMillis());
+        crash();
         settle(route, 1, new Settlement.Fulfilled(preimage));
         expectAck(route, 1);
         assertThat(now().attempts()).isEqualTo(paid.attempts());
+        crash();
         TestJournal.breakFor("payment|" + paymentHash.toHex());
         settle(route, 1, new Settlement.Fulfilled(preimage));
         answers.expectTerminated(entity);
         assertThat(channels.isQuiet()).isTrue();
+    }
+
+    /** A channel whose peer is away may not answer for weeks. */
+    @Test
+    void anOfferIsRepeatedWithoutARecord() {
+        payOver(route);
+        now();
+        int before = TestJournal.events("payment|" + paymentHash.toHex());
+        time.timePasses(Duration.ofSeconds(30));
+        nextOffer(route, 1);
+        assertThat(TestJournal.events("payment|" + paymentHash.toHex())).isEqualTo(before);
     }
 
     /**
