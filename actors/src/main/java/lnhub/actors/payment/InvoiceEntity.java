@@ -60,8 +60,6 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private static final int LOOKS = 12;
     /** What is asked for all the time is read anew so often: a former host may have taken or ended a payment. */
     private static final long READ_AGAIN_MS = 60_000;
-    /** More than a standby can lack without the epoch telling. */
-    private static final long CONFIRM_AFTER_MS = 15_000;
 
     private final ChannelGateway channels;
     private final InstantSource clock;
@@ -73,8 +71,6 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private final long sinceMs;
     /** Whether this incarnation has told of the payment that waits for the operator. */
     private boolean toldOfHeld;
-    /** When it writes once more for that payment: if a failover has left it in memory alone, that write fails. */
-    private long confirmAtMs = Long.MAX_VALUE;
     /** Whether it has made sure that no former host holds a payment of which it does not know. */
     private boolean sureOfOpen;
 
@@ -274,7 +270,6 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
 
     private void tellOfHeld(InvoiceState state) {
         toldOfHeld = true;
-        confirmAtMs = clock.millis() + CONFIRM_AFTER_MS;
         state.view().ifPresent(view -> {
             listing.list(view);
             listing.tell(view);
@@ -291,9 +286,6 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             return cancel(state);
         } else if (part.delivery().isGone()) {
             return refuse(List.of(part), gone -> unknown(gone, gone.blockHeight())).thenRun(this::tellOfHeld);
-        } else if (clock.millis() >= confirmAtMs) {
-            confirmAtMs = Long.MAX_VALUE;
-            return Effect().persist(new InvoiceAdded(state.invoice().orElseThrow()));
         }
         if (toldOfHeld) {
             return Effect().none();

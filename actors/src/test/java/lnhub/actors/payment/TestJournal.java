@@ -4,13 +4,11 @@ import akka.dispatch.Futures;
 import akka.persistence.AtomicWrite;
 import akka.persistence.journal.inmem.InmemJournal;
 import com.typesafe.config.Config;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
-import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
 import scala.util.Try;
 
@@ -19,7 +17,6 @@ public final class TestJournal extends InmemJournal {
     private static final Map<String, Integer> EVENTS = new ConcurrentHashMap<>();
     private static final Set<String> BROKEN = ConcurrentHashMap.newKeySet();
     private static final Set<String> UNANSWERED = ConcurrentHashMap.newKeySet();
-    private static final Set<String> UNREPLICATED = ConcurrentHashMap.newKeySet();
 
     public TestJournal(Config config) {
         super(config);
@@ -43,16 +40,8 @@ public final class TestJournal extends InmemJournal {
         UNANSWERED.add(persistenceId);
     }
 
-    /** The next write of this id is confirmed, and then a standby takes over that lacks it. */
-    static void loseNextRecordFor(String persistenceId) {
-        UNREPLICATED.add(persistenceId);
-    }
-
     @Override
     public Future<Seq<Try<BoxedUnit>>> asyncWriteMessages(Seq<AtomicWrite> writes) {
-        if (writes.nonEmpty() && UNREPLICATED.remove(writes.head().persistenceId())) {
-            return super.asyncWriteMessages(CollectionConverters.asScala(List.<AtomicWrite>of()).toSeq());
-        }
         for (int i = 0; i < writes.size(); i++) {
             AtomicWrite write = writes.apply(i);
             if (BROKEN.contains(write.persistenceId())) {
