@@ -51,7 +51,10 @@ public final class RevokedHtlcs {
             throw new IllegalArgumentException(records.size() + " revoked HTLCs from index " + firstIndex
                     + "; allowed are 1 to " + MAX_RECORDS + " from 0 on");
         }
-        Sql.transaction(dataSource, connection -> insert(connection, channel, firstIndex, records));
+        // A repetition writes too: the row may not be on the synchronous standby yet, and only a write waits for that.
+        Sql.transaction(dataSource, connection -> insert(connection, channel, firstIndex, records)
+                || Sql.update(connection, "UPDATE revoked_htlcs SET lowest_number = lowest_number "
+                        + "WHERE channel = ? AND first_index = ?", channel.unsafeArray(), firstIndex) == 1);
     }
 
     /** @return whether anything was added, and not there already */
@@ -61,7 +64,7 @@ public final class RevokedHtlcs {
                 RevokedHtlc.encode(records).unsafeArray())) {
             return true;
         }
-        // Nearly always it is a repetition, which needs no lock and no write.
+        // Nearly always it is a repetition, which changes nothing.
         if (chunk(connection, channel, firstIndex, "").containsAll(records)) {
             return false;
         }

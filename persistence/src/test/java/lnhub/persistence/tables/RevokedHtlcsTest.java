@@ -66,6 +66,19 @@ class RevokedHtlcsTest {
         return Sql.query(tables, "SELECT COUNT(*) FROM " + table, row -> row.getInt(1)).getFirst();
     }
 
+    /** Only a transaction that writes waits for the synchronous standby. xmin names the last one of a row. */
+    @Test
+    void aRepetitionIsConfirmedByAWrite() throws SQLException {
+        try (HikariDataSource tables = tables(Dialect.POSTGRESQL)) {
+            RevokedHtlcs revoked = new RevokedHtlcs(tables);
+            storeAll(revoked, CHANNEL, chunks(1, 1));
+            List<String> first = Sql.query(tables, "SELECT xmin FROM revoked_htlcs", row -> row.getString(1));
+            storeAll(revoked, CHANNEL, chunks(1, 1));
+            assertThat(Sql.query(tables, "SELECT xmin FROM revoked_htlcs", row -> row.getString(1))).hasSize(1)
+                    .isNotEqualTo(first);
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(Dialect.class)
     void aChunkIsStoredOnceHoweverOftenItIsReported(Dialect dialect) throws SQLException {

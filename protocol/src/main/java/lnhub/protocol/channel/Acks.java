@@ -13,15 +13,10 @@ import lnhub.protocol.units.ChannelRef;
  * @param stored forwards in the history since the last event
  * @param floors the highest floor seen of each incoming channel, see {@link AnsweredOffers}
  * @param revokedStored how many HTLCs of revoked commitments have been stored
- * @param heardMs when the oldest of {@code paid} and {@code revokedStored} came that no event has; 0 if none did
  */
 public record Acks(Set<Long> taken, Set<Origin> paid, Set<Long> stored, Map<ChannelRef, Long> floors,
-        long revokedStored, long heardMs, StateTrust trust) {
-    static final Acks NONE = new Acks(Set.of(), Set.of(), Set.of(), Map.of(), 0, 0, StateTrust.RECOVERED);
-
-    long sinceMs(long nowMs) {
-        return heardMs == 0 ? nowMs : heardMs;
-    }
+        long revokedStored, StateTrust trust) {
+    static final Acks NONE = new Acks(Set.of(), Set.of(), Set.of(), Map.of(), 0, StateTrust.RECOVERED);
 
     Acks assured(StateTrust by) {
         return with(trust.atLeast(by));
@@ -36,6 +31,6 @@ public record Acks(Set<Long> taken, Set<Origin> paid, Set<Long> stored, Map<Chan
     }
 
     private Acks with(StateTrust other) {
-        return new Acks(taken, paid, stored, floors, revokedStored, heardMs, other);
+        return new Acks(taken, paid, stored, floors, revokedStored, other);
     }
 }

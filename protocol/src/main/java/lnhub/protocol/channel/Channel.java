@@ -20,8 +20,6 @@ import lnhub.protocol.wire.Warning;
 public final class Channel {
     /** A peer's slip or a race is over after a reconnection or two. */
     private static final int MOST_REFUSALS = 5;
-    /** No failover takes less, and few peers need longer for their next message. */
-    private static final long ACKNOWLEDGED_JUST_NOW_MS = 3_000;
     /** More outcomes than the usual channel has HTLCs. */
     private static final int MOST_ACKNOWLEDGED = 256;
 
@@ -141,13 +139,8 @@ public final class Channel {
         Debts debts = live.funded().debts();
         Acks acks = decision.link().acks();
         boolean revoked = acks.revokedStored() > debts.revoked().stored();
-        boolean old = (revoked || !acks.paid().isEmpty())
-                && Math.abs(context.nowMs() - acks.heardMs()) > ACKNOWLEDGED_JUST_NOW_MS;
         if (decision instanceof Decision.Unrecorded && !arePilingUp(live, decision.link(), revoked, context)) {
             return decision;
-        }
-        if (old) {
-            return recordAcknowledgements(state, decision.and(askedAgain(live, decision.link(), revoked)), context);
         }
         List<Origin> paid = acks.paid().stream().filter(debts.upstream()::containsKey).toList();
         if (paid.isEmpty() && acks.stored().isEmpty() && !revoked) {
@@ -160,51 +153,23 @@ public final class Channel {
         if (!acks.stored().isEmpty()) {
             events.add(new Event.HistoryAcked(acks.stored().stream().sorted().toList()));
         }
-        List<Effect> effects = new ArrayList<>();
         if (revoked) {
             events.add(new Event.RevokedStored(acks.revokedStored()));
-            // This write may wait out a failover, and reach a database that lacks them.
-            effects.addAll(debts.revoked().chunksBefore(acks.revokedStored()));
         }
-        effects.addAll(decision.effects());
-        return new Decision.Recorded(decision.link().acksRecorded(paid), events, effects);
+        return new Decision.Recorded(decision.link().acksRecorded(paid), events, List.copyOf(decision.effects()));
     }
 
     /**
-     * A peer that takes seconds for each message lets no event follow before acknowledgements are old: without one of
-     * their own we would have to remember, and ask for, the outcome of every HTLC that it has ever had.
+     * Acknowledgements get a record of their own when no event follows, as with a peer that is slow or silent.
      * They count as HTLCs: more than its slots nobody has paid for, and where they fill its room no event would follow.
      */
     private static boolean arePilingUp(Live state, Link link, boolean revoked, Context context) {
         Debts debts = state.funded().debts();
         Set<Origin> paid = link.acks().paid();
         int slots = Math.min(MOST_ACKNOWLEDGED, state.funded().params().local().maxAcceptedHtlcs());
-        // Where they come slowly the first would be old before there are so many, each time that all are asked for.
-        long ageMs = context.nowMs() - link.acks().heardMs();
-        boolean slow = debts.upstream().size() > slots
-                && ageMs >= ACKNOWLEDGED_JUST_NOW_MS / 3 && ageMs <= ACKNOWLEDGED_JUST_NOW_MS;
-        int most = slow || !paid.isEmpty() && context.room().isFull(state, link) ? 0 : slots;
+        int most = !paid.isEmpty() && context.room().isFull(state, link) ? 0 : slots;
         return revoked && debts.revoked().isLong()
                 || paid.size() > most && paid.stream().filter(debts.upstream()::containsKey).count() > most;
-    }
-
-    /**
-     * A failover since then may have lost what was acknowledged: whoever forgets a preimage for that can only refuse
-     * the HTLC when it is offered again, and has paid for it. Who still has it says so before the next event.
-     *
-     * @param revoked whether HTLCs of revoked commitments were stored, too
-     */
-    private static Decision askedAgain(Live live, Link link, boolean revoked) {
-        List<Effect.Unbinding> effects = new ArrayList<>();
-        live.funded().debts().upstream().forEach((origin, outcome) -> {
-            if (link.acks().paid().contains(origin)) {
-                effects.add(new Effect.SettleUpstream(origin, outcome));
-            }
-        });
-        if (revoked) {
-            effects.addAll(live.funded().debts().revoked().chunks(0));
-        }
-        return new Decision.Unrecorded(link.unheard(), effects);
     }
 
     static ErrorMessage error(Bytes32 channelId, String reason) {

@@ -98,11 +98,11 @@ final class Forwarding {
      * An outcome is durable upstream. A preimage may be so before it is a debt here. Refusals are acknowledged too, and
      * some outcomes twice: to remember those would let a peer fill our memory.
      */
-    static Decision acked(Live state, Link link, Origin origin, Context context) {
+    static Decision acked(Live state, Link link, Origin origin) {
         Funded funded = state.funded();
         boolean owed = funded.debts().upstream().containsKey(origin) || funded.commitments().offered().htlcs().stream()
                 .anyMatch(htlc -> htlc.removal().isEmpty() && htlc.origin().equals(origin));
-        return Decision.none(owed ? link.paying(origin, context.nowMs()) : link);
+        return Decision.none(owed ? link.paying(origin) : link);
     }
 
     /**
@@ -357,16 +357,15 @@ final class Forwarding {
      * HTLCs without an outcome are offered on once more: only while the peer has said that this state is the latest. In
      * an older one there may be HTLCs that were failed back since, for which nobody would pay us. Once a channel ends
      * on chain nobody says so any more, nor pays for what has no output there; what was taken before has its outcome
-     * told all the same. When it is time to claim one on chain its channel is asked, by an offer that nobody takes: a
-     * failover may have lost a preimage that we had acknowledged. On chain also later: it ends with the answer.
-     * So asks a channel that has lost data, too, and one that was told that the HTLC is taken.
+     * told all the same. On chain, when it is time to claim one, its channel is asked by an offer that nobody takes:
+     * this channel ends with the answer.
      */
     private static void askAgain(Live state, DecisionDraft draft, Context context) {
         Funded funded = state.funded();
         for (Htlc.Received htlc : funded.commitments().received().htlcs()) {
             long left = htlc.cltvExpiry() - context.blockHeight();
             boolean asks = draft.link().isUp() ? !state.isLost() && !draft.link().acks().taken().contains(htlc.id())
-                    : (left > 0 || state instanceof OnChain) && left <= context.policy().fulfillSafetyBlocks();
+                    : state instanceof OnChain && left <= context.policy().fulfillSafetyBlocks();
             if (asks && htlc.isUndecided() && !draft.link().isRemoving(htlc.id())
                     && htlc.assignment().filter(to -> !(to instanceof Assignment.ToPayee)).isPresent()) {
                 Admission.repeat(htlc, funded, draft.link(), context).ifPresent(draft::effect);

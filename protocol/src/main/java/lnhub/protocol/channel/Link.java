@@ -310,42 +310,35 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     Link taking(long htlcId) {
         return with(new Acks(plus(acks.taken(), Set.of(htlcId)), acks.paid(), acks.stored(), acks.floors(),
-                acks.revokedStored(), acks.heardMs(), acks.trust()));
+                acks.revokedStored(), acks.trust()));
     }
 
     Link keepingTaken(Set<Long> live) {
         Set<Long> kept = new HashSet<>(acks.taken());
         kept.retainAll(live);
-        return with(new Acks(kept, acks.paid(), acks.stored(), acks.floors(), acks.revokedStored(),
-                acks.heardMs(), acks.trust()));
+        return with(new Acks(kept, acks.paid(), acks.stored(), acks.floors(), acks.revokedStored(), acks.trust()));
     }
 
-    Link paying(Origin origin, long nowMs) {
+    Link paying(Origin origin) {
         return with(new Acks(acks.taken(), plus(acks.paid(), Set.of(origin)), acks.stored(), acks.floors(),
-                acks.revokedStored(), acks.sinceMs(nowMs), acks.trust()));
+                acks.revokedStored(), acks.trust()));
     }
 
     Link storing(List<Long> htlcIds) {
         return with(new Acks(acks.taken(), acks.paid(), plus(acks.stored(), htlcIds), acks.floors(),
-                acks.revokedStored(), acks.heardMs(), acks.trust()));
+                acks.revokedStored(), acks.trust()));
     }
 
-    Link storingRevoked(long upTo, long nowMs) {
+    Link storingRevoked(long upTo) {
         return with(new Acks(acks.taken(), acks.paid(), acks.stored(), acks.floors(), Math.max(upTo,
-                acks.revokedStored()), acks.sinceMs(nowMs), acks.trust()));
+                acks.revokedStored()), acks.trust()));
     }
 
     /** After the acknowledgements went into the journal with some event. */
     Link acksRecorded(List<Origin> recorded) {
         Set<Origin> left = new HashSet<>(acks.paid());
         recorded.forEach(left::remove);
-        return with(new Acks(acks.taken(), left, Set.of(), acks.floors(), acks.revokedStored(),
-                left.isEmpty() ? 0 : acks.heardMs(), acks.trust()));
-    }
-
-    /** Who has acknowledged these is asked again. */
-    Link unheard() {
-        return with(new Acks(acks.taken(), Set.of(), acks.stored(), acks.floors(), 0, 0, acks.trust()));
+        return with(new Acks(acks.taken(), left, Set.of(), acks.floors(), acks.revokedStored(), acks.trust()));
     }
 
     Link raisingFloor(ChannelRef incoming, long floor) {
@@ -354,8 +347,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         }
         Map<ChannelRef, Long> raised = new HashMap<>(acks.floors());
         raised.put(incoming, floor);
-        return with(new Acks(acks.taken(), acks.paid(), acks.stored(), raised, acks.revokedStored(),
-                acks.heardMs(), acks.trust()));
+        return with(new Acks(acks.taken(), acks.paid(), acks.stored(), raised, acks.revokedStored(), acks.trust()));
     }
 
     private static <T> Set<T> plus(Set<T> set, Collection<T> more) {

@@ -69,11 +69,6 @@ public record RevokedQueue(long stored, List<RevokedHtlc> pending) {
         return pending.size() >= 4 * CHUNK;
     }
 
-    /** The chunks that leave when so many are stored. */
-    List<Effect.StoreRevoked> chunksBefore(long upTo) {
-        return chunks(0).stream().filter(chunk -> chunk.firstIndex() < upTo).toList();
-    }
-
     /** The full chunks, each with the index of its first HTLC. @param from those before are on their way already */
     List<Effect.StoreRevoked> chunks(long from) {
         List<Effect.StoreRevoked> chunks = new ArrayList<>();

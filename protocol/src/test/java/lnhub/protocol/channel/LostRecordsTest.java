@@ -157,33 +157,4 @@ class LostRecordsTest {
         pair.alice.crash();
         assertTellsThePreimageAgain();
     }
-
-    /** It takes the incoming channel's record of the preimage; this one has only heard of that, and loses nothing. */
-    @Test
-    void whatWasAcknowledgedBeforeAFailoverIsNotForgottenAfterIt() {
-        paidOn();
-        pair.alice.node.nowMs += 5_000;
-        pair.pay(pair.alice, 3, AMOUNT);
-        pair.exchange();
-        assertTellsThePreimageAgain();
-    }
-
-    /** Without them a penalty would not find the HTLCs of a revoked commitment. */
-    @Test
-    void norAreHtlcsOfRevokedCommitmentsThatWereStoredBeforeIt() {
-        for (int payment = 1; payment <= RevokedQueue.CHUNK; payment++) {
-            pair.pay(pair.alice, payment, 5 * AMOUNT);
-            pair.exchange();
-        }
-        assertThat(pair.alice.debts().revoked().chunks(0)).hasSize(1);
-        pair.alice.tell(new Command.RevokedStored(RevokedQueue.CHUNK));
-        pair.alice.node.nowMs += 5_000;
-        pair.pay(pair.alice, 100, AMOUNT);
-        pair.exchange();
-        assertThat(pair.alice.debts().revoked().chunks(0)).hasSize(1);
-        pair.alice.tell(new Command.RevokedStored(RevokedQueue.CHUNK));
-        pair.pay(pair.alice, 101, AMOUNT);
-        pair.exchange();
-        assertThat(pair.alice.debts().revoked().stored()).isEqualTo(RevokedQueue.CHUNK);
-    }
 }

@@ -22,32 +22,6 @@ class RevokedOverAFailoverTest {
         pair.exchange();
     }
 
-    /**
-     * The row is the one commit that the standby lacks. The write that says it is there is decided at once, and waits
-     * for a connection until the standby has taken over.
-     */
-    @Test
-    void aChunkLeavesTheChannelForTheDatabaseThatHasRecordedIt() {
-        payUpTo(RevokedQueue.CHUNK);
-        Effect.StoreRevoked lost = hub.last(Effect.StoreRevoked.class).orElseThrow();
-        hub.tell(new Command.RevokedStored(RevokedQueue.CHUNK));
-        hub.effects.clear();
-
-        pair.pay(pair.alice, 100, AMOUNT);
-        pair.exchange();
-        hub.tell(new Command.PayDebts());
-        assertThat(hub.debts().revoked().stored()).isEqualTo(RevokedQueue.CHUNK);
-        assertThat(hub.effects(Effect.StoreRevoked.class)).as("all that a penalty will find").containsExactly(lost);
-    }
-
-    /** Else whatever is acknowledged next would count as old, and be asked for again. */
-    @Test
-    void theAnswerToThatIsNoNews() {
-        aChunkLeavesTheChannelForTheDatabaseThatHasRecordedIt();
-        Link before = hub.entity.link;
-        assertThat(hub.tell(new Command.RevokedStored(RevokedQueue.CHUNK)).link()).isEqualTo(before);
-    }
-
     /** The table may have the first. The peer has heard nothing of the records that are lost. */
     @Test
     void aChannelThatHasLostRecordsFillsTheSameChunkAgain() {
