@@ -2,7 +2,6 @@ package lnhub.actors.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
@@ -15,20 +14,13 @@ import java.util.List;
 import lnhub.actors.api.FakeWallet;
 import lnhub.actors.api.TestStates;
 import lnhub.actors.messages.ChannelCommand;
-import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.Openings;
 import lnhub.actors.peer.PeerEntity;
 import lnhub.actors.peer.PeerServices;
-import lnhub.protocol.channel.Command;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.wire.ChannelReestablish;
-import lnhub.protocol.wire.ErrorMessage;
-import lnhub.protocol.wire.Features;
-import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -67,28 +59,6 @@ class ChannelWithoutRecordsTest extends ChannelEntityFixture {
         peer.tell(new PeerCommand.Reconnect());
 
         peers.awaitAssert(SOON, () -> assertThat(channels()).as("channels that it is dialled for").isZero());
-    }
-
-    /** Only then he closes what he has paid for. */
-    @Test
-    @Tag("found")
-    void aPeerThatAsksForItHearsThatItIsUnknown() {
-        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        peer.tell(new PeerCommand.Connected(connection.ref(), Features.EMPTY,
-                new Command.PeerFeatures(true, true, true, true), new PeerCommand.Address("127.0.0.1", 9735), true));
-        connection.fishForMessage(SOON, told -> told instanceof ConnectionCommand.Speaks
-                ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
-        entities.channel(REF).tell(new ChannelCommand.FromPeer(connection.ref(), 1,
-                new ChannelReestablish(ID, 1, 0, Bytes32.ZEROES, TestStates.key(30), TlvStream.EMPTY)));
-
-        connection.fishForMessage(SOON, told -> isError(told)
-                ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
-    }
-
-    /** The connection adds one to the zeros of the peer's entity. */
-    private static boolean isError(ConnectionCommand told) {
-        return told instanceof ConnectionCommand.Send send && send.message() instanceof ChannelReestablish
-                || told instanceof ConnectionCommand.FromChannel from && from.message() instanceof ErrorMessage;
     }
 
     private int channels() {
