@@ -52,7 +52,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private static final Duration IDLE = Duration.ofSeconds(5);
     /**
      * A peer that never signs its preimage has it told again with each connection, which must not fill the journal.
-     * For the preimage to be unconfirmed after so many records, the primary must have restarted once for each.
+     * For an outcome to be unconfirmed behind so many barriers, the primary must have restarted once for each.
      */
     private static final int MAX_BARRIERS = 3;
 
@@ -70,7 +70,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     private boolean searching;
     /** The number of the last record that it has read: while that is the last, a former host can still write. */
     private long read;
-    private int recordsAfterSuccess;
+    private int barriersInARow;
     /** The offers under way by number, and whether the channel has said that it carries them, or how they ended. */
     private final Map<Long, Boolean> offers = new HashMap<>();
     /** Whether it has asked for the {@link Stop}. */
@@ -111,7 +111,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     @Override
     public EventHandler<PaymentState, PaymentEvent> eventHandler() {
         return (state, event) -> {
-            recordsAfterSuccess = event instanceof PaymentSucceeded ? 0 : recordsAfterSuccess + 1;
+            barriersInARow = event instanceof PaymentEvent.Resumed ? barriersInARow + 1 : 0;
             return state.apply(event);
         };
     }
@@ -297,8 +297,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         Runnable acknowledge = () -> acknowledge(settled.channel(), settled.number());
         Optional<Attempt> attempt = state.attempt(settled.number());
         if (attempt.filter(Attempt::isPaid).isPresent()) {
-            return (recordsAfterSuccess < MAX_BARRIERS ? writeBarrier() : Effect().none())
-                    .thenRun(acknowledge::run).thenRun(this::rest);
+            return acknowledgeAgain(acknowledge);
         }
         if (settled.settlement() instanceof Settlement.Fulfilled paid
                 && (attempt.isPresent() || state.preimage().isEmpty())) {
@@ -309,11 +308,16 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
             return failed(state, attempt.get(), settled.settlement(), acknowledge);
         }
         if (settled.number() <= state.lastNumber()) {
-            return run(acknowledge).thenRun(this::rest);
+            return acknowledgeAgain(acknowledge);
         }
         context.getLog().error("{} tells of attempt {} at {}, of which the journal knows nothing",
                 settled.channel(), settled.number(), paymentHash);
         return run(() -> rest(state));
+    }
+
+    private Effect<PaymentEvent, PaymentState> acknowledgeAgain(Runnable acknowledge) {
+        return (barriersInARow < MAX_BARRIERS ? writeBarrier() : Effect().none())
+                .thenRun(acknowledge::run).thenRun(this::rest);
     }
 
     /** Also of an attempt given up before, should a channel have taken it in spite of all: the preimage is a fact. */

@@ -73,7 +73,7 @@ public sealed interface PaymentEvent {
 
     /**
      * Before an attempt that was read from the journal is offered again. A former host could otherwise still end it,
-     * have its channel forget it, and the offer would be carried a second time. Also before a preimage that was only
+     * have its channel forget it, and the offer would be carried a second time. Also before an outcome that was only
      * read is acknowledged. It is the payment's write barrier.
      */
     record Resumed() implements PaymentEvent {

@@ -117,6 +117,18 @@ class PaymentCrashTest extends PaymentHarness {
         assertThat(channels.isQuiet()).isTrue();
     }
 
+    @Test
+    void soIsAFailure() {
+        payOver(route);
+        refuse(1);
+        assertThat(last().isOver()).isTrue();
+        crash();
+        TestJournal.breakFor("payment|" + paymentHash.toHex());
+        settle(route, 1, new Settlement.Rejected(BUSY.encode()));
+        answers.expectTerminated(entity);
+        assertThat(channels.isQuiet()).isTrue();
+    }
+
     /** A channel whose peer is away may not answer for weeks. */
     @Test
     void anOfferIsRepeatedWithoutARecord() {
