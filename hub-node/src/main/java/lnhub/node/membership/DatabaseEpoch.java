@@ -70,6 +70,9 @@ public final class DatabaseEpoch implements AutoCloseable {
     private volatile long advancedNanos = System.nanoTime();
     private long advances;
     private boolean withdrawn;
+    private boolean hasSeenOlder;
+    /** Whether this start was the first on its database, which therefore is no copy. */
+    private boolean founded;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("epoch").unstarted(task));
 
@@ -148,6 +151,7 @@ public final class DatabaseEpoch implements AutoCloseable {
                 Schema.madeAt(tables));
         replace(file, tables, noted, now);
         DatabaseEpoch epoch = new DatabaseEpoch(file, tables, owner, noted, now, Epoch.lost(tables), older);
+        epoch.founded = found == 0;
         epoch.timer.scheduleWithFixedDelay(epoch::advance, INTERVAL.toMillis(), INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
         return epoch;
@@ -277,6 +281,7 @@ public final class DatabaseEpoch implements AutoCloseable {
         try {
             Optional<Seen> next = Epoch.advanceOrMark(tables, owner, last.seen(), last.seen().run());
             if (next.isEmpty()) {
+                hasSeenOlder = true;
                 timer.shutdown();
                 older.accept(OLDER);
                 return;
@@ -301,6 +306,7 @@ public final class DatabaseEpoch implements AutoCloseable {
 
     /** The process is told also where no mark can be made: a dump brings its keys last. */
     synchronized void foundOlder() {
+        hasSeenOlder = true;
         advance();
         if (!withdrawn && !timer.isShutdown()) {
             older.accept(OLDER);
@@ -317,6 +323,15 @@ public final class DatabaseEpoch implements AutoCloseable {
             disk.write(() -> write(file, beforeStart));
         } catch (IOException failed) {
             LOG.warn("Delete {} before this folder is given another database: {}", file, failed.toString());
+        }
+    }
+
+    /** For a start that ends before it has asked to join. The file may be the only evidence of an older database. */
+    synchronized void withdrawUnlessEvidence() throws SQLException {
+        if (!withdrawn && !founded && !hasSeenOlder) {
+            withdraw();
+            // Else each start of a crash loop would leave a row.
+            Epoch.retire(tables, last.seen());
         }
     }
 

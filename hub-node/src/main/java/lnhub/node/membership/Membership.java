@@ -60,6 +60,8 @@ public final class Membership implements AutoCloseable {
     private String address = "";
     private final Runnable excluded;
     private boolean begun;
+    /** From then on it may have hosted something. */
+    private volatile boolean askedToJoin;
     private volatile boolean away;
     private volatile long listedNanos = System.nanoTime();
     private boolean broken;
@@ -167,6 +169,7 @@ public final class Membership implements AutoCloseable {
             List<Address> whom = founds ? now : sharing(database, now, asked);
             if (!whom.isEmpty() && !whom.equals(asked) && (!founds || processes.found(id, DEAD))) {
                 asked = whom;
+                askedToJoin = true;
                 tell(cluster, whom);
             }
             if (System.nanoTime() - began > JOIN_WITHIN.toNanos()) {
@@ -347,6 +350,13 @@ public final class Membership implements AutoCloseable {
             } catch (SQLException failed) {
                 LOG.warn("the database does not hear that this process ends: elsewhere the node can start in {} s: {}",
                         DEAD.toSeconds(), reason(failed));
+            }
+        }
+        if (!askedToJoin && epoch.isPresent()) {
+            try {
+                epoch.get().withdrawUnlessEvidence();
+            } catch (SQLException away) {
+                LOG.debug("this start's row stays in hub_epoch", away);
             }
         }
         CountedJournal.answered(this);

@@ -23,7 +23,6 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,7 +101,6 @@ class TriedOutFolderTest {
 
     /** Its start ends before the members are asked: bitcoind does not answer, or it is stopped to be put right. */
     @Test
-    @Tag("found")
     void aStartOnACopyThatNeverJoinedDoesNotEndTheNode() throws Exception {
         try (HikariDataSource shared = database("member"); HikariDataSource copy = database("added");
                 DatabaseEpoch member = open("member", shared, OlderDatabase.REFUSE)) {
@@ -115,6 +113,25 @@ class TriedOutFolderTest {
             Throwable refused = catchThrowable(() -> open("added", shared, OlderDatabase.REFUSE).close());
             member.advance();
             assertThat(told).as("why the member ends, after: " + refused).isEmpty();
+            assertThat(refused).isNull();
+        }
+    }
+
+    @Test
+    void aStartThatNeverJoinedStillRecognisesAnOlderDatabaseAfterwards() throws Exception {
+        try (HikariDataSource shared = database("member")) {
+            try (DatabaseEpoch ran = open("member", shared, OlderDatabase.REFUSE)) {
+                execute(shared, "SCRIPT TO '" + folder.resolve("dump") + "'");
+                ran.advance();
+            }
+            try (Membership starting = new Membership(new Processes(shared), "b", "", () -> { });
+                    DatabaseEpoch epoch = open("member", shared, OlderDatabase.REFUSE)) {
+                starting.vouchBy(epoch);
+            }
+
+            execute(shared, "DROP ALL OBJECTS; RUNSCRIPT FROM '" + folder.resolve("dump") + "'");
+            assertThatThrownBy(() -> open("member", shared, OlderDatabase.REFUSE).close())
+                    .hasMessageContaining("older backup");
         }
     }
 
