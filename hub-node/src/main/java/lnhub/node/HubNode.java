@@ -64,6 +64,7 @@ import lnhub.persistence.tables.Compaction;
 import lnhub.persistence.tables.DurabilityMonitor;
 import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Processes;
+import lnhub.persistence.tables.SameLogin;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
@@ -279,6 +280,7 @@ public final class HubNode implements RunningNode {
     }
 
     private void prepareTables(HikariDataSource tables, Networks network) throws SQLException {
+        SameLogin.require(tables);
         Identity.claim(tables, nodeId, network.chainHash());
         DurabilityMonitor durability = own(DurabilityMonitor.start(tables));
         databaseChecks = () -> DatabaseChecks.of(durability.risks(), network.isMainnet());

@@ -88,6 +88,11 @@ public enum Dialect {
             // Nor other processes.
         }
 
+        @Override
+        List<String> otherLogins(Connection connection) {
+            return List.of();
+        }
+
         /** It is a commit too. */
         @Override
         void compact(Connection connection) throws SQLException {
@@ -162,6 +167,14 @@ public enum Dialect {
                     + "WHERE datname = current_database() AND usename = current_user AND xact_start IS NOT NULL "
                     + "AND wait_event = 'ClientRead' AND query ~* '^insert into \"?event_journal' "
                     + "AND state_change < statement_timestamp() - INTERVAL '3 seconds'", row -> row.getBoolean(1));
+        }
+
+        /** Every role may read these columns of every session. */
+        @Override
+        List<String> otherLogins(Connection connection) throws SQLException {
+            return Sql.query(connection, "SELECT DISTINCT usename FROM pg_stat_activity "
+                    + "WHERE datname = current_database() AND usename <> session_user "
+                    + "AND application_name = current_setting('application_name')", row -> row.getString(1));
         }
 
         /** The server looks by itself once a minute: the table then stays as large as what is written in that time. */
@@ -240,6 +253,9 @@ public enum Dialect {
      * the same keys next, and while one append waits Akka tells no entity of that process of a later one.
      */
     abstract void endFrozenAppends(Connection connection) throws SQLException;
+
+    /** See {@link SameLogin}. */
+    abstract List<String> otherLogins(Connection connection) throws SQLException;
 
     /** Gives back room in which nothing is needed any more, see {@link Compaction}. */
     abstract void compact(Connection connection) throws SQLException;

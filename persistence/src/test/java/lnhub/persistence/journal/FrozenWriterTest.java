@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Processes;
+import lnhub.persistence.tables.SameLogin;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,25 +115,30 @@ class FrozenWriterTest {
         }
     }
 
-    /** Each process has a login of its own, or logins are being rotated: both are members of one role. */
+    /** It could neither see nor end the other's transaction, although both logins are members of one role. */
     @Test
-    @Tag("found")
-    void soIsOneThatHasAnotherLogin() throws Exception {
-        try (Connection admin = tables.getConnection(); Statement statement = admin.createStatement()) {
-            statement.execute("CREATE ROLE hub; GRANT ALL ON ALL TABLES IN SCHEMA public TO hub; "
-                    + "GRANT ALL ON ALL SEQUENCES IN SCHEMA public TO hub; "
-                    + "CREATE ROLE hub_a LOGIN IN ROLE hub; CREATE ROLE hub_b LOGIN IN ROLE hub");
-        }
-        try (Socket _ = HalfSent.batch(tables, "hub_a", APPEND); HikariDataSource other = JournalConfig.dataSource(
-                JournalConfig.postgres("jdbc:" + HalfSent.address(tables), "hub_b", ""), 1)) {
-            CompletableFuture<Void> failed = Tallies.ended(process, successor);
-            CompletableFuture<Tally.Total> next = Tallies.add(process, successor, 1);
-            while (!next.isDone() && !failed.isDone()) {
-                new Processes(other).heard("another", Processes.Stage.MEMBER);
-                LockSupport.parkNanos(100_000_000);
+    void aProcessWithAnotherLoginIsRefused() throws Exception {
+        String url = "jdbc:" + HalfSent.address(tables);
+        Tally.stop(process);
+        tables.close();
+        try (Connection operator = DriverManager.getConnection(url, "postgres", "");
+                Statement statement = operator.createStatement()) {
+            statement.execute("CREATE ROLE hub; CREATE ROLE hub_a LOGIN IN ROLE hub; "
+                    + "CREATE ROLE hub_b LOGIN IN ROLE hub");
+            statement.execute("SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity "
+                    + "WHERE datname = current_database() AND pid <> pg_backend_pid()");
+            try (HikariDataSource _ = login(url, "hub_a"); HikariDataSource second = login(url, "hub_a")) {
+                assertThatCode(() -> SameLogin.require(second)).as("beside an operator's session")
+                        .doesNotThrowAnyException();
+                try (HikariDataSource other = login(url, "hub_b")) {
+                    assertThatThrownBy(() -> SameLogin.require(other)).hasMessageContaining("another login (hub_a)");
+                }
             }
-            assertThat(next).as("the successor's append").isCompleted();
         }
+    }
+
+    private static HikariDataSource login(String url, String user) {
+        return JournalConfig.dataSource(JournalConfig.postgres(url, user, ""), 1);
     }
 
     /**

@@ -18,14 +18,10 @@ public final class HalfSent {
 
     /** PostgreSQL's protocol, since its driver sends a batch as a whole: begin, one insert, and no end of the batch. */
     public static Socket batch(DataSource tables, String insert) throws IOException, SQLException {
-        return batch(tables, "postgres", insert);
-    }
-
-    static Socket batch(DataSource tables, String user, String insert) throws IOException, SQLException {
         URI address = address(tables);
         Socket socket = new Socket("localhost", address.getPort());
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-        String start = "user\0" + user + "\0database\0" + address.getPath().substring(1) + "\0\0";
+        String start = "user\0postgres\0database\0" + address.getPath().substring(1) + "\0\0";
         out.writeInt(8 + start.length());
         out.writeInt(3 << 16);
         out.writeBytes(start);
