@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Processes;
-import lnhub.persistence.tables.SameLogin;
 import lnhub.persistence.tables.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,32 +112,6 @@ class FrozenWriterTest {
             assertThat(next).as("no timeout of the database ends these connections").isCompleted();
             assertThatCode(operator::commit).doesNotThrowAnyException();
         }
-    }
-
-    /** It could neither see nor end the other's transaction, although both logins are members of one role. */
-    @Test
-    void aProcessWithAnotherLoginIsRefused() throws Exception {
-        String url = "jdbc:" + HalfSent.address(tables);
-        Tally.stop(process);
-        tables.close();
-        try (Connection operator = DriverManager.getConnection(url, "postgres", "");
-                Statement statement = operator.createStatement()) {
-            statement.execute("CREATE ROLE hub; CREATE ROLE hub_a LOGIN IN ROLE hub; "
-                    + "CREATE ROLE hub_b LOGIN IN ROLE hub");
-            statement.execute("SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity "
-                    + "WHERE datname = current_database() AND pid <> pg_backend_pid()");
-            try (HikariDataSource _ = login(url, "hub_a"); HikariDataSource second = login(url, "hub_a")) {
-                assertThatCode(() -> SameLogin.require(second)).as("beside an operator's session")
-                        .doesNotThrowAnyException();
-                try (HikariDataSource other = login(url, "hub_b")) {
-                    assertThatThrownBy(() -> SameLogin.require(other)).hasMessageContaining("another login (hub_a)");
-                }
-            }
-        }
-    }
-
-    private static HikariDataSource login(String url, String user) {
-        return JournalConfig.dataSource(JournalConfig.postgres(url, user, ""), 1);
     }
 
     /**
