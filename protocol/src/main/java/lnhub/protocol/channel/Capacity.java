@@ -29,6 +29,10 @@ public record Capacity(boolean open, long sendableMsat, long receivableMsat, int
         long feesMsat = spec.feesMsat(2, 2);
         long sendable = spec.toOtherMsat() - params.remote().channelReserveSat() * 1000
                 - (params.funder() ? feesMsat : 0);
+        if (params.funder()) {
+            sendable = Math.min(sendable,
+                    spec.toOtherMsat() - CrossingBuffer.funderKeepsMsat(params, spec.otherHtlcs() + 1));
+        }
         long receivable = spec.toHolderMsat() - params.local().channelReserveSat() * 1000
                 - (params.funder() ? 0 : feesMsat);
         int slots = Math.min(params.remote().maxAcceptedHtlcs(), params.local().maxAcceptedHtlcs());

@@ -158,6 +158,9 @@ final class Limits {
         if (!funder && mayBecomeDust(add, commitments, proposing.proposed(), policy)) {
             return Optional.of("a fee rate that crosses it could turn too much value into dust");
         }
+        if (CrossingBuffer.isShort(commitments, proposing.proposed(), next)) {
+            return Optional.of("the funder could not pay the minimum feerate if HTLCs crossed");
+        }
         if (crowdedFeerate(commitments.params(), next) < Math.min(next.feeratePerKw(), SmallHtlcs.timelyPerKw(context))
                 && paidForMsat(commitments, proposing) > crossingMsat(policy)) {
             return Optional.of("too little would be left to pay for a commitment with all that is in flight");

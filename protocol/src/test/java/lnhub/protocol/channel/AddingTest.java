@@ -164,10 +164,11 @@ class AddingTest {
     void theFunderKeepsABuffer() {
         long reserveMsat = 10_000_000;
         long bufferMsat = (2 * (1124 + 172 + 172) + 660) * 1000;
-        refusedOffer(pair, 1, 500_000_000 - reserveMsat - bufferMsat + 1);
-        pair.pay(pair.alice, 2, 500_000_000 - reserveMsat - bufferMsat);
-        pair.exchange();
-        assertThat(pair.outcomes.get(2L).isFulfilled()).isTrue();
+        Pair drained = Pair.drainable().opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 500_000_000);
+        refusedOffer(drained, 1, 500_000_000 - reserveMsat - bufferMsat + 1);
+        drained.pay(drained.alice, 2, 500_000_000 - reserveMsat - bufferMsat);
+        drained.exchange();
+        assertThat(drained.outcomes.get(2L).isFulfilled()).isTrue();
     }
 
     /** BOLT 2: "if it is not responsible for paying the Bitcoin fee". */

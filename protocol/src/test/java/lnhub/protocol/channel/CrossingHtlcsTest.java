@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("ci")
 class CrossingHtlcsTest {
-    private final Pair pair = new Pair();
+    private final Pair pair = Pair.drainable();
 
     private void requireReserve() {
         Tally signed = Tally.of(pair.bob.commitments(), View.LOCAL, List.of());

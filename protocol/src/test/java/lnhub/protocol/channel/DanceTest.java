@@ -196,7 +196,7 @@ class DanceTest {
     /** lnd closes on chain when it is given a commitment in which it, the funder, has less than its reserve. */
     @Test
     void htlcsThatCrossWhatTheFunderSpendsAreNotSigned() {
-        Pair drained = Pair.open(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 700_000_000);
+        Pair drained = Pair.drainable().opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 700_000_000);
         for (int i = 0; i < 30; i++) {
             drained.pay(drained.bob, i, 1_000_000);
         }

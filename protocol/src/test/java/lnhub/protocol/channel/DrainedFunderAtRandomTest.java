@@ -45,7 +45,8 @@ class DrainedFunderAtRandomTest {
         Storm(long seed) {
             chance = new SplittableRandom(seed);
             story = new StringBuilder("seed " + seed);
-            pair = Pair.copy(seed % 4 == 0 ? CommitmentFormat.STATIC_REMOTE_KEY : CommitmentFormat.ANCHORS,
+            pair = Pair.drainable().opened(
+                    seed % 4 == 0 ? CommitmentFormat.STATIC_REMOTE_KEY : CommitmentFormat.ANCHORS,
                     Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 700);
         }
 

@@ -21,7 +21,7 @@ final class LdkSimulation {
     /** After so many steps in which nobody pays any more, a close that is not agreed on never will be. */
     private static final int PATIENCE = 3_000;
     private static final long LEAST_OUTPUT_MSAT = 354_000;
-    private static final Pair ROOMY = opened(ChannelPolicy.DEFAULT);
+    private static final Pair ROOMY = opened(Pair.drainable().alice.node.policy);
     private static final Pair TIGHT = opened(Records.with(Records.with(ChannelPolicy.DEFAULT,
             "maxHtlcValueInFlightPerMillion", 200_000), "maxAcceptedHtlcs", 5));
 

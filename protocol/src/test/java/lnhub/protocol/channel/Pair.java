@@ -80,6 +80,16 @@ final class Pair {
         return open(CommitmentFormat.ANCHORS, CAPACITY_SAT, CAPACITY_SAT / 2 * 1000);
     }
 
+    /**
+     * Not opened yet. Alice has the slots of reference.conf, which her reserve in {@link #CAPACITY_SAT} pays for: she
+     * can spend down to it, see {@link CrossingBuffer}.
+     */
+    static Pair drainable() {
+        Pair pair = new Pair();
+        pair.alice.node.policy = Records.with(ChannelPolicy.DEFAULT, "maxAcceptedHtlcs", 240);
+        return pair;
+    }
+
     /** Both ends in state Normal, connected, nothing on the wire. */
     static Pair open(CommitmentFormat format, long capacitySat, long pushMsat) {
         return new Pair().opened(format, capacitySat, pushMsat);

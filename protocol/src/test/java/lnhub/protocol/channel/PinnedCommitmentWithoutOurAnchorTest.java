@@ -67,6 +67,8 @@ class PinnedCommitmentWithoutOurAnchorTest {
     private static void open(Pair pair) {
         pair.alice.node.feeratePerKw = 253;
         pair.bob.node.feeratePerKw = 253;
+        // With more slots she would keep more than his dust limit for them.
+        pair.alice.node.policy = Records.with(pair.alice.node.policy, "maxAcceptedHtlcs", 30);
         pair.bob.node.policy = Records.with(pair.bob.node.policy, "dustLimitSat", ChannelPolicy.MAX_DUST_LIMIT_SAT);
         pair.negotiate(CommitmentFormat.ANCHORS, ChainedPair.CAPACITY_SAT, 0, UnaryOperator.identity());
         pair.alice.receive(Records.with((AcceptChannel) End.decode(pair.bob.wire.remove()), "channelReserveSat",

@@ -303,7 +303,8 @@ class ReestablishTest {
     /** lnd closes on chain when the funder signs a commitment that leaves it less than its reserve. */
     @Test
     void anHtlcThatCrossedMoreThanTheFunderCanPayForIsNotSigned() {
-        Pair poor = Pair.open(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 1000 - 20_000_000);
+        Pair poor = Pair.drainable()
+                .opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 1000 - 20_000_000);
         poor.hold = true;
         poor.pay(poor.alice, 1, 6_400_000);
         for (int payment = 2; payment <= 31; payment++) {

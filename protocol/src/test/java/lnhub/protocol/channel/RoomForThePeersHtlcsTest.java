@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RoomForThePeersHtlcsTest {
     private static final int LOW = 316;
     private static final int WEEKLY = 2_000;
-    private final Pair pair = new Pair();
+    private final Pair pair = Pair.drainable();
 
     @BeforeEach
     void drain() {

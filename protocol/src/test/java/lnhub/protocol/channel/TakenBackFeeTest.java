@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * unaffordable"), the other closes on chain (Commitments.scala, receiveFee, canReceiveFee: CannotAffordFees).
  */
 class TakenBackFeeTest {
-    private final Pair pair = new Pair();
+    private final Pair pair = Pair.drainable();
 
     @Test
     void aRateThatWasTakenBackIsNotSaidAgain() {
