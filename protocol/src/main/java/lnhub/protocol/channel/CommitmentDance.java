@@ -193,7 +193,7 @@ final class CommitmentDance {
         boolean waits = closes ? isHeldUp(commitments, link) : switch (link.phase()) {
             case DOWN -> Reestablish.wasJustBehind(link);
             case SYNCING -> !commitments.isQuiet() || Channel.isRefusedForEver(link);
-            case READY_FIRST, TROUBLED -> true;
+            case READY_FIRST, TROUBLED, UNPROVEN -> true;
             case RESUMED, UP -> commitments.remote().awaitingRevocation() || onlyFeeLacks
                     || owesShutdown(state.funded());
         };

@@ -25,7 +25,7 @@ public record EarlyShutdown(boolean possible, Optional<Bytes> script, boolean ti
     }
 
     static Decision received(Live state, Link link, Shutdown message, Context context) {
-        if (link.phase() != Link.Phase.RESUMED || !link.closingFees().early().possible()) {
+        if (!link.isUp() || link.phase() == Link.Phase.UP || !link.closingFees().early().possible()) {
             return ShuttingDown.received(state, NONE.in(link), message, context);
         }
         ShuttingDown.check(message, state.funded().params(), link);

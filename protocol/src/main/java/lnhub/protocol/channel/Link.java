@@ -39,9 +39,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
      * DOWN: no connection. SYNCING: waiting for the peer's channel_reestablish. READY_FIRST: the same, of a peer that
      * has sent channel_ready instead and waits for ours. RESUMED: messages may flow, but the peer has signed none since
      * its channel_reestablish. UP: messages flow. TROUBLED: the peer has given the channel up until the next
-     * connection, and this one is left to the others.
+     * connection, and this one is left to the others. UNPROVEN: as RESUMED, but the peer may have given the channel up
+     * for good, see {@link TemporaryErrors#mayBeBorked}.
      */
-    public enum Phase { DOWN, SYNCING, READY_FIRST, RESUMED, UP, TROUBLED }
+    public enum Phase { DOWN, SYNCING, READY_FIRST, RESUMED, UP, TROUBLED, UNPROVEN }
 
     /**
      * NONE: it was not asked for. GATHERING: when updates had time to gather. NOW: at once. UNOPPOSED: when the peer
@@ -60,7 +61,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
             Patience.NEW);
 
     public boolean isUp() {
-        return phase == Phase.RESUMED || phase == Phase.UP;
+        return phase == Phase.RESUMED || phase == Phase.UP || phase == Phase.UNPROVEN;
     }
 
     /** What the peer has shown since the channel was read. Never LOST: that is in the state, see {@link Live#trust}. */
@@ -78,7 +79,8 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
      * until the close is buried, or, where no mempool has it, until we part from the peer.
      */
     public boolean takesHtlcs() {
-        return isUp() && chain.spend().isEmpty() && awaited().filter(Patience.Awaited::isRepeated).isEmpty();
+        return isUp() && phase != Phase.UNPROVEN && chain.spend().isEmpty()
+                && awaited().filter(Patience.Awaited::isRepeated).isEmpty();
     }
 
     /** Whether there is a connection over which this channel is not spoken of, unless the peer begins. */
@@ -131,8 +133,8 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
                 closingFees.connected(), chain, Optional.empty(), patience.overANewConnection());
     }
 
-    Link resumed() {
-        return new Link(Phase.RESUMED, features, proposed, received, signing, shutdown,
+    Link resumed(Phase phase) {
+        return new Link(phase, features, proposed, received, signing, shutdown,
                 acks.assured(StateTrust.REESTABLISHED), negotiation, closingFees, chain, half, patience);
     }
 

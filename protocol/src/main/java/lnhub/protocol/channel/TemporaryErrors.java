@@ -47,6 +47,16 @@ final class TemporaryErrors {
                 || !Reestablish.wasBehind(link) && isOneOf(List.of(NO_RESUMPTION), text);
     }
 
+    /**
+     * lnd that has lost its last signature says once that it cannot resume, and marks the channel as borked. From then
+     * on it reads nothing, and asks for our last revoke_and_ack over every connection (BOLT 2, "Message
+     * Retransmission"). One that was only busy takes it: its next signature shows that, or its next_revocation_number.
+     */
+    static boolean mayBeBorked(Link link, ReestablishNumbers.Resume resume) {
+        return resume.resendRevocation()
+                && link.patience().refusal().filter(last -> isOneOf(List.of(NO_RESUMPTION), last.reason())).isPresent();
+    }
+
     /** Whether the chain is about to show how the channel has ended. */
     static boolean tellOfSpend(String text, Live state, Link link) {
         return text.contains(SPENT) || text.contains(FORGOTTEN) && NegotiatingClose.mayBePublished(state, link);

@@ -8,7 +8,6 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Numbers that fit, of a peer that has said that it cannot resume. */
@@ -17,7 +16,6 @@ class CannotResumeAndStaysConnectedTest {
 
     /** It marks the channel as borked and says so once. From then on it repeats its numbers, and reads nothing. */
     @Test
-    @Tag("found")
     void noHtlcGoesToLndThatHasLostItsLastSignature() {
         Pair pair = Pair.open();
         pair.alice.propose(new Update.Fee(2_000));
@@ -34,9 +32,55 @@ class CannotResumeAndStaysConnectedTest {
 
         connectAnew(pair);
         pair.deliver(pair.bob);
+        assertThat(pair.alice.entity.link.takesHtlcs()).as("at first").isFalse();
         anHourPasses(pair);
 
         assertThat(pair.alice.entity.link.takesHtlcs()).as("HTLCs go to a borked channel").isFalse();
+        assertThat(pair.alice.state()).isInstanceOf(Normal.class);
+    }
+
+    @Test
+    void lndThatWasOnlyBusyGetsHtlcsOnceItHasSigned() {
+        Pair pair = busyAfterMissingARevocation();
+
+        pair.pay(pair.bob, 1, 2_000_000);
+        pair.exchange();
+
+        assertThat(pair.alice.entity.link.takesHtlcs()).isTrue();
+        anHourPasses(pair);
+        assertThat(pair.alice.wantsDisconnect).isFalse();
+    }
+
+    @Test
+    void orOnceANewConnectionShowsThatItHasTheRevocation() {
+        Pair pair = busyAfterMissingARevocation();
+
+        anHourPasses(pair);
+        assertThat(pair.alice.wantsDisconnect).as("a new connection is tried").isTrue();
+        connectAnew(pair);
+        pair.exchange();
+        anHourPasses(pair);
+
+        assertThat(pair.alice.entity.link.takesHtlcs()).isTrue();
+        assertThat(pair.alice.wantsDisconnect).isFalse();
+    }
+
+    private static Pair busyAfterMissingARevocation() {
+        Pair pair = Pair.open();
+        pair.alice.propose(new Update.Fee(2_000));
+        pair.alice.sign();
+        pair.deliver(pair.alice);
+        pair.deliver(pair.alice);
+        pair.bob.sign();
+        pair.deliver(pair.bob);
+        pair.deliver(pair.bob);
+        connectAnew(pair);
+        pair.deliver(pair.bob);
+        pair.alice.tell(ERROR);
+        connectAnew(pair);
+        pair.exchange();
+        assertThat(pair.alice.entity.link.takesHtlcs()).isFalse();
+        return pair;
     }
 
     @Test
