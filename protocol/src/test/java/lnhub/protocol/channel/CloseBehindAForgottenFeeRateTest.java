@@ -99,6 +99,18 @@ class CloseBehindAForgottenFeeRateTest {
         requireThatItEndsWithTheClose();
     }
 
+    /** Her records are those of a hub that has lost nothing and has just restarted: only the close shows the loss. */
+    @Test
+    void norDoesForceBeforeHeIsConnected() {
+        chained.alice.restart();
+        chained.alice.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, close));
+
+        chained.alice.tell(new Command.ForceClose("the close does not confirm"));
+
+        assertThat(chained.alice.end.journal.has(Event.ForceCloseStarted.class)).isFalse();
+        requireThatItEndsWithTheClose();
+    }
+
     /** He can keep a close that she has signed, and bring her back to a fee rate that is not settled. */
     @Test
     void whoHasLostNothingMayStillCloseByForce() {
@@ -117,6 +129,15 @@ class CloseBehindAForgottenFeeRateTest {
         pair.alice.propose(new Update.Fee(2_000));
         pair.alice.sign();
         pair.bob.tell(new Command.Close());
+        pair.deliver(pair.bob);
+        // She stops waiting for his revocation, and signs a close. Then it comes.
+        for (int minute = 0; minute < 10 && pair.alice.state() instanceof Normal; minute++) {
+            pair.alice.node.nowMs += 60_000;
+            pair.alice.tell(new Command.PayDebts());
+        }
+        assertThat(pair.alice.journal.has(Event.ClosingSignedSent.class)).isTrue();
+        pair.deliver(pair.alice);
+        pair.deliver(pair.alice);
         pair.deliver(pair.bob);
         if (restart) {
             pair.alice.crash();
