@@ -23,6 +23,11 @@ final class ChannelPlan {
         boolean isAtStake() {
             return !incoming || preimageAt <= expiry;
         }
+
+        /** After this block it is lost to a peer that pays enough. */
+        int lastSafeBlock() {
+            return incoming ? expiry : upstreamExpiry;
+        }
     }
 
     /** What the peer's claims are like. */

@@ -80,6 +80,10 @@ class HtlcSuccessSweepTest {
                     wallet(1, 10_000_000).fees(0, 4).fees(1, 32, 4).fees(2, 40)
                     .channel(c -> c.incoming(40, 1_000, 40).incoming(1, 4_000_000, 40).hubCloses(0)))
                     .savesFrom(4_000_000).paysAtMost(100_000),
+            row("a large HTLC leaves a batch of small ones on our commitment",
+                    wallet(1, 1_000_000).fees(0, 1).fees(1, 20, 8).fees(2, 20)
+                    .channel(c -> c.incoming(60, 3_000, 40).incoming(1, 50_000, 40).hubCloses(0)))
+                    .savesFrom(50_000),
             row("a hundred small HTLCs are worth their claims together", wallet(6, 50_000).fees(0, 7)
                     .channel(c -> c.incoming(100, 3_400, 24).balance(0))),
             row("a very large HTLC is claimed eight blocks before its deadline", wallet(1, 2_000_000_000)

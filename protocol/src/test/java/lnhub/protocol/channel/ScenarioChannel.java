@@ -262,6 +262,22 @@ final class ScenarioChannel {
                 .mapToObj(plan.htlcs::get).toList();
     }
 
+    /** Those that the hub has, but took only when the peer could have: a peer that outbids it would have them. */
+    List<ChannelPlan.Htlc> wonLate() {
+        List<ChannelPlan.Htlc> late = new ArrayList<>();
+        closedBy().map(Ledgerbook.Mined::transaction).ifPresent(closed -> {
+            for (int output = 0; output < closed.outputs().size(); output++) {
+                int index = amounts.indexOf(closed.outputs().get(output).amountSat());
+                OutPoint outPoint = closed.outPoint(output);
+                if (index >= 0 && isHubs(outPoint) && chain.book.spends(Set.of(outPoint)).get(outPoint).height()
+                        > TestNode.HEIGHT + plan.htlcs.get(index).lastSafeBlock()) {
+                    late.add(plan.htlcs.get(index));
+                }
+            }
+        });
+        return late;
+    }
+
     private boolean isWon(int index) {
         ChannelPlan.Htlc htlc = plan.htlcs.get(index);
         return !htlc.incoming() && collected.getOrDefault(Onions.hash(firstPayment + index + 1), Scenario.NEVER)

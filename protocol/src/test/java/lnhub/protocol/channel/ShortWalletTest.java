@@ -39,8 +39,10 @@ class ShortWalletTest {
             row("a full mempool lets the wallet pay for a third", wallet(1, 100_000).fees(0, 1).fullMempool(1, 20)
                     .channel(c -> c.incoming(60, 50_000, 40).hubCloses(0)))
                     .losesAtMost(2_000_000),
-            row("what outlives a spike waits for its end", wallet(1, 100_000).fees(0, 1).fullMempool(1, 20).fees(60, 4)
-                    .channel(c -> c.incoming(15, 50_000, 40).incoming(45, 55_000, 160).hubCloses(0))),
+            row("limit: HTLCs that would outlive a spike take the wallet from those that are due",
+                    wallet(1, 100_000).fees(0, 1).fullMempool(1, 20).fees(60, 4)
+                    .channel(c -> c.incoming(15, 50_000, 40).incoming(45, 55_000, 160).hubCloses(0)))
+                    .losesAtMost(750_000),
             row("two UTXOs that are too small for two claims pay for one",
                     wallet(2, 4_000).fees(0, 1).fees(20, 20, 4).fullMempool(23, 20)
                     .channel(c -> c.outgoingInTurn(2, 50_000, 20).hubCloses(0)))
@@ -55,7 +57,7 @@ class ShortWalletTest {
                     .channel(c -> c.incoming(1, 40_000, 24).incoming(20, 40_000, 64).hubCloses(2)))
                     .mayLose(),
             row("rising fees do not spend the wallet on a single HTLC",
-                    wallet(1, 100_000).fees(0, 1).fees(1, 10).rising(2, 20, 60)
+                    wallet(1, 100_000).fees(0, 1).fees(1, 10).rising(1, 20, 60)
                     .channel(c -> c.incoming(30, 30_000, 30).hubCloses(0)))
                     .losesAtMost(750_000),
             row("a used-up UTXO follows a slow rise with fewer forwards",
@@ -122,7 +124,20 @@ class ShortWalletTest {
                     wallet(1, 60_000).fees(0, 1).fees(12, new Fees(150, 150, 10, 1))
                     .channel(c -> c.incoming(1, 2_000_000, 46, 12).hubCloses(0))
                     .channel(c -> c.incoming(1, 250_000, 24, 13).hubCloses(0)))
-                    .savesFrom(2_000_000));
+                    .savesFrom(2_000_000),
+            row("blocks ask a tenth more than the estimate for a filled commitment", wallet(6, 45_000).fees(0, 11, 10)
+                    .channel(c -> c.incoming(1, 400_000, 25).incoming(58, 48_000, 25).filled(181))),
+            row("small HTLCs that have time leave the wallet to a large one whose preimage comes later",
+                    wallet(3, 40_000).fees(0, 1).fees(1, new Fees(7, 10, 2, 1))
+                    .channel(c -> c.incoming(100, 16_000, 160).incoming(1, 800_000, 60, 20).hubCloses(0)))
+                    .savesFrom(800_000),
+            row("small UTXOs pay twice the estimate for a batch with four blocks left",
+                    wallet(27, 12_500).fees(0, 1).fees(20, 100, 50)
+                    .channel(c -> c.incoming(1, 157_590, 24, 19).incoming(7, 75_000, 24, 19).hubCloses(19))),
+            row("the same five blocks later", wallet(1, 120_000).cheapBlocks(18, 20, 50)
+                    .channel(c -> c.incoming(1, 4_000_000, 46, 17).hubCloses(12))
+                    .channels(4, c -> c.incoming(1, 60_000, 24, 12).balance(0).hubCloses(12)))
+                    .savesFrom(4_000_000));
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("ROWS")

@@ -3,7 +3,9 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.sweep.SweepPromise;
 
@@ -56,7 +58,7 @@ record SweepCase(String name, Scenario scenario, long savedFromSat, long mostLos
                 || scenario.channels.stream().anyMatch(plan -> plan.revoked);
         return needsTheEnd ? Scenario.NEVER : scenario.channels.stream().flatMap(plan -> plan.htlcs.stream())
                 .filter(ChannelPlan.Htlc::isAtStake)
-                .mapToInt(htlc -> Math.max(htlc.expiry(), htlc.upstreamExpiry()) + RACE_BLOCKS).max()
+                .mapToInt(htlc -> htlc.lastSafeBlock() + RACE_BLOCKS).max()
                 .orElse(Scenario.NEVER);
     }
 
@@ -65,10 +67,25 @@ record SweepCase(String name, Scenario scenario, long savedFromSat, long mostLos
         promisedRate().ifPresent(checks::promise);
         assertThat(run.channels).as("revoked balances that are left to the peer")
                 .noneMatch(ScenarioChannel::isUnpunished);
-        assertThat(run.channels.stream().flatMap(channel -> channel.lost().stream())).as("lost HTLCs")
-                .filteredOn(htlc -> htlc.sat() >= savedFromSat).isEmpty();
-        assertThat(checks.lostSat()).as("what is lost").isLessThanOrEqualTo(mostLostSat);
+        List<ChannelPlan.Htlc> lost = lost(run);
+        assertThat(lost).as("lost HTLCs").filteredOn(htlc -> htlc.sat() >= savedFromSat).isEmpty();
+        assertThat(lost.stream().mapToLong(ChannelPlan.Htlc::sat).sum()).as("what is lost")
+                .isLessThanOrEqualTo(mostLostSat);
         assertThat(checks.feesSat()).as("fees").isLessThanOrEqualTo(mostFeesSat);
+    }
+
+    /**
+     * The usual peer pays too little to replace a stuck batch of the hub's, which then wins by luck. So a late claim
+     * counts as lost, unless the row is about that race.
+     */
+    List<ChannelPlan.Htlc> lost(ScenarioRun run) {
+        return run.channels.stream().flatMap(channel -> Stream.concat(channel.lost().stream(),
+                channel.wonLate().stream().filter(htlc -> !isRace(channel.plan, htlc)))).toList();
+    }
+
+    private boolean isRace(ChannelPlan plan, ChannelPlan.Htlc htlc) {
+        return plan.revoked || plan.bidSat > 0 || scenario.outages.entrySet().stream().anyMatch(outage ->
+                outage.getKey() < htlc.lastSafeBlock() && htlc.lastSafeBlock() <= outage.getKey() + outage.getValue());
     }
 
     /** In sat/vB, up to which its wallet keeps the promise; empty if the row is outside the bounds. */

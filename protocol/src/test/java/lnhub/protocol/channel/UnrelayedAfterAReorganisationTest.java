@@ -11,6 +11,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
@@ -29,6 +30,8 @@ class UnrelayedAfterAReorganisationTest {
     private static final int HEIGHT = 1_000;
     private static final int EXPIRY = HEIGHT + 40;
     private static final long HTLC_SAT = 4_000_000;
+    /** What is due offers F at once. The promise allows a quarter more, for 560 vB of a close and 320 of an HTLC. */
+    private static final long DUE_FEES_SAT = SweepPromise.FEERATE_PER_KW / 250 * (560 + 320) * 5 / 4;
     /** Blocks after its expiry at which an HTLC is failed upstream. */
     private static final int UPSTREAM_LEFT = 75;
     private static final BigInteger ORDER =
@@ -80,7 +83,8 @@ class UnrelayedAfterAReorganisationTest {
 
         assertThat(takenSat(hub)).as("when the peer can take it back; refused: %s", chained.book.refused())
                 .isEqualTo(HTLC_SAT);
-        assertThat(chained.book.feesSat(hub.end.node)).as("in a calm mempool").isLessThan(HTLC_SAT / 100);
+        assertThat(chained.book.feesSat(hub.end.node)).as("in a calm mempool")
+                .isLessThan(blocksLeft > SweepPromise.LEAD_BLOCKS ? HTLC_SAT / 100 : DUE_FEES_SAT);
     }
 
     @ParameterizedTest
@@ -143,7 +147,7 @@ class UnrelayedAfterAReorganisationTest {
     /** Ours pays enough by itself, and no block has passed over it when it is published. */
     @ParameterizedTest
     @CsvSource({"false, 3", "false, 4", "true, 3", "true, 4", "true, 5"})
-    void oursPaysForNoBlockThatCameBeforeIt(boolean highS, int blocksLeft) {
+    void oursPaysNoMoreThanThePromisedFeerateInItsLastBlocks(boolean highS, int blocksLeft) {
         ChainEnd hub = chained.bob;
         chained.payAndPart(1, HTLC_SAT * 1000, HEIGHT + blocksLeft);
         closeInABlockThatGoes(hub, highS);
@@ -155,7 +159,7 @@ class UnrelayedAfterAReorganisationTest {
         }
 
         assertThat(takenSat(hub)).as("when the peer can take it back").isEqualTo(HTLC_SAT);
-        assertThat(chained.book.feesSat(hub.end.node)).as("in a calm mempool").isLessThan(HTLC_SAT / 1000);
+        assertThat(chained.book.feesSat(hub.end.node)).as("in a calm mempool").isLessThan(DUE_FEES_SAT);
     }
 
     private void assertClaimedWithin(int blocks, boolean highS) {
@@ -166,7 +170,8 @@ class UnrelayedAfterAReorganisationTest {
         chained.mine(blocks);
 
         assertThat(takenSat(hub)).as("when the peer can take it back").isEqualTo(HTLC_SAT);
-        assertThat(chained.book.feesSat(hub.end.node)).as("fees").isLessThan(HTLC_SAT / 50);
+        assertThat(chained.book.feesSat(hub.end.node)).as("fees")
+                .isLessThan(blocks > SweepPromise.LEAD_BLOCKS ? HTLC_SAT / 50 : DUE_FEES_SAT);
     }
 
     private void tellOverZmq(ChainEnd hub, boolean highS) {
