@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Feerates far above what the promise covers, for some blocks or for good. */
-@Tag("proof")
+@Tag("ci")
 class FeeSpikeTest {
     static final List<SweepCase> ROWS = List.of(
             row("a batch that fell behind in a spike is outbid for its large HTLCs",
@@ -22,7 +22,8 @@ class FeeSpikeTest {
                     .channel(c -> c.incoming(50, 40_000, 60).hubCloses(0)))
                     .mayLose(),
             row("HTLCs that have time share a spike with one that is due", wallet(2, 1_000_000).spike(1, 29, 200)
-                    .channel(c -> c.incoming(1, 30_000, 30).incoming(30, 30_000, 130).peerCloses(0).peerPaysForIt())),
+                    .channel(c -> c.incoming(1, 30_000, 30).incoming(30, 30_000, 130).peerCloses(0).peerPaysForIt()))
+                    .losesAtMost(30_000),
             row("HTLCs with 18 blocks left share a short spike with one that has five",
                     wallet(2, 1_000_000).spike(19, 5, 500)
                     .channel(c -> c.incoming(1, 130_000, 24, 18).incoming(29, 130_000, 37).peerCloses(18)

@@ -2,11 +2,9 @@ package lnhub.protocol.channel;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Random;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
@@ -18,14 +16,6 @@ import lnhub.protocol.units.Bytes32;
 final class HubWithOneWallet {
     final SimChain chain = new SimChain();
     final TestNode hub = new TestNode(100);
-    /** While true the wallet keeps coins, and its answer is lost. */
-    boolean deafToWallet;
-    /** Whether its estimates follow what blocks have asked for, as with a bitcoind. */
-    boolean readsBlocks;
-    /** Whether it knows after each block what fees have left of its coins: a channel has its process's part. */
-    boolean countsCoins;
-    /** That share the wallet, with as many channels each. Those of the others are idle. */
-    int processes = 1;
     private final List<Pair> pairs = new ArrayList<>();
 
     HubWithOneWallet() {
@@ -112,47 +102,15 @@ final class HubWithOneWallet {
         }
     }
 
-    /** It was away, and the peers are gone: it closes all channels, and learns the preimages of their HTLCs. */
-    void comesBackToSilentPeers(int height, Runnable weigh) {
-        while (chain.ledger.height() < height) {
-            chain.ledger.mine();
-        }
-        hub.height = height;
-        hub.followedSince = height;
-        weigh.run();
-        pairs.forEach(this::close);
-        pairs.forEach(this::learnsPreimage);
-    }
-
-    /** As the node's WalletShare has it, for a channel that weighs so much itself. */
-    void sharesWallet(long ownWeight) {
-        hub.walletSat = chain.walletSat(hub);
-        hub.promisedWeight = pairs.stream().mapToLong(pair -> ClaimWeight.of(pair.bob.state())).sum();
-        hub.claimSat = Math.max(Math.max(1, hub.walletSat / pairs.size()),
-                hub.walletSat - (hub.promisedWeight - ownWeight) * hub.feeratePerKw / 1000);
-    }
-
     private static Bytes32 txid(Bytes transaction) {
         return ChainTransaction.parse(transaction).txid();
-    }
-
-    /** The order in which the channels hear of blocks, and ask for coins. */
-    void shuffle(Random random) {
-        Collections.shuffle(pairs, random);
     }
 
     void mineUntil(int height) {
         while (chain.ledger.height() < height) {
             List<Bytes> mined = chain.ledger.mine();
             hub.height = chain.ledger.height();
-            if (readsBlocks) {
-                hub.blocksAsked.addFirst((int) chain.ledger.fullBelowPerKw);
-            }
             chain.book.mined(hub.height, mined);
-            if (countsCoins) {
-                hub.walletSat = chain.walletSat(hub);
-                hub.claimSat = hub.walletSat / processes;
-            }
             for (Pair pair : pairs) {
                 chain.mined(pair.bob.ref, hub.height, mined);
                 chain.news(pair.bob.ref, false).forEach(news -> tell(pair, news));
@@ -176,7 +134,6 @@ final class HubWithOneWallet {
             List<Effect> effects = List.copyOf(pair.bob.effects);
             pair.bob.effects.clear();
             effects.forEach(effect -> chain.run(hub, pair.bob.ref, effect).forEach(mail::add));
-            mail.removeIf(answer -> deafToWallet && answer instanceof Command.SweepsOrdered);
         }
     }
 }

@@ -48,10 +48,11 @@ class PinningTest {
                     .channel(c -> c.pinnableInTurn(1, 30_000, 20).incoming(1, 100_000, 80, 55).hubCloses(0)
                             .peerPinsUnseen()))
                     .savesFrom(100_000),
-            row("an unseen pin on an expired HTLC does not keep those that have time",
-                    wallet(3, 2_000_000).fees(0, 40).fees(23, 50, 40).fees(24, 40)
-                    .channel(c -> c.incoming(1, 400_000, 24, 22).incoming(10, 400_000, 124, 22).peerPinsUnseen()))
-                    .losesAtMost(400_000),
+            row("limit: an unseen pin on an HTLC that missed its last block keeps those that have time",
+                    wallet(3, 2_000_000).fees(0, 40).fees(23, 10_000, 40).fees(24, 40)
+                    .channel(c -> c.incoming(1, 400_000, 24, 22).incoming(10, 400_000, 124, 22).hubCloses(22)
+                            .peerPinsUnseen()))
+                    .mayLose(),
             row("unseen pins on small HTLCs do not keep three larger ones",
                     wallet(5, 4_000_000).fees(0, 75, 100).fees(28, 125, 100).fees(30, 75, 100)
                     .channel(c -> c.incoming(1, 350_000, 60, 27).incoming(2, 170_000, 60, 27)

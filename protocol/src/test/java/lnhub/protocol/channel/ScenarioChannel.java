@@ -269,8 +269,9 @@ final class ScenarioChannel {
             for (int output = 0; output < closed.outputs().size(); output++) {
                 int index = amounts.indexOf(closed.outputs().get(output).amountSat());
                 OutPoint outPoint = closed.outPoint(output);
-                if (index >= 0 && isHubs(outPoint) && chain.book.spends(Set.of(outPoint)).get(outPoint).height()
-                        > TestNode.HEIGHT + plan.htlcs.get(index).lastSafeBlock()) {
+                if (index >= 0 && !isCollected(index) && isHubs(outPoint)
+                        && chain.book.spends(Set.of(outPoint)).get(outPoint).height()
+                                > TestNode.HEIGHT + plan.htlcs.get(index).lastSafeBlock()) {
                     late.add(plan.htlcs.get(index));
                 }
             }
@@ -278,10 +279,14 @@ final class ScenarioChannel {
         return late;
     }
 
-    private boolean isWon(int index) {
+    private boolean isCollected(int index) {
         ChannelPlan.Htlc htlc = plan.htlcs.get(index);
         return !htlc.incoming() && collected.getOrDefault(Onions.hash(firstPayment + index + 1), Scenario.NEVER)
-                <= htlc.upstreamExpiry() - UPSTREAM_BLOCKS || closedBy().filter(closed -> IntStream
+                <= htlc.upstreamExpiry() - UPSTREAM_BLOCKS;
+    }
+
+    private boolean isWon(int index) {
+        return isCollected(index) || closedBy().filter(closed -> IntStream
                         .range(0, closed.transaction().outputs().size())
                         .filter(output -> closed.transaction().outputs().get(output).amountSat() == amounts.get(index))
                         .anyMatch(output -> isHubs(closed.transaction().outPoint(output)))).isPresent();
