@@ -27,7 +27,7 @@ import lnhub.protocol.units.Bytes;
 record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSat, boolean ours, long penaltySat) {
     /** Of our balance one part in so many may be spent to have it sooner. */
     private static final int BALANCE_SHARE = 20;
-    /** For so many blocks only the commitment in the mempool is paid for. */
+    /** For so many blocks only the commitment in the mempool is paid for, unless an HTLC is due. */
     private static final int PATIENCE = 3;
     /** Outputs of a commitment that are no HTLCs; with anchors there are twice as many. */
     private static final int BALANCES = 2;
@@ -44,12 +44,14 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         Commitments commitments = state.funded().commitments();
         Optional<WaitingCommitment> seen = chain.spend().map(VolatileChainState.Seen::transaction)
                 .flatMap(spend -> peers(commitments, spend).or(() -> revoked(state, spend, context)));
-        boolean hasWaited = chain.spend().filter(spend -> context.blockHeight() - spend.height() >= PATIENCE)
-                .isPresent();
+        boolean due = HtlcStakes.of(state, context).commitmentDeadline() - context.blockHeight()
+                <= SweepPromise.LEAD_BLOCKS;
+        boolean hasWaited = chain.spend()
+                .filter(spend -> context.blockHeight() - spend.height() >= (due ? 1 : PATIENCE)).isPresent();
         return Stream.concat(seen.stream(), state.transaction().stream()
                 .flatMap(published -> ours(commitments, published, context).or(() -> peers(commitments, published))
                         .stream())
-                .filter(own -> seen.isEmpty() || hasWaited && own.weight < seen.get().weight)).toList();
+                .filter(own -> seen.isEmpty() || hasWaited && !own.anchor.equals(seen.get().anchor))).toList();
     }
 
     private static Optional<WaitingCommitment> ours(Commitments commitments, Bytes transaction, Context context) {
@@ -115,7 +117,8 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                 ours ? ClaimWeight.ofOwedHtlcs(commitments) : 0,
                 chain.haste().map(Command.Hasten::feeratePerKw).orElse(0),
                 chain.haste().map(Command.Hasten::budgetSat).orElse(0L));
-        return new SweepRequest(anchor.outPoint(), 0, valueSat, dueSat / 2 + Math.min(patientSat, usualSat),
+        // The anchors of two commitments cannot share a child.
+        return new SweepRequest(anchor.outPoint(), ours ? 0 : 1, valueSat, dueSat / 2 + Math.min(patientSat, usualSat),
                 anchor.amountSat(), anchor.weight(), 0, deadline, Optional.of(parent));
     }
 }

@@ -59,7 +59,10 @@ final class Allowances {
         List<Item> items = new ArrayList<>();
         sweeps.forEach(sweep -> addItems(sweep, estimatePerKw, items));
         channels.forEach(channel -> addImmature(channel, estimatePerKw, items));
-        items.sort(Comparator.comparing(Item::canWait).thenComparingDouble(item -> -item.worthPerFee()));
+        // Of what can wait, that in the mempool has spent its share already.
+        items.sort(Comparator.comparing(Item::canWait)
+                .thenComparing(item -> item.canWait && !item.sweep.orElseThrow().batch.ours())
+                .thenComparingDouble(item -> -item.worthPerFee()));
         Map<Sweep, Long> allowances = new HashMap<>();
         long leftSat = walletSat;
         long unpromisedSat = Math.max(0, walletSat - estimatePerKw * promisedWeight(channels) / 1000);

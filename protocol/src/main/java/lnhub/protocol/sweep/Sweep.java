@@ -64,7 +64,10 @@ final class Sweep {
         List<Priced> all = IntStream.rangeClosed(1, batch.requests().size())
                 .mapToObj(count -> priced(batch.first(count), utxos, allowanceSat, evicted))
                 .flatMap(Optional::stream).toList();
-        return mostValuable(all, neededPerKw).or(() -> mostValuable(all, schedule.estimate(batch)))
+        Optional<Priced> likely = mostValuable(all, schedule.estimate(batch));
+        // To give up most of the value for a feerate that blocks may never ask for would lose more than it protects.
+        return mostValuable(all, neededPerKw)
+                .filter(sure -> 2 * sure.valueSat >= likely.map(Priced::valueSat).orElse(0L)).or(() -> likely)
                 .or(() -> all.stream().max(Comparator.comparingLong(Priced::bidPerKw)))
                 .filter(this::isWorthPublishing).map(Priced::order);
     }

@@ -27,7 +27,7 @@ class PlantedSimChainFaultTest {
             case URGENT_BY_HEIGHT -> 2_000_242;
             case KEEPS_COINS -> 2_000_234;
             case SPENT_COIN -> 2_000_239;
-            case HASTY -> 2_000_299;
+            case HASTY -> 2_000_400;
             case NONE, FORGETS_LOSS -> throw new IllegalArgumentException("not planted here");
         };
     }

@@ -46,7 +46,8 @@ class ScarceUtxosTest {
                     .channels(3, c -> c.incoming(1, 400, 24).hubCloses(5))
                     .channel(c -> c.incoming(1, 2_000_000, 24)))
                     .savesFrom(1_000),
-            row("a commitment whose small HTLC has expired gives way", wallet(1, 3_000_000).cheapBlocks(18, 20, 50)
+            row("a commitment whose small HTLC has expired gives way, and ends when fees fall",
+                    wallet(1, 3_000_000).cheapBlocks(18, 20, 50).fees(100, 1)
                     .channel(c -> c.incoming(1, 5_000, 24).balance(0).hubCloses(20))
                     .channel(c -> c.incoming(1, 2_000_000, 44)))
                     .savesFrom(2_000_000),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.transactions.Interpreter;
@@ -43,7 +44,9 @@ record SweepChecks(ScenarioRun run) {
         long smallVbytes = 0;
         for (ScenarioChannel channel : run.channels) {
             long closeVbytes = CLOSE_VBYTES + SLOT_VBYTES * channel.plan.htlcs.size();
-            List<ChannelPlan.Htlc> lost = channel.lost();
+            // The peer may pay too little to replace a stuck claim, which then wins by luck.
+            List<ChannelPlan.Htlc> lost = Stream.concat(channel.lost().stream(),
+                    channel.wonLate().stream().filter(_ -> !channel.plan.revoked)).toList();
             assertThat(lost).as("promise 1: lost HTLCs that are worth twice their claim")
                     .filteredOn(htlc -> htlc.sat() >= 2 * rate * (HTLC_VBYTES + closeVbytes)).isEmpty();
             assertThat(channel.isUnpunished()).as("promise 1: a revoked balance is left to the peer").isFalse();

@@ -47,8 +47,8 @@ class SweepSimulationTest {
 
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource({"NO_DEADLINES, 0, promise 1", "LATE_DEADLINES, 0, promise 1", "NO_CPFP, 0, promise 1",
-        "OVERESTIMATES, 0, promise 3", "KEEPS_LIST, 0, promise 4"})
+    @CsvSource({"NO_DEADLINES, 1, promise 1", "LATE_DEADLINES, 1, promise 1", "NO_CPFP, 0, promise 1",
+        "OVERESTIMATES, 1, promise 3", "KEEPS_LIST, 1, promise 4"})
     void aPlantedFaultBreaksThePromise(SweepFault fault, long knownSeed, String broken) {
         Seeds.Failure noticed = Seeds.firstFailure(knownSeed, SEARCHED, seed -> inside(seed, fault)).orElseThrow();
 
