@@ -74,6 +74,9 @@ final class WalletSchedule {
             check();
         }
         trace.add("nothing may be locked any more");
+        get(wallet.keepForFees(List.of()));
+        model.feeCoins.clear();
+        model.steadyFeeCoins.clear();
         model.open.clear();
         check();
         model.checkSettled(rows(), truth());
@@ -160,8 +163,6 @@ final class WalletSchedule {
             model.open.values().stream().filter(tx -> ChainTruth.inputs(tx).stream()
                     .anyMatch(coin -> !truth.heights.containsKey(coin.txid())))
                     .forEach(tx -> model.mayBeGivenUp.add(tx.txid()));
-            model.feeCoins.clear();
-            model.steadyFeeCoins.clear();
         }
         for (int i = 0; i < blocks; i++) {
             regtest.generate(1, TestMoney.SCRIPT);
