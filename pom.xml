@@ -59,8 +59,8 @@
     <simulation.schedules>200</simulation.schedules>
     <simulation.seed/>
     <!-- Tags of tests that a plain build leaves out (ops/guide/testing.md). Each has a profile below, but for
-         benchmarks, run one by one, and for "found": they fail, and show losses that the guide names as risks. -->
-    <excluded>interop,benchmark,found,proof,ci</excluded>
+         benchmarks, run one by one. -->
+    <excluded>interop,benchmark,proof,ci</excluded>
   </properties>
 
   <profiles>
@@ -69,7 +69,7 @@
       <id>ci</id>
       <properties>
         <groups>ci</groups>
-        <excluded>interop,benchmark,found,proof</excluded>
+        <excluded>interop,benchmark,proof</excluded>
       </properties>
       <build>
         <pluginManagement>
@@ -91,7 +91,7 @@
       <!-- All three tiers, with more seeds. -->
       <id>proofs</id>
       <properties>
-        <excluded>interop,benchmark,found</excluded>
+        <excluded>interop,benchmark</excluded>
         <simulation.schedules>500</simulation.schedules>
       </properties>
     </profile>
@@ -125,7 +125,7 @@
       <properties>
         <test>!*</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <excluded>interop,benchmark,found,cluster</excluded>
+        <excluded>interop,benchmark,cluster</excluded>
       </properties>
     </profile>
     <profile>

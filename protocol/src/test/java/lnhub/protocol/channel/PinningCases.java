@@ -79,7 +79,7 @@ public final class PinningCases {
         rogue.keep(peer.end.ref, peer.end.state());
         Rogue.Kept pinned = revoked ? rogue.kept().getFirst() : rogue.kept().getLast();
         Bytes child = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments().params()),
-                pinned.commitment(), true).orElseThrow(), peersCoins(1).getFirst(), 1_000);
+                pinned.commitment(), true).orElseThrow(), peersCoins(1).getFirst(), 700);
         publish(pinned.transaction());
         pin(child);
         chained.mine(1);

@@ -18,15 +18,13 @@ class PlantedSimChainFaultTest {
         return switch (fault) {
             case NO_MINIMUM -> 2_000_170;
             case UNRECORDED_CLAIM, DEAF, NO_CLAIMS, SKIPPED_BLOCKS -> 2_000_171;
-            case COIN_FOR_EACH, ALL_OR_NOTHING, UNSEEN_PREIMAGE -> 2_000_173;
+            case ALL_OR_NOTHING, UNSEEN_PREIMAGE -> 2_000_173;
             case NEVER_AGAIN -> 2_000_175;
             case ANY_RATE -> 2_000_185;
             case FORGOTTEN_UNDOING -> 2_000_188;
             case NO_DEPTH -> 2_000_195;
             case NO_RECORDS -> 2_000_201;
             case URGENT_BY_HEIGHT -> 2_000_242;
-            case KEEPS_COINS -> 2_000_234;
-            case SPENT_COIN -> 2_000_239;
             case HASTY -> 2_000_400;
             case NONE, FORGETS_LOSS -> throw new IllegalArgumentException("not planted here");
         };

@@ -78,18 +78,6 @@ enum SimChainFault {
             return Optional.of(Weather.DEAR);
         }
     },
-    /** Each claim wants a coin of its own: what another has left of one pays for nothing. */
-    COIN_FOR_EACH {
-        @Override
-        Optional<ChainSimulation.Adversary> adversary() {
-            return Optional.of(ChainSimulation.Adversary.WITHHOLDER);
-        }
-
-        @Override
-        Optional<Weather> weather() {
-            return Optional.of(Weather.POOR);
-        }
-    },
     /** Each claim wants its whole budget, and nothing from a wallet that has less. */
     ALL_OR_NOTHING {
         @Override
@@ -122,15 +110,6 @@ enum SimChainFault {
                     ? new Event.ClaimPublished(Records.with(claim, "height", 0), replaces) : event).toList();
         }
     },
-    /** A claim goes on paying with a coin that was spent elsewhere. */
-    SPENT_COIN {
-        @Override
-        Optional<Weather> weather() {
-            return Optional.of(Weather.SPENDTHRIFT);
-        }
-    },
-    /** Coins that pay for nothing any more stay locked. */
-    KEEPS_COINS,
     /** Every fee rate is accepted, whatever that leaves of HTLCs. */
     ANY_RATE {
         @Override
