@@ -3,7 +3,6 @@ package lnhub.actors.forward;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import lnhub.protocol.channel.ChannelState;
-import lnhub.protocol.channel.ClaimWeight;
 import lnhub.protocol.channel.Live;
 
 /** What is asked of all channels of a process together, at each block or more often: so it is kept as they change. */
@@ -19,7 +18,7 @@ final class ChannelSums {
 
     /** {@link ChannelState#NEW} stands for one that is not in this process. */
     void changed(ChannelState was, ChannelState now) {
-        claimWeight.addAndGet(ClaimWeight.of(now) - ClaimWeight.of(was));
+        claimWeight.addAndGet(now.claimWeight() - was.claimWeight());
         live.addAndGet((now instanceof Live ? 1 : 0) - (was instanceof Live ? 1 : 0));
         withAnchors.addAndGet((hasAnchors(now) ? 1 : 0) - (hasAnchors(was) ? 1 : 0));
     }

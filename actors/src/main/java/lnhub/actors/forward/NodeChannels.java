@@ -260,7 +260,7 @@ public final class NodeChannels {
         boolean wasFunding = funding.remove(ref) != null;
         Seen was = seen.remove(ref);
         if (was != null && was.hasAnchors()) {
-            remote.keep(ref, ClaimWeight.of(was.state));
+            remote.keep(ref, was.state.claimWeight());
             remote.moves(ref, open.containsKey(ref));
         }
         weigh(was, Optional.empty());

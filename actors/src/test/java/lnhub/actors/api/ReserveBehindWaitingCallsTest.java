@@ -14,7 +14,6 @@ import lnhub.actors.forward.NodeChannels;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.ChannelState;
-import lnhub.protocol.channel.ClaimWeight;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +66,7 @@ class ReserveBehindWaitingCallsTest {
             nanos.addAndGet(Duration.ofMinutes(1).toNanos());
 
             assertThat(channels.withAnchors()).as("channels with a reserve in minute %d", minute).isEqualTo(1);
-            assertThat(channels.promisedWeight()).as("promised to its HTLC").isEqualTo(ClaimWeight.of(BUSY));
+            assertThat(channels.promisedWeight()).as("promised to its HTLC").isEqualTo(BUSY.claimWeight());
             assertThat(channels.missesOne()).as("whether payments on chain wait for it").isTrue();
         }
     }

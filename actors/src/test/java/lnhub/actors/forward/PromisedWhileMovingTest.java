@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.api.TestStates;
 import lnhub.protocol.channel.ChannelState;
-import lnhub.protocol.channel.ClaimWeight;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ class PromisedWhileMovingTest {
     private static final ChannelRef REF = TestStates.ref(1);
     private static final ChannelState BUSY = TestStates.withOutgoing(TestStates.normal(1), 30_000_000);
     private static final HostedChannel HOSTED = new HostedChannel(REF, Optional.empty(), true, 1);
-    private static final long WEIGHT = ClaimWeight.of(BUSY);
+    private static final long WEIGHT = BUSY.claimWeight();
 
     private final AtomicLong nanos = new AtomicLong();
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, Long.MAX_VALUE), nanos::get);

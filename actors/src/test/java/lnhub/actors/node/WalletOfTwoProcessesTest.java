@@ -7,7 +7,6 @@ import lnhub.actors.api.TestStates;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.channel.ChannelState;
-import lnhub.protocol.channel.ClaimWeight;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +20,7 @@ class WalletOfTwoProcessesTest {
     private static final int FEERATE_PER_KW = 6_250;
     private static final int CHANNELS = 20;
     private static final ChannelState BUSY = TestStates.withOutgoing(TestStates.normal(1), 30_000_000);
-    private static final long WALLET_SAT = ClaimWeight.of(BUSY) * FEERATE_PER_KW / 1000;
+    private static final long WALLET_SAT = BUSY.claimWeight() * FEERATE_PER_KW / 1000;
 
     private final NodeChannels stayed = new NodeChannels(DEFAULTS);
     private final NodeChannels back = new NodeChannels(DEFAULTS);

@@ -1,5 +1,8 @@
 package lnhub.protocol.channel;
 
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.claims.FundingSpend;
+
 /**
  * What is durable of a channel, and the machine that it is: which {@link Event} leads from which state to which.
  * All other events leave a channel in its state, or cannot happen in it. "Live" is each state with money in it.
@@ -88,5 +91,19 @@ public sealed interface ChannelState permits Unfunded, Live, Closed {
             state = state.apply(event);
         }
         return state;
+    }
+
+    /** Its {@link ClaimWeight} as it is now; 0 where claims pay for themselves, or nothing is in flight. */
+    default long claimWeight() {
+        if (!(this instanceof Live live) || live.funded().awaitsFunding()) {
+            return 0;
+        }
+        Commitments commitments = live.funded().commitments();
+        if (!(this instanceof OnChain end) || end.spend().isEmpty()) {
+            return ClaimWeight.of(commitments);
+        }
+        // What is ours on the peer's commitment pays for itself.
+        return end.spend().orElseThrow() instanceof FundingSpend.Ours
+                ? ClaimWeight.ofConfirmed(commitments, end.facts()) : 0;
     }
 }

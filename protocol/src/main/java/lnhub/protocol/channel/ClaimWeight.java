@@ -8,7 +8,6 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
-import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -32,35 +31,21 @@ public final class ClaimWeight {
     private ClaimWeight() {
     }
 
-    /** Of a channel as it is now; 0 where claims pay for themselves, or nothing is in flight. */
-    public static long of(ChannelState state) {
-        if (!(state instanceof Live live) || live.funded().awaitsFunding()) {
-            return 0;
-        }
-        Commitments commitments = live.funded().commitments();
-        if (!(state instanceof OnChain end) || end.spend().isEmpty()) {
-            return of(commitments);
-        }
-        // What is ours on the peer's commitment pays for itself.
-        return end.spend().orElseThrow() instanceof FundingSpend.Ours ? ofHtlcs(commitments, taken(end)) : 0;
-    }
-
     /**
-     * The commitment is in a block. Outputs are known by their amounts: a balance that is like an HTLC counts as one
+     * Our commitment is in a block. Outputs are known by their amounts: a balance that is like an HTLC counts as one
      * more until it is taken, and never for one less.
      */
-    private static long taken(OnChain end) {
-        Commitments commitments = end.funded().commitments();
+    static long ofConfirmed(Commitments commitments, ChainFacts facts) {
         long leastMsat = leastMsat(commitments);
         Set<Long> amounts = Stream.<Htlc>concat(commitments.offered().htlcs().stream(),
                         commitments.received().htlcs().stream()).filter(htlc -> htlc.amountMsat() >= leastMsat)
                 .map(htlc -> htlc.amountMsat() / 1_000).collect(Collectors.toSet());
-        ChainTransaction commitment = ChainTransaction.parse(end.facts().spend().orElseThrow().transaction());
+        ChainTransaction commitment = ChainTransaction.parse(facts.spend().orElseThrow().transaction());
         Bytes32 txid = commitment.txid();
         long open = IntStream.range(0, commitment.outputs().size())
                 .filter(index -> amounts.contains(commitment.outputs().get(index).amountSat())
-                        && !end.facts().isTaken(new OutPoint(txid, index))).count();
-        return Math.max(0, count(commitments, leastMsat) - open);
+                        && !facts.isTaken(new OutPoint(txid, index))).count();
+        return ofHtlcs(commitments, Math.max(0, count(commitments, leastMsat) - open));
     }
 
     /** Small ones are not claimed when fees are high, and cost less when they are low; dust has no output at all. */

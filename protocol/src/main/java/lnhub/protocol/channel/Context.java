@@ -27,7 +27,8 @@ import lnhub.protocol.units.ChannelRef;
  */
 public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince,
         long nowMs, long steadyMs, int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy,
-        Signer signer, NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta, HtlcRoom room) {
+        Signer signer, NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta, HtlcRoom room)
+        implements LimitContext {
     public static final int USUAL_CLTV_EXPIRY_DELTA = 80;
 
     /** For a node that forwards nothing, or by the usual terms. */
@@ -72,8 +73,24 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
         return Math.max(0, blockHeight - Math.max(publishedAt, followedSince));
     }
 
-    IntUnaryOperator feerateWithin() {
+    @Override
+    public IntUnaryOperator feerateWithin() {
         return feerates::feerateWithin;
+    }
+
+    @Override
+    public int mempoolMinimum() {
+        return feerates.mempoolMinimum();
+    }
+
+    @Override
+    public long claimSat(long ownWeight) {
+        return feerates.claimSat(ownWeight);
+    }
+
+    @Override
+    public boolean haveSamePeer(ChannelRef one, ChannelRef other) {
+        return relay.haveSamePeer(one, other);
     }
 
     /** What only the holder of the node's secret can do. */

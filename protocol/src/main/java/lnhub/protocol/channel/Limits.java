@@ -58,7 +58,7 @@ final class Limits {
      * A peer may raise the rate before there are HTLCs. What their transactions pay beyond what the day asks for is
      * lost for nothing, so no more of them are taken on then. The same rate makes dust of others: both share the limit.
      */
-    static boolean areClaimsOverpaid(Tally next, Context context) {
+    static boolean areClaimsOverpaid(Tally next, LimitContext context) {
         double needless = 1 - (double) context.feeratePerKw() / next.feeratePerKw();
         double overpaidMsat = next.claimFeesMsat() * needless;
         return overpaidMsat > 0 && overpaidMsat + next.dustMsat() > crossingMsat(context.policy());
@@ -73,13 +73,14 @@ final class Limits {
      * The HTLCs of a commitment at the highest rate that any has or will have. A peer that has lowered the rate in
      * ours need never revoke its own at the higher one.
      */
-    static Tally atHighestFeerate(Commitments commitments, View view, Link link) {
+    static Tally atHighestFeerate(Commitments commitments, View view, UnsignedUpdates link) {
         return Tally.of(commitments, view,
                 List.of(new Update.Fee(FeeExposure.highestFeerate(commitments, link.proposed()))));
     }
 
     /** Why the last of our proposals, an HTLC, cannot be added, if so. */
-    static Optional<String> refusal(Update.Add add, Commitments commitments, Link proposing, Context context) {
+    static Optional<String> refusal(Update.Add add, Commitments commitments, UnsignedUpdates proposing,
+            LimitContext context) {
         ChannelParams params = commitments.params();
         Tally next = Tally.of(commitments, View.REMOTE_NEXT, proposing.proposed());
         if (add.cltvExpiry() <= context.heightForDeadlines()) {
@@ -109,7 +110,7 @@ final class Limits {
     }
 
     /** LDK before 0.2.7 credits what we claim only once that is signed, and closes for an HTLC that needs it sooner. */
-    private static boolean spendsUnsignedClaims(Commitments commitments, Link proposing, long reserveMsat) {
+    private static boolean spendsUnsignedClaims(Commitments commitments, UnsignedUpdates proposing, long reserveMsat) {
         List<Update> kept = proposing.proposed().stream().filter(update -> !(update instanceof Update.Remove)).toList();
         if (kept.size() == proposing.proposed().size()) {
             return false;
@@ -125,7 +126,7 @@ final class Limits {
      * LDK and Core Lightning judge an HTLC by the rate that is signed, though a lower one was proposed before it. And
      * any peer can make us take that one back, see {@link CommitmentDance}: the HTLC is signed at the old rate then.
      */
-    private static Tally dearest(Commitments commitments, Link proposing, Tally next) {
+    private static Tally dearest(Commitments commitments, UnsignedUpdates proposing, Tally next) {
         int highest = FeeExposure.highestFeerate(commitments, proposing.unsigned());
         return highest == next.feeratePerKw() ? next : raised(commitments, proposing.proposed(), highest);
     }
@@ -142,8 +143,8 @@ final class Limits {
     }
 
     /** What the peer would take, or should, and we do not want. */
-    private static Optional<String> imprudence(Update.Add add, Tally next, Commitments commitments, Link proposing,
-            Context context) {
+    private static Optional<String> imprudence(Update.Add add, Tally next, Commitments commitments, UnsignedUpdates proposing,
+            LimitContext context) {
         ChannelPolicy policy = context.policy();
         boolean funder = commitments.params().funder();
         if (PeerBudget.isExceeded(add, commitments, proposing.proposed(), next, context)) {
@@ -201,7 +202,7 @@ final class Limits {
      * that its balance pays, reserve or not, if an output is left. No rate is too high but for the HTLCs that it turns
      * into dust, and for what is out of a penalty's reach.
      */
-    static Optional<String> fault(Commitments commitments, Link link, Context context) {
+    static Optional<String> fault(Commitments commitments, UnsignedUpdates link, LimitContext context) {
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, link.received());
         return feeFault(commitments, link, next, context).or(() -> isUnpaid(commitments, link, next, context)
                 ? Optional.of("the funder cannot pay for " + next.untrimmed() + " HTLCs")
@@ -230,7 +231,8 @@ final class Limits {
      * stays below what lnd takes. Our HTLCs add to the fee, too, and it may have had them sent to itself: they count
      * when it raises the rate. Later ones are not offered at such a rate.
      */
-    private static boolean feedsMiners(Commitments commitments, Link link, Tally next, ChannelPolicy policy) {
+    private static boolean feedsMiners(Commitments commitments, UnsignedUpdates link, Tally next,
+            ChannelPolicy policy) {
         if (next.feeratePerKw() <= policy.maxFeeratePerKw()) {
             return false;
         }
@@ -248,7 +250,8 @@ final class Limits {
                 + (commitments.params().format().hasAnchors() ? 0 : local.dustMsat());
     }
 
-    private static Optional<String> feeFault(Commitments commitments, Link link, Tally next, Context context) {
+    private static Optional<String> feeFault(Commitments commitments, UnsignedUpdates link, Tally next,
+            LimitContext context) {
         Tally before = Tally.of(commitments, View.LOCAL_NEXT,
                 link.received().stream().filter(update -> !(update instanceof Update.Fee)).toList());
         String rate = "feerate_per_kw " + next.feeratePerKw();
@@ -273,7 +276,7 @@ final class Limits {
     }
 
     /** HTLCs that are signed with the rate are not taken on yet: they are judged at it, and failed if too many. */
-    private static boolean takesTooMuchOfSigned(Commitments commitments, Link link, Context context) {
+    private static boolean takesTooMuchOfSigned(Commitments commitments, UnsignedUpdates link, LimitContext context) {
         List<Update> raised = link.received().stream().filter(update -> !(update instanceof Update.Add)).toList();
         List<Update> before = raised.stream().filter(update -> !(update instanceof Update.Fee)).toList();
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, raised);
@@ -288,7 +291,7 @@ final class Limits {
      * them; not beside those that are signed together with the fulfilments.
      */
     private static boolean crossesTooMuch(Commitments commitments, List<Update> proposed, int feerate,
-            Context context) {
+            LimitContext context) {
         List<Update> failed = proposed.stream()
                 .filter(update -> update instanceof Update.Remove remove && !remove.settlement().isFulfilled())
                 .toList();
@@ -296,7 +299,8 @@ final class Limits {
                 || takesTooMuch(commitments, proposed, feerate, context);
     }
 
-    private static boolean takesTooMuch(Commitments commitments, List<Update> proposed, int feerate, Context context) {
+    private static boolean takesTooMuch(Commitments commitments, List<Update> proposed, int feerate,
+            LimitContext context) {
         Tally crossed = raised(commitments, proposed, feerate);
         return areClaimsOverpaid(crossed, context) || crossed.dustMsat() > Math.max(
                 Tally.of(commitments, View.REMOTE_NEXT, proposed).dustMsat(), crossingMsat(context.policy()));
@@ -324,7 +328,7 @@ final class Limits {
      * a commitment that therefore enters no mempool. A peer may bring that about: as funder it spends what pays for our
      * HTLCs, or lowers the rate so that more of them have outputs; as fundee it adds more than we can pay for.
      */
-    private static boolean isUnpaid(Commitments commitments, Link link, Tally next, Context context) {
+    private static boolean isUnpaid(Commitments commitments, UnsignedUpdates link, Tally next, LimitContext context) {
         Tally now = Tally.of(commitments, View.LOCAL, List.of());
         long paid = paidFeerate(commitments.params(), next);
         return paid < Math.min(next.feeratePerKw(), lowestFeerate(commitments, link, now.feeratePerKw(), context))
@@ -356,8 +360,8 @@ final class Limits {
      * that was so before the decrease, closing would publish just that. And what no block takes in time leaves the
      * HTLCs to the peer: more of them than {@link SmallHtlcs} would take on at such a rate are claimed at the old one.
      */
-    private static int lowestFeerate(Commitments commitments, Link link, int before, Context context) {
-        int relayed = context.feerates().mempoolMinimum();
+    private static int lowestFeerate(Commitments commitments, UnsignedUpdates link, int before, LimitContext context) {
+        int relayed = context.mempoolMinimum();
         if (commitments.params().format().hasAnchors() || before < relayed) {
             return context.policy().minFeeratePerKw();
         }
@@ -369,12 +373,12 @@ final class Limits {
      * HTLCs for which we answer to somebody else, in the direction that has more of them. Also those that the peer has
      * just failed: it need never revoke its commitment with them.
      */
-    private static long paidForMsat(Commitments commitments, Link link) {
+    private static long paidForMsat(Commitments commitments, UnsignedUpdates link) {
         Commitments all = commitments.proposing(link.proposed(), link.received());
         Stream<Htlc.Offered> offered = all.offered().htlcs().stream()
                 .filter(htlc -> htlc.origin() instanceof Origin.Forwarded && !View.LOCAL_NEXT.hasPaid(htlc));
         Stream<Htlc.Received> received = all.received().htlcs().stream()
-                .filter(htlc -> Holding.isTakenOn(htlc, link) && View.LOCAL_NEXT.carries(htlc));
+                .filter(htlc -> link.isTakenOn(htlc) && View.LOCAL_NEXT.carries(htlc));
         return Math.max(offered.mapToLong(Htlc::amountMsat).sum(), received.mapToLong(Htlc::amountMsat).sum());
     }
 }

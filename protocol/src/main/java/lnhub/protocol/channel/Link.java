@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.units.ChannelRef;
@@ -33,7 +34,8 @@ import lnhub.protocol.wire.TlvStream;
  */
 public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Update> proposed,
         List<Update> received, Signing signing, ShutdownDue shutdown, Acks acks, Optional<OpeningTerms> negotiation,
-        ClosingFees closingFees, VolatileChainState chain, Optional<AnnouncementSignatures> half, Patience patience) {
+        ClosingFees closingFees, VolatileChainState chain, Optional<AnnouncementSignatures> half, Patience patience)
+        implements UnsignedUpdates {
 
     /**
      * DOWN: no connection. SYNCING: waiting for the peer's channel_reestablish. READY_FIRST: the same, of a peer that
@@ -92,8 +94,13 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return !proposed.isEmpty() || !received.isEmpty();
     }
 
-    /** Updates of both sides that no commitment_signed covers. */
-    List<Update> unsigned() {
+    @Override
+    public boolean isTakenOn(Htlc.Received htlc) {
+        return Holding.isTakenOn(htlc, this);
+    }
+
+    @Override
+    public List<Update> unsigned() {
         if (received.isEmpty()) {
             return proposed;
         }

@@ -22,7 +22,7 @@ final class PeerBudget {
 
     private final ChannelRef incoming;
     private final Bytes32 paymentHash;
-    private final Relay relay;
+    private final LimitContext context;
     private final Tally next;
     /** See {@link SmallHtlcs#areTooMany}. */
     private final long smallBelowMsat;
@@ -36,10 +36,11 @@ final class PeerBudget {
     private long smallMsat;
     private long ownSmallMsat;
 
-    private PeerBudget(ChannelRef incoming, Bytes32 paymentHash, Relay relay, Tally next, long smallBelowMsat) {
+    private PeerBudget(ChannelRef incoming, Bytes32 paymentHash, LimitContext context, Tally next,
+            long smallBelowMsat) {
         this.incoming = incoming;
         this.paymentHash = paymentHash;
-        this.relay = relay;
+        this.context = context;
         this.next = next;
         this.smallBelowMsat = smallBelowMsat;
     }
@@ -49,11 +50,11 @@ final class PeerBudget {
      * @param next the peer's next commitment with them
      */
     static boolean isExceeded(Update.Add asked, Commitments commitments, List<Update> proposed, Tally next,
-            Context context) {
+            LimitContext context) {
         if (!(asked.origin().orElseThrow() instanceof Origin.Forwarded from)) {
             return false;
         }
-        PeerBudget budget = new PeerBudget(from.incoming(), asked.paymentHash(), context.relay(), next,
+        PeerBudget budget = new PeerBudget(from.incoming(), asked.paymentHash(), context, next,
                 SmallHtlcs.aloneOfferedMsat(commitments, context));
         for (Htlc.Offered htlc : commitments.offered().htlcs()) {
             budget.count(htlc.origin(), htlc.paymentHash(), htlc.amountMsat());
@@ -67,7 +68,7 @@ final class PeerBudget {
     }
 
     private void count(Origin origin, Bytes32 hash, long amountMsat) {
-        boolean same = origin instanceof Origin.Forwarded from && relay.haveSamePeer(from.incoming(), incoming);
+        boolean same = origin instanceof Origin.Forwarded from && context.haveSamePeer(from.incoming(), incoming);
         all++;
         allMsat += amountMsat;
         own += same ? 1 : 0;

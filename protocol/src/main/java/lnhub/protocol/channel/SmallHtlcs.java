@@ -36,7 +36,7 @@ final class SmallHtlcs {
     private long atStakeMsat;
 
     /** @param asked those for which room is looked for now */
-    SmallHtlcs(Commitments commitments, Link link, List<Htlc.Received> asked, Context context) {
+    SmallHtlcs(Commitments commitments, UnsignedUpdates link, List<Htlc.Received> asked, LimitContext context) {
         CommitmentFormat format = commitments.params().format();
         // That is how long there is for a claim once a silent peer's channel is closed.
         long feeratePerKw = context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY);
@@ -49,7 +49,7 @@ final class SmallHtlcs {
         this.dustMsat = dustMsat(commitments);
         this.mostMsat = context.policy().maxDustExposureMsat();
         for (Htlc.Received htlc : commitments.received().htlcs()) {
-            if (Holding.isTakenOn(htlc, link) && (htlc.assignment().isPresent() || !asked.contains(htlc))) {
+            if (link.isTakenOn(htlc) && (htlc.assignment().isPresent() || !asked.contains(htlc))) {
                 add(htlc.amountMsat());
             }
         }
@@ -61,7 +61,7 @@ final class SmallHtlcs {
      * Whoever sends HTLCs chooses when they expire, and when their preimages are told: so each may have to pay for a
      * whole transaction, with a coin and its change.
      */
-    private static long aloneMsat(long leastMsat, Commitments commitments, Context context) {
+    private static long aloneMsat(long leastMsat, Commitments commitments, LimitContext context) {
         return !commitments.params().format().hasAnchors() ? leastMsat : leastMsat
                 + 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY)
                         * (ClaimWeight.FRAME_WEIGHT + FeeInput.P2WPKH_WEIGHT);
@@ -76,7 +76,7 @@ final class SmallHtlcs {
     }
 
     /** What a transaction must pay to which nothing can be added, to be in a block before an HTLC has expired. */
-    static int timelyPerKw(Context context) {
+    static int timelyPerKw(LimitContext context) {
         return (int) (context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) * 100L / (100 + LAG_PERCENT));
     }
 
@@ -85,7 +85,7 @@ final class SmallHtlcs {
      * of its own at a lower rate, which it need never revoke, can keep ours out of the mempools: what has come to
      * us since does not pay for that one.
      */
-    private static long leastWithoutAnchorsMsat(Commitments commitments, List<Update> proposed, Context context) {
+    private static long leastWithoutAnchorsMsat(Commitments commitments, List<Update> proposed, LimitContext context) {
         if (!context.policy().trustsWithoutAnchors()) {
             return Long.MAX_VALUE;
         }
@@ -98,13 +98,13 @@ final class SmallHtlcs {
     }
 
     /** For so many claims the wallet has coins, whatever others need. */
-    private static long payable(Commitments commitments, Context context) {
+    private static long payable(Commitments commitments, LimitContext context) {
         CommitmentFormat format = commitments.params().format();
         long reserveSat = context.policy().claimReserveSat();
         if (!format.hasAnchors() || reserveSat == 0) {
             return Long.MAX_VALUE;
         }
-        long knownSat = context.feerates().claimSat(ClaimWeight.of(commitments));
+        long knownSat = context.claimSat(ClaimWeight.of(commitments));
         long paidWeight = (knownSat == 0 ? reserveSat : knownSat) * 1_000
                 / Math.max(1, context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY));
         // The commitment is paid for before any claim.
@@ -147,12 +147,12 @@ final class SmallHtlcs {
     }
 
     /** Below it an HTLC that we offer is not worth taking back by itself. */
-    static long aloneOfferedMsat(Commitments commitments, Context context) {
+    static long aloneOfferedMsat(Commitments commitments, LimitContext context) {
         return aloneMsat(leastOfferedMsat(commitments, context), commitments, context);
     }
 
     /** Below it not even together with others. */
-    private static long leastOfferedMsat(Commitments commitments, Context context) {
+    private static long leastOfferedMsat(Commitments commitments, LimitContext context) {
         CommitmentFormat format = commitments.params().format();
         return !format.hasAnchors() ? leastWithoutAnchorsMsat(commitments, List.of(), context)
                 : 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) * format.htlcTxWeight(true);
@@ -164,7 +164,8 @@ final class SmallHtlcs {
      *
      * @param proposing with the one that is asked about
      */
-    static boolean areTooMany(Update.Add asked, Commitments commitments, Link proposing, Context context) {
+    static boolean areTooMany(Update.Add asked, Commitments commitments, UnsignedUpdates proposing,
+            LimitContext context) {
         if (!(asked.origin().orElseThrow() instanceof Origin.Forwarded)) {
             return takesPromisedCoins(asked, commitments, proposing, context);
         }
@@ -190,8 +191,8 @@ final class SmallHtlcs {
      * A payment of our own is not lost for want of a coin: whoever takes it shows the preimage. But to take it back
      * costs one, which an HTLC that we answer for may lack then.
      */
-    private static boolean takesPromisedCoins(Update.Add asked, Commitments commitments, Link proposing,
-            Context context) {
+    private static boolean takesPromisedCoins(Update.Add asked, Commitments commitments, UnsignedUpdates proposing,
+            LimitContext context) {
         long dustMsat = dustMsat(commitments);
         long payable = payable(commitments, context);
         if (asked.amountMsat() < dustMsat || commitments.offered().size() + proposing.proposed().size()
@@ -206,8 +207,8 @@ final class SmallHtlcs {
     }
 
     /** Those of the peer's that have an output. */
-    private static Stream<Long> takenOnMsat(Commitments commitments, Link link) {
-        return commitments.received().htlcs().stream().filter(htlc -> Holding.isTakenOn(htlc, link))
+    private static Stream<Long> takenOnMsat(Commitments commitments, UnsignedUpdates link) {
+        return commitments.received().htlcs().stream().filter(htlc -> link.isTakenOn(htlc))
                 .map(Htlc::amountMsat).filter(msat -> msat >= dustMsat(commitments));
     }
 

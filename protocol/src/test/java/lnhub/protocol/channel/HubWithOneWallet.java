@@ -19,7 +19,7 @@ final class HubWithOneWallet {
     private final List<Pair> pairs = new ArrayList<>();
 
     HubWithOneWallet() {
-        hub.admittedWeight = () -> pairs.stream().mapToLong(pair -> ClaimWeight.of(pair.bob.state())).sum();
+        hub.admittedWeight = () -> pairs.stream().mapToLong(pair -> pair.bob.state().claimWeight()).sum();
     }
 
     void earn(int coins, long coinSat) {

@@ -23,7 +23,7 @@ class PaidClaimsTest {
             chained.pair.pay(chained.pair.alice, payment, 20_000_000, EXPIRY);
         }
         chained.pair.exchange();
-        long inFlight = ClaimWeight.of(chained.bob.end.state());
+        long inFlight = chained.bob.end.state().claimWeight();
         assertThat(inFlight).isGreaterThan(HTLCS * 700);
         chained.pair.disconnect();
         chained.alice.mute = true;
@@ -33,7 +33,7 @@ class PaidClaimsTest {
         }
         chained.mine(EXPIRY - HEIGHT);
         assertThat(chained.bob.end.state()).isInstanceOf(OnChain.class);
-        assertThat(ClaimWeight.of(chained.bob.end.state())).isLessThan(inFlight / HTLCS);
+        assertThat(chained.bob.end.state().claimWeight()).isLessThan(inFlight / HTLCS);
     }
 
     /** What is ours on the peer's commitment pays for itself, and may have to wait for weeks. */
@@ -47,11 +47,11 @@ class PaidClaimsTest {
         }
         chained.pair.exchange();
         chained.pair.disconnect();
-        assertThat(ClaimWeight.of(chained.bob.end.state())).isPositive();
+        assertThat(chained.bob.end.state().claimWeight()).isPositive();
         chained.alice.tell(new Command.ForceClose("test"));
         chained.mine(2);
         assertThat(((OnChain) chained.bob.end.state()).spend()).containsInstanceOf(FundingSpend.Peers.class);
-        assertThat(ClaimWeight.of(chained.bob.end.state())).isZero();
+        assertThat(chained.bob.end.state().claimWeight()).isZero();
         chained.mine(EXPIRY + 2 - chained.ledger.height());
         assertThat(((OnChain) chained.bob.end.state()).claims()).isNotEmpty()
                 .allSatisfy(claim -> assertThat(claim.coins()).isEmpty());

@@ -28,7 +28,7 @@ class ReserveKeepsWhatWasPromisedTest {
     @Test
     void alsoForSmallHtlcs() {
         // As the node keeps it.
-        long reserveSat = Math.max(LEAST_RESERVE_SAT, (ClaimWeight.of(takenOn(FULL_SAT).bob.end.state())
+        long reserveSat = Math.max(LEAST_RESERVE_SAT, (takenOn(FULL_SAT).bob.end.state().claimWeight()
                 + ClaimWeight.ofSlots(SLOTS)) * ESTIMATE_PER_KW / 1000);
         ChainedPair chained = takenOn(reserveSat);
         List<Effect.Deliver> paidOn = chained.pair.bob.effects(Effect.Deliver.class).stream().distinct().toList();

@@ -55,7 +55,7 @@ final class ScenarioRun {
         this.scenario = scenario;
         this.fault = fault;
         this.crashes = new Random(scenario.seed);
-        hub.admittedWeight = () -> channels.stream().mapToLong(channel -> ClaimWeight.of(channel.hub.state())).sum();
+        hub.admittedWeight = () -> channels.stream().mapToLong(channel -> channel.hub.state().claimWeight()).sum();
         chain.earn(hub, 0, 0);
         scenario.utxos.forEach(sat -> chain.earn(hub, 1, sat));
         for (ChannelPlan plan : scenario.channels) {

@@ -41,7 +41,7 @@ class TwoPeersFallSilentTest {
         // As WalletShare has it: what the HTLCs of the others leave, and an equal part at least.
         List<Long> paidOnFirst = pay(first, WALLET_SAT);
         List<Long> paidOnSecond = pay(second, Math.max(WALLET_SAT / 2,
-                WALLET_SAT - ClaimWeight.of(first.bob.state()) * ESTIMATE_PER_KW / 1000));
+                WALLET_SAT - first.bob.state().claimWeight() * ESTIMATE_PER_KW / 1000));
         fallSilent(second, paidOnSecond);
         fallSilent(first, paidOnFirst);
         world.mineUntil(expiry);
