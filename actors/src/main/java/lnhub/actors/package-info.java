@@ -1,5 +1,5 @@
 /**
- * The node as its operator sees it: {@link lnhub.actors.NodeApi} is all that the outer surfaces (gRPC, command line,
- * demo) may ask of a node. The actors that answer live in the packages below; wire formats of the API live in ops.
+ * Small tools that all actors share. The interfaces of the node are in {@link lnhub.actors.api}, and its wiring in
+ * {@link lnhub.actors.node}.
  */
 package lnhub.actors;

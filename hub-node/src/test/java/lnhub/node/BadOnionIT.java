@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.payment.StoredInvoice;
+import lnhub.actors.invoice.StoredInvoice;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;

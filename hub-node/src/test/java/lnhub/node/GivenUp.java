@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /** A client that leaves hears nothing of when the node has noticed; the log does. No other test may run beside. */
 final class GivenUp {
-    private static final String LOG = "lnhub.actors.api.Errand";
+    private static final String LOG = "lnhub.actors.services.Errand";
 
     private GivenUp() {
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.WalletApi;
+import lnhub.actors.api.WalletApi;
 import lnhub.actors.chain.Wallet;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.demo.RpcChain;

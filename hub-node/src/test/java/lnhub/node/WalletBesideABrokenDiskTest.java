@@ -13,7 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Wallet;
-import lnhub.actors.chain.shared.WalletOpener;
+import lnhub.actors.wallet.WalletOpener;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.config.NodeConfig;

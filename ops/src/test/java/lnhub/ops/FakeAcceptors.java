@@ -3,8 +3,8 @@ package lnhub.ops;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import lnhub.actors.AcceptorApi;
-import lnhub.actors.NodeApi.Updates;
+import lnhub.actors.api.AcceptorApi;
+import lnhub.actors.api.NodeApi.Updates;
 
 /** Asks a program what the test wants, and remembers what it says. */
 public final class FakeAcceptors implements AcceptorApi {

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.ChannelBackupApi;
-import lnhub.actors.NodeApi.Refused;
-import lnhub.actors.NodeApi.Subscription;
-import lnhub.actors.NodeApi.Updates;
+import lnhub.actors.api.ChannelBackupApi;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeApi.Updates;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 

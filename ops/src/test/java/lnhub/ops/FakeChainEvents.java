@@ -2,9 +2,9 @@ package lnhub.ops;
 
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.ChainEventApi;
-import lnhub.actors.NodeApi.Subscription;
-import lnhub.actors.NodeApi.Updates;
+import lnhub.actors.api.ChainEventApi;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeApi.Updates;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.WalletApi;
+import lnhub.actors.api.WalletApi;
 import lnhub.protocol.units.Bytes;
 
 /** What a {@link FakeNode} has on chain: one coin in a block and one in none, and the transaction that made them. */

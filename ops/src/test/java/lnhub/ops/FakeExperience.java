@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.ExperienceApi;
+import lnhub.actors.api.ExperienceApi;
 import lnhub.protocol.crypto.PublicKey;
 
 /** What a {@link FakeNode} has learned: that 2,000 sat did not get from it to its peer. */

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.FiguresApi;
+import lnhub.actors.api.FiguresApi;
 import lnhub.ops.page.DatabaseCheck;
 import lnhub.protocol.channel.PendingClaim;
-import lnhub.protocol.channel.PublishedClaim;
+import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 

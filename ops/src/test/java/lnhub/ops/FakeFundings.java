@@ -3,12 +3,12 @@ package lnhub.ops;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.FundingApi;
-import lnhub.actors.NodeApi.OpenChannel;
-import lnhub.actors.NodeApi.OpenUpdate;
-import lnhub.actors.NodeApi.Refused;
-import lnhub.actors.NodeApi.Subscription;
-import lnhub.actors.NodeApi.Updates;
+import lnhub.actors.api.FundingApi;
+import lnhub.actors.api.NodeApi.OpenChannel;
+import lnhub.actors.api.NodeApi.OpenUpdate;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeApi.Updates;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 

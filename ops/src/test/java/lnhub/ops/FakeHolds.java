@@ -2,10 +2,10 @@ package lnhub.ops;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.HoldInvoiceApi;
-import lnhub.actors.NodeApi.AddInvoice;
-import lnhub.actors.NodeApi.Invoice;
-import lnhub.actors.NodeApi.Refused;
+import lnhub.actors.api.HoldInvoiceApi;
+import lnhub.actors.api.NodeApi.AddInvoice;
+import lnhub.actors.api.NodeApi.Invoice;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.protocol.units.Bytes32;
 
 /** The invoice of a {@link FakeNode}, as if it were a hold invoice that is not paid yet. */

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.LedgerApi;
-import lnhub.actors.NodeApi.Invoice;
-import lnhub.actors.NodeApi.PaymentStatus;
-import lnhub.actors.NodeApi.Refused;
+import lnhub.actors.api.LedgerApi;
+import lnhub.actors.api.NodeApi.Invoice;
+import lnhub.actors.api.NodeApi.PaymentStatus;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.protocol.units.Bytes32;
 
 /** The payment and the invoice of a {@link FakeNode}. */

@@ -6,14 +6,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicBoolean;
-import lnhub.actors.HtlcEvent;
-import lnhub.actors.NodeApi.Invoice;
-import lnhub.actors.NodeApi.InvoiceState;
-import lnhub.actors.NodeApi.Payment;
-import lnhub.actors.NodeApi.Subscription;
-import lnhub.actors.NodeApi.Updates;
-import lnhub.actors.NodeNews;
-import lnhub.actors.WalletApi;
+import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.api.NodeApi.Invoice;
+import lnhub.actors.api.NodeApi.InvoiceState;
+import lnhub.actors.api.NodeApi.Payment;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.NodeNews;
+import lnhub.actors.api.WalletApi;
 import lnhub.protocol.units.Bytes32;
 
 /** Tells what the test wants, to everybody who listens. */

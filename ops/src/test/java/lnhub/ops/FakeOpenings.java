@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.NodeApi.OpenChannel;
-import lnhub.actors.NodeApi.OpenUpdate;
-import lnhub.actors.NodeApi.Subscription;
-import lnhub.actors.NodeApi.Updates;
-import lnhub.actors.OpeningApi;
+import lnhub.actors.api.NodeApi.OpenChannel;
+import lnhub.actors.api.NodeApi.OpenUpdate;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.OpeningApi;
 import lnhub.protocol.units.Bytes32;
 
 /** Opens channels of a {@link FakeNode} at once, and remembers with which wishes. */

@@ -1,8 +1,8 @@
 package lnhub.ops;
 
 import java.util.List;
-import lnhub.actors.NodePortrait;
-import lnhub.actors.PortraitApi;
+import lnhub.actors.api.NodePortrait;
+import lnhub.actors.api.PortraitApi;
 
 /** Says what it was told last. */
 final class FakePortrait implements PortraitApi {

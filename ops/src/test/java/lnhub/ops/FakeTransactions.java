@@ -2,8 +2,8 @@ package lnhub.ops;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.NodeApi.Refused;
-import lnhub.actors.TransactionApi;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.TransactionApi;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;

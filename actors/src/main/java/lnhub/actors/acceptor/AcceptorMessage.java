@@ -1,7 +1,7 @@
 package lnhub.actors.acceptor;
 
 import akka.actor.typed.ActorRef;
-import lnhub.actors.AcceptorApi;
+import lnhub.actors.api.AcceptorApi;
 import lnhub.protocol.units.Bytes32;
 
 /** What {@link AcceptorStream} is told. */

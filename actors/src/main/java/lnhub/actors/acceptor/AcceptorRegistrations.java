@@ -1,7 +1,7 @@
 package lnhub.actors.acceptor;
 
 import java.util.Optional;
-import lnhub.actors.AcceptorApi;
+import lnhub.actors.api.AcceptorApi;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.units.Bytes;

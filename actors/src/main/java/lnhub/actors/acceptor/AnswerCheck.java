@@ -2,9 +2,9 @@ package lnhub.actors.acceptor;
 
 import java.util.Optional;
 import java.util.function.Function;
-import lnhub.actors.AcceptorApi.Answer;
-import lnhub.actors.AcceptorApi.Request;
-import lnhub.protocol.channel.ChannelPolicy;
+import lnhub.actors.api.AcceptorApi.Answer;
+import lnhub.actors.api.AcceptorApi.Request;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
 

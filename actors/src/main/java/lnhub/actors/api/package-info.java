@@ -1,5 +1,5 @@
 /**
- * {@link lnhub.actors.NodeApi} on top of the actors: questions are answered from pictures and tables that are there
- * anyway, and only what must change something wakes an entity. No rule of a channel, of gossip or of gRPC is here.
+ * The node as its operator sees it: {@link lnhub.actors.api.NodeApi} is all that the outer surfaces (gRPC, command line,
+ * demo) may ask of a node. The actors that answer live in the other packages; wire formats of the API live in ops.
  */
 package lnhub.actors.api;

@@ -25,6 +25,7 @@ import lnhub.actors.forward.ChannelRecords;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
+import lnhub.actors.wakeup.WakingOrder;
 import lnhub.protocol.channel.Barrier;
 import lnhub.protocol.channel.Channel;
 import lnhub.protocol.channel.ChannelState;

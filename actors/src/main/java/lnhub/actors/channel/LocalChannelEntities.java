@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.wakeup.WakingOrder;
 import lnhub.persistence.tables.WakeTable;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.units.ChannelRef;
@@ -34,7 +35,7 @@ public final class LocalChannelEntities {
         return waking;
     }
 
-    /** Those that {@link Sleepers} has not written down yet. */
+    /** Those that {@link lnhub.actors.wakeup.Sleepers} has not written down yet. */
     public Map<ChannelRef, WakeTable.Sleeper> fallenAsleep() {
         return fallenAsleep;
     }

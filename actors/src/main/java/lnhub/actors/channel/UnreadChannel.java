@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.StashBuffer;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.wakeup.WakingOrder;
 import lnhub.protocol.units.ChannelRef;
 
 /** A channel before its turn to wake up: it has read nothing yet, and keeps what it is told. */

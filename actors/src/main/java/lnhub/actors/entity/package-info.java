@@ -1,2 +1,4 @@
-/** What all persistent entities of the hub have in common. */
+/**
+ * What the entities of channels, payments and invoices share.
+ */
 package lnhub.actors.entity;

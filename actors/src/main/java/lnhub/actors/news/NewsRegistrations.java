@@ -1,9 +1,9 @@
 package lnhub.actors.news;
 
-import lnhub.actors.HtlcEvent;
-import lnhub.actors.NodePortrait;
-import lnhub.actors.PeerMessage;
-import lnhub.actors.payment.ListedInvoice;
+import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.api.NodePortrait;
+import lnhub.actors.api.PeerMessage;
+import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.peer.PeerPresence;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.HeldForward;

@@ -4,7 +4,7 @@ import lnhub.actors.chain.ChainView;
 import lnhub.actors.channel.Payees;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
-import lnhub.actors.payment.Invoices;
+import lnhub.actors.invoice.Invoices;
 import lnhub.actors.payment.Payments;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.commitment.Origin;

@@ -6,24 +6,27 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import lnhub.actors.BriefFailure;
-import lnhub.actors.NodeApi.CloseKind;
-import lnhub.actors.NodePortrait;
-import lnhub.actors.PeerMessage;
-import lnhub.actors.api.ApiServices;
-import lnhub.actors.api.ClosingListeners;
+import lnhub.actors.api.NodeApi.CloseKind;
+import lnhub.actors.api.NodePortrait;
+import lnhub.actors.api.PeerMessage;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Tip;
+import lnhub.actors.directory.ClosingListeners;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.invoice.InvoiceView;
+import lnhub.actors.invoice.ListedInvoice;
+import lnhub.actors.ledger.IndexedPayments;
+import lnhub.actors.ledger.LedgerList;
+import lnhub.actors.ledger.NodeInvoices;
 import lnhub.actors.news.ChannelNews;
 import lnhub.actors.news.ChannelReports;
 import lnhub.actors.news.Feed;
 import lnhub.actors.news.HtlcNews;
 import lnhub.actors.news.HtlcReports;
-import lnhub.actors.payment.InvoiceView;
-import lnhub.actors.payment.ListedInvoice;
 import lnhub.actors.payment.PaymentView;
 import lnhub.actors.peer.PeerPresence;
+import lnhub.actors.services.ApiServices;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.units.Bytes32;
@@ -74,7 +77,7 @@ public record NodeFeeds(Feed<Tip> blocks, Feed<PeerPresence> peers, Feed<Channel
     }
 
     /** Tells of an invoice with its numbers in the operator's list, which it is in by then. */
-    void tell(InvoiceView invoice, LedgerList<InvoiceView> list) {
+    public void tell(InvoiceView invoice, LedgerList<InvoiceView> list) {
         if (invoices.isWanted()) {
             list.find(invoice).whenComplete((listed, failure) -> {
                 if (failure == null) {

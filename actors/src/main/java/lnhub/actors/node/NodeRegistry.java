@@ -1,10 +1,9 @@
 package lnhub.actors.node;
 
 import lnhub.actors.acceptor.AcceptorRegistrations;
-import lnhub.actors.api.FundingRegistrations;
 import lnhub.actors.backup.BackupRegistrations;
-import lnhub.actors.chain.shared.WalletRegistrations;
 import lnhub.actors.directory.DirectoryRegistrations;
+import lnhub.actors.funding.FundingRegistrations;
 import lnhub.actors.gossip.GossipRegistrations;
 import lnhub.actors.messages.MessageRegistrations;
 import lnhub.actors.messages.PeerCommand;
@@ -12,6 +11,7 @@ import lnhub.actors.news.NewsRegistrations;
 import lnhub.actors.payment.PaymentRegistrations;
 import lnhub.actors.peer.PeerEvent;
 import lnhub.actors.peer.PeerState;
+import lnhub.actors.wallet.WalletRegistrations;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.persistence.kryo.Registrations;
 

@@ -1,9 +1,9 @@
 package lnhub.actors.node;
 
 import java.nio.charset.StandardCharsets;
-import lnhub.actors.NodeApi.Refused;
-import lnhub.actors.NodePortrait;
-import lnhub.actors.PortraitApi;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.NodePortrait;
+import lnhub.actors.api.PortraitApi;
 import lnhub.actors.news.Feed;
 
 /** At first what the settings say, then what an operator has told one of the node's processes. */

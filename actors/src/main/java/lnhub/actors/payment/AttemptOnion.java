@@ -2,6 +2,7 @@ package lnhub.actors.payment;
 
 import java.util.ArrayList;
 import java.util.List;
+import lnhub.actors.entity.SecretSource;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentEvent.AttemptStarted;
 import lnhub.actors.payment.PaymentEvent.PaymentStarted;

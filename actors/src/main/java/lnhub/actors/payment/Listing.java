@@ -4,6 +4,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.Optional;
+import lnhub.actors.entity.OperatorList;
 
 /**
  * What the operator's list has of one payment. The payment is remembered until that is all, so that the list never

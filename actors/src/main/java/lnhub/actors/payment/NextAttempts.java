@@ -3,6 +3,7 @@ package lnhub.actors.payment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import lnhub.actors.entity.SecretSource;
 import lnhub.actors.payment.PaymentEvent.AttemptStarted;
 import lnhub.actors.payment.PaymentEvent.PaymentFailed;
 import lnhub.actors.payment.PaymentEvent.PaymentStarted;

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import lnhub.actors.entity.ChannelGateway;
+import lnhub.actors.entity.OperatorList;
+import lnhub.actors.entity.SecretSource;
 import lnhub.protocol.crypto.PublicKey;
 
 /**

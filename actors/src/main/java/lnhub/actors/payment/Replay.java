@@ -2,6 +2,9 @@ package lnhub.actors.payment;
 
 import java.util.List;
 import java.util.Optional;
+import lnhub.actors.invoice.InvoiceEvent;
+import lnhub.actors.invoice.InvoiceState;
+import lnhub.actors.invoice.InvoiceView;
 
 /** What an invoice's or a payment's entity would show, from its events alone. */
 public final class Replay {

@@ -1,7 +1,5 @@
 /**
- * The node's own money: invoices that others pay, and payments that this node makes. One event-sourced entity each,
- * sharded by payment hash. {@link lnhub.actors.payment.Invoices} and {@link lnhub.actors.payment.Payments} are the
- * doors; {@link lnhub.actors.payment.ChannelGateway} and {@link lnhub.actors.payment.RouteFinder} are what the rest of
- * the node must give. Forwarding for others and what happens in a channel do not live here.
+ * Payments that this node makes, with route search and mission control: one event-sourced entity each, sharded by
+ * payment hash. {@link lnhub.actors.payment.Payments} is the entry. Forwarding for others does not live here.
  */
 package lnhub.actors.payment;

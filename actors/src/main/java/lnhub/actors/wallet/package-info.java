@@ -1,5 +1,5 @@
 /**
- * The node's one wallet, a cluster singleton, and the driver of the sweeper beside it. The wallets themselves are in
- * hub-node; the sweeper's decisions are in {@code lnhub.protocol.sweep}.
+ * The node's one wallet, which the oldest process owns and the others ask, and the sweeper that runs beside it. How a
+ * wallet keeps its keys and UTXOs is the business of hub-node.
  */
 package lnhub.actors.wallet;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.FakeWallet;
+import lnhub.actors.rpc.FakeWallet;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CoinChoice;

@@ -23,8 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.FakeWallet;
-import lnhub.actors.api.TestStates;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.ChainWatcher;
@@ -38,8 +36,8 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
-import lnhub.actors.node.OnionKey;
-import lnhub.protocol.channel.ChannelPolicy;
+import lnhub.actors.rpc.FakeWallet;
+import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
@@ -48,6 +46,7 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.LocalSigner;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.transactions.ChannelKeys;
@@ -59,8 +58,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** One channel's entity, recovered from a journal in memory, with probes for what is around it. */
-abstract class ChannelEntityFixture {
-    static final ChannelRef REF = TestStates.ref(1);
+public abstract class ChannelEntityFixture {
+    public static final ChannelRef REF = TestStates.ref(1);
     /** What the chain's estimates say. */
     static final int FEERATE_PER_KW = 1_000;
     static final Duration OPEN_WITHIN = Duration.ofSeconds(1);
@@ -68,17 +67,17 @@ abstract class ChannelEntityFixture {
     static final NodeSeed SEED = NodeSeed.of(TestStates.bytes32(7).toBytes());
 
     private ActorSystem<Void> system;
-    ActorTestKit kit;
-    TestProbe<ChainWatcher.Message> chain;
+    public ActorTestKit kit;
+    public TestProbe<ChainWatcher.Message> chain;
     /** Told of each entity that asks to be ended and forgotten. */
     TestProbe<ActorRef<ChannelCommand>> passivated;
     /** What the entities of peers are told. */
     TestProbe<PeerCommand> peers;
     TestProbe<GossipCommand> gossip;
     Entities entities;
-    final LocalChannelEntities localEntities = new LocalChannelEntities();
+    public final LocalChannelEntities localEntities = new LocalChannelEntities();
     final NodeChannels directory = new NodeChannels(new RelayPolicy(0, 0, 40, 1, 1_000_000));
-    final ChainView view = new ChainView(new Tip(600, Bytes32.ZEROES),
+    public final ChainView view = new ChainView(new Tip(600, Bytes32.ZEROES),
             new FeeRates(new TreeMap<>(Map.of(6, FEERATE_PER_KW)), 253), InstantSource.system(), Duration.ofHours(1));
     Publisher publisher = new Publisher(null, null);
     /** How much later it is for the channel. */

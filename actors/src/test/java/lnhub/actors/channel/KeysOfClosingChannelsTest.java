@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import lnhub.actors.api.TestStates;
+import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.Test;
 

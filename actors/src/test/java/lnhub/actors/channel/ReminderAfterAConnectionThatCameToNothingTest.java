@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import lnhub.actors.api.TestStates;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.TestStates;
+import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.units.ChannelRef;

@@ -2,7 +2,7 @@ package lnhub.actors.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import lnhub.actors.api.TestStates;
+import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.Test;

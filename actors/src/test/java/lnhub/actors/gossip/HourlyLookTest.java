@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import lnhub.actors.NodePortrait;
+import lnhub.actors.api.NodePortrait;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.ReplyChannelRange;

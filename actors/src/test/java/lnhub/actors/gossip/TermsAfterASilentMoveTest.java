@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import lnhub.actors.NodePortrait;
+import lnhub.actors.api.NodePortrait;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.RelayPolicy;

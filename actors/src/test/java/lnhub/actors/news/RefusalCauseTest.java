@@ -3,9 +3,9 @@ package lnhub.actors.news;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import lnhub.actors.HtlcEvent;
-import lnhub.actors.api.TestStates;
+import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.rpc.TestStates;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

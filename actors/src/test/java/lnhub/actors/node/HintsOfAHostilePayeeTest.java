@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.TestStates;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.payment.Attempt;
+import lnhub.actors.payment.GraphRouteFinder;
 import lnhub.actors.payment.Lesson;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentEvent.AttemptStarted;
@@ -19,6 +19,7 @@ import lnhub.actors.payment.RouteFinder.Answer;
 import lnhub.actors.payment.RouteFinder.Avoided;
 import lnhub.actors.payment.RouteFinder.Path;
 import lnhub.actors.payment.RouteFinder.Wanted;
+import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.invoice.RoutingHint;
@@ -80,7 +81,7 @@ class HintsOfAHostilePayeeTest {
         assertThat(start(find(anothers).getFirst()).feeMsat()).as("the fee a minute later").isEqualTo(feeMsat);
     }
 
-    /** What {@link LearnedPairs} makes of it. */
+    /** What {@link lnhub.actors.payment.LearnedPairs} makes of it. */
     private void thePeerKnowsNoSuchChannel(PaymentOrder order, Path path) {
         Attempt failed = new Attempt(start(path), Optional.of(new AttemptFailed(1, 1, UNKNOWN_NEXT_PEER, NOW_MS)));
         PaymentView view = new PaymentView(3, order, NOW_MS, PaymentStatus.IN_FLIGHT, Optional.empty(),

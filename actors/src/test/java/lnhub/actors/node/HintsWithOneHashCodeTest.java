@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
-import lnhub.actors.ExperienceApi.Known;
+import lnhub.actors.api.ExperienceApi.Known;
+import lnhub.actors.payment.LearnedPairs;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.NodePairs;
 import lnhub.persistence.tables.Schema;
@@ -50,7 +51,7 @@ class HintsWithOneHashCodeTest {
         }
     }
 
-    /** What {@link SplitSearch} does for each route that it looks for. */
+    /** What {@link lnhub.actors.payment.SplitSearch} does for each route that it looks for. */
     private static Duration fastestAfter(LearnedPairs pairs, List<Known> failures) throws Exception {
         pairs.forget().thenCompose(none -> pairs.learn(failures, true)).toCompletableFuture().get();
         long fastest = Long.MAX_VALUE;

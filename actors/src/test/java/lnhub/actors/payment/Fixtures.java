@@ -13,6 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import lnhub.actors.entity.ChannelGateway;
+import lnhub.actors.entity.OperatorList;
+import lnhub.actors.entity.SecretSource;
+import lnhub.actors.invoice.InvoiceIssuer;
+import lnhub.actors.invoice.NewInvoice;
+import lnhub.actors.invoice.StoredInvoice;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.crypto.Hashes;
@@ -23,15 +29,15 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
 /** What the tests of this package share: time that stands still, channels that only remember, known secrets. */
-final class Fixtures {
-    static final long NOW_MS = 1_700_000_000_000L;
-    static final int HEIGHT = 800_000;
+public final class Fixtures {
+    public static final long NOW_MS = 1_700_000_000_000L;
+    public static final int HEIGHT = 800_000;
     static final PrivateKey NODE_KEY = key(1);
 
     private Fixtures() {
     }
 
-    static Config config() {
+    public static Config config() {
         return ManualTime.config().withFallback(ConfigFactory.parseString("""
                 akka.loglevel = WARNING
                 akka.actor.provider = local
@@ -44,11 +50,11 @@ final class Fixtures {
         return PrivateKey.wrap(bytes(number).toArray());
     }
 
-    static Bytes32 bytes(int number) {
+    public static Bytes32 bytes(int number) {
         return Bytes32.wrap(ByteBuffer.allocate(Bytes32.SIZE).putInt(Bytes32.SIZE - 4, number).array());
     }
 
-    static ChannelRef channel(int number) {
+    public static ChannelRef channel(int number) {
         return new ChannelRef(Hashes.sha256(bytes(number).unsafeArray()));
     }
 
@@ -59,28 +65,28 @@ final class Fixtures {
     }
 
     /** Takes everything at once, and forgets it. */
-    static <T> OperatorList<T> unlisted() {
+    public static <T> OperatorList<T> unlisted() {
         return view -> CompletableFuture.completedFuture(view);
     }
 
-    static InvoiceIssuer issuer() {
+    public static InvoiceIssuer issuer() {
         return new InvoiceIssuer(InvoiceNetwork.REGTEST, NODE_KEY, secrets());
     }
 
-    static NewInvoice wanted(long amountMsat, Bytes32 preimage) {
+    public static NewInvoice wanted(long amountMsat, Bytes32 preimage) {
         return new NewInvoice(amountMsat == 0 ? OptionalLong.empty() : OptionalLong.of(amountMsat), "a test",
                 Optional.empty(), Optional.of(preimage), 3600, 18, List.of(), List.of());
     }
 
     /** An HTLC that pays the invoice as it should be paid. */
-    static Effect.Deliver delivery(StoredInvoice invoice, long htlcId, long amountMsat) {
+    public static Effect.Deliver delivery(StoredInvoice invoice, long htlcId, long amountMsat) {
         long expiry = HEIGHT + invoice.minFinalCltvExpiryDelta();
         return new Effect.Deliver(htlcId, invoice.paymentHash(), amountMsat, expiry, new HopPayload.Final(amountMsat,
                 expiry, Optional.of(invoice.paymentSecret()), amountMsat, Optional.empty(), Optional.empty()));
     }
 
     /** A clock that moves when it is told to. */
-    static final class Clock implements InstantSource {
+    public static final class Clock implements InstantSource {
         private final AtomicLong nowMs = new AtomicLong(NOW_MS);
 
         @Override
@@ -88,14 +94,14 @@ final class Fixtures {
             return Instant.ofEpochMilli(nowMs.get());
         }
 
-        void advance(long ms) {
+        public void advance(long ms) {
             nowMs.addAndGet(ms);
         }
     }
 
     /** Channels that remember what they are told; {@code deaf} ones lose it, as if the node died just before. */
-    static final class Channels implements ChannelGateway {
-        record Sent(ChannelRef channel, Command command) {
+    public static final class Channels implements ChannelGateway {
+        public record Sent(ChannelRef channel, Command command) {
         }
 
         private final LinkedBlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
@@ -108,11 +114,11 @@ final class Fixtures {
             }
         }
 
-        void deaf(boolean deaf) {
+        public void deaf(boolean deaf) {
             this.deaf = deaf;
         }
 
-        Sent next() {
+        public Sent next() {
             try {
                 Sent next = sent.poll(60, TimeUnit.SECONDS);
                 if (next == null) {
@@ -124,7 +130,7 @@ final class Fixtures {
             }
         }
 
-        boolean isQuiet() {
+        public boolean isQuiet() {
             return sent.isEmpty();
         }
     }

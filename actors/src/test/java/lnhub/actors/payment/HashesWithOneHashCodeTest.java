@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import lnhub.actors.cluster.TestClusters;
+import lnhub.actors.invoice.Invoices;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes32;

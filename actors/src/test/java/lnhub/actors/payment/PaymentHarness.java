@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import lnhub.actors.entity.SecretSource;
 import lnhub.actors.payment.RouteFinder.Avoided;
 import lnhub.actors.payment.RouteFinder.AvoidedChannel;
 import lnhub.protocol.channel.Command;

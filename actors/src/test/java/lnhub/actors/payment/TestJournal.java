@@ -22,16 +22,16 @@ public final class TestJournal extends InmemJournal {
         super(config);
     }
 
-    static int events(String persistenceId) {
+    public static int events(String persistenceId) {
         return EVENTS.getOrDefault(persistenceId, 0);
     }
 
     /** From now on no event of this id is written: as if another writer had been first. */
-    static void breakFor(String persistenceId) {
+    public static void breakFor(String persistenceId) {
         BROKEN.add(persistenceId);
     }
 
-    static void repairFor(String persistenceId) {
+    public static void repairFor(String persistenceId) {
         BROKEN.remove(persistenceId);
     }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.actors.cluster.TestClusters;
+import lnhub.actors.invoice.Invoices;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes32;

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 import lnhub.actors.node.NodeSettings;
 import lnhub.node.bitcoind.BitcoindConfig;
-import lnhub.protocol.channel.ChannelPolicy;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes32;
 import lnhub.routing.forward.ForwardLimits;

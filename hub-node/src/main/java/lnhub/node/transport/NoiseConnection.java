@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import javax.crypto.AEADBadTagException;
-import lnhub.actors.PeerMessage;
+import lnhub.actors.api.PeerMessage;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.protocol.crypto.NoiseHandshake.Established;

@@ -29,7 +29,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import lnhub.actors.NodePortrait;
+import lnhub.actors.api.NodePortrait;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Tip;

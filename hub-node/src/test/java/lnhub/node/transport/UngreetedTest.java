@@ -9,7 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.peer.PeerConnection;
-import lnhub.actors.peer.Ungreeted;
+import lnhub.actors.wakeup.Ungreeted;
 import lnhub.protocol.wire.Ping;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -12,10 +12,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import lnhub.actors.chain.shared.SharedWallet;
-import lnhub.actors.chain.shared.WalletOpener;
-import lnhub.actors.chain.shared.WalletTimes;
 import lnhub.actors.node.NodeRegistry;
+import lnhub.actors.wallet.SharedWallet;
+import lnhub.actors.wallet.WalletOpener;
+import lnhub.actors.wallet.WalletTimes;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import org.bitcoinj.base.BitcoinNetwork;
 

@@ -22,7 +22,7 @@ import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.WalletTakenOver;
-import lnhub.actors.chain.shared.SharedWallet;
+import lnhub.actors.wallet.SharedWallet;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.EmbeddedChainTest;

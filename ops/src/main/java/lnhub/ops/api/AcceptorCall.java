@@ -2,10 +2,10 @@ package lnhub.ops.api;
 
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import lnhub.actors.AcceptorApi;
-import lnhub.actors.AcceptorApi.Acceptor;
-import lnhub.actors.AcceptorApi.Request;
-import lnhub.actors.NodeApi.Updates;
+import lnhub.actors.api.AcceptorApi;
+import lnhub.actors.api.AcceptorApi.Acceptor;
+import lnhub.actors.api.AcceptorApi.Request;
+import lnhub.actors.api.NodeApi.Updates;
 import lnhub.ops.lnrpc.ChannelAcceptRequest;
 import lnhub.ops.lnrpc.ChannelAcceptResponse;
 

@@ -1,9 +1,9 @@
 package lnhub.ops.api;
 
 import java.util.Optional;
-import lnhub.actors.AcceptorApi.Answer;
-import lnhub.actors.AcceptorApi.Request;
-import lnhub.actors.NodeApi.Refused;
+import lnhub.actors.api.AcceptorApi.Answer;
+import lnhub.actors.api.AcceptorApi.Request;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.ops.lnrpc.ChannelAcceptRequest;
 import lnhub.ops.lnrpc.ChannelAcceptResponse;
 import lnhub.ops.lnrpc.CommitmentType;

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.access.AccessCheck;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.UnreadAnswers;

@@ -2,7 +2,7 @@ package lnhub.ops.api;
 
 import com.google.protobuf.ByteString;
 import java.util.Optional;
-import lnhub.actors.ChainEventApi.Place;
+import lnhub.actors.api.ChainEventApi.Place;
 import lnhub.ops.chainrpc.ConfDetails;
 import lnhub.ops.chainrpc.ConfEvent;
 import lnhub.ops.chainrpc.Outpoint;

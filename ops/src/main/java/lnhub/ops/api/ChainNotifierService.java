@@ -2,9 +2,9 @@ package lnhub.ops.api;
 
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import lnhub.actors.ChainEventApi.Place;
-import lnhub.actors.NodeApi;
-import lnhub.actors.NodeNews;
+import lnhub.actors.api.ChainEventApi.Place;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.NodeNews;
 import lnhub.ops.chainrpc.BlockEpoch;
 import lnhub.ops.chainrpc.ChainNotifierGrpc;
 import lnhub.ops.chainrpc.ConfEvent;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import lnhub.actors.OpeningApi;
+import lnhub.actors.api.OpeningApi;
 import lnhub.ops.lnrpc.Channel;
 import lnhub.ops.lnrpc.Initiator;
 import lnhub.ops.lnrpc.ListChannelsResponse;

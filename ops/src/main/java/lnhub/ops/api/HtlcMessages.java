@@ -2,9 +2,9 @@ package lnhub.ops.api;
 
 import java.util.Locale;
 import java.util.Optional;
-import lnhub.actors.HtlcEvent;
-import lnhub.actors.HtlcEvent.Htlc;
-import lnhub.actors.HtlcEvent.What;
+import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.api.HtlcEvent.Htlc;
+import lnhub.actors.api.HtlcEvent.What;
 import lnhub.ops.lnrpc.Failure.FailureCode;
 import lnhub.ops.routerrpc.FailureDetail;
 import lnhub.ops.routerrpc.FinalHtlcEvent;

@@ -3,7 +3,7 @@ package lnhub.ops.api;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.hubrpc.ChannelBalancesMsatRequest;
 import lnhub.ops.hubrpc.ChannelBalancesMsatResponse;
 import lnhub.ops.hubrpc.HubGrpc;

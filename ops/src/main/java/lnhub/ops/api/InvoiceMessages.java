@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import lnhub.actors.LedgerApi;
-import lnhub.actors.NodeApi.AddInvoice;
-import lnhub.actors.NodeApi.DecodedInvoice;
-import lnhub.actors.NodeApi.InvoiceState;
+import lnhub.actors.api.LedgerApi;
+import lnhub.actors.api.NodeApi.AddInvoice;
+import lnhub.actors.api.NodeApi.DecodedInvoice;
+import lnhub.actors.api.NodeApi.InvoiceState;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceRequest;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceResp;
 import lnhub.ops.lnrpc.AddInvoiceResponse;
@@ -64,7 +64,7 @@ final class InvoiceMessages {
                 .addAllRouteHints(request.getRouteHintsList()).setFallbackAddr(request.getFallbackAddr()).build());
     }
 
-    static AddHoldInvoiceResp held(lnhub.actors.NodeApi.Invoice invoice) {
+    static AddHoldInvoiceResp held(lnhub.actors.api.NodeApi.Invoice invoice) {
         return AddHoldInvoiceResp.newBuilder().setPaymentRequest(invoice.paymentRequest())
                 .setAddIndex(invoice.addIndex()).setPaymentAddr(Messages.bytes(invoice.paymentSecret())).build();
     }
@@ -75,13 +75,13 @@ final class InvoiceMessages {
                 : Requests.bytes32("r_hash", request.getRHash());
     }
 
-    static AddInvoiceResponse added(lnhub.actors.NodeApi.Invoice invoice) {
+    static AddInvoiceResponse added(lnhub.actors.api.NodeApi.Invoice invoice) {
         return AddInvoiceResponse.newBuilder().setRHash(Messages.bytes(invoice.paymentHash()))
                 .setPaymentRequest(invoice.paymentRequest()).setAddIndex(invoice.addIndex())
                 .setPaymentAddr(Messages.bytes(invoice.paymentSecret())).build();
     }
 
-    static Invoice invoice(lnhub.actors.NodeApi.Invoice invoice) {
+    static Invoice invoice(lnhub.actors.api.NodeApi.Invoice invoice) {
         var message = Invoice.newBuilder().setMemo(invoice.description())
                 .setRHash(Messages.bytes(invoice.paymentHash()))
                 .setValue(invoice.amountMsat() / 1000).setValueMsat(invoice.amountMsat())
@@ -140,7 +140,7 @@ final class InvoiceMessages {
         return message.build();
     }
 
-    private static RouteHint routeHint(List<lnhub.actors.NodeApi.RouteHint> path) {
+    private static RouteHint routeHint(List<lnhub.actors.api.NodeApi.RouteHint> path) {
         return RouteHint.newBuilder().addAllHopHints(path.stream().map(hop -> HopHint.newBuilder()
                 .setNodeId(hop.nodeId().toHex()).setChanId(hop.shortChannelId().value())
                 .setFeeBaseMsat((int) hop.feeBaseMsat())

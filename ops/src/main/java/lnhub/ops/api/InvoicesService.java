@@ -2,7 +2,7 @@ package lnhub.ops.api;
 
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceRequest;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceResp;
 import lnhub.ops.invoicesrpc.CancelInvoiceMsg;

@@ -2,8 +2,8 @@ package lnhub.ops.api;
 
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import lnhub.actors.NodeNews;
-import lnhub.actors.WalletApi;
+import lnhub.actors.api.NodeNews;
+import lnhub.actors.api.WalletApi;
 import lnhub.ops.lnrpc.ChannelEventSubscription;
 import lnhub.ops.lnrpc.ChannelEventUpdate;
 import lnhub.ops.lnrpc.GetTransactionsRequest;
@@ -46,7 +46,7 @@ abstract class LightningStreams extends LightningGrpc.LightningImplBase {
 
     @Override
     public void subscribeInvoices(InvoiceSubscription request, StreamObserver<Invoice> caller) {
-        streams.<lnhub.actors.NodeApi.Invoice, Invoice>open(caller, updates -> {
+        streams.<lnhub.actors.api.NodeApi.Invoice, Invoice>open(caller, updates -> {
             Requests.refuse(request);
             return news.invoices(request.getAddIndex(), request.getSettleIndex(), updates);
         }, invoice -> Optional.of(InvoiceMessages.invoice(invoice)));

@@ -1,7 +1,7 @@
 package lnhub.ops.api;
 
 import com.google.protobuf.ByteString;
-import lnhub.actors.NetworkApi.NetworkNode;
+import lnhub.actors.api.NetworkApi.NetworkNode;
 import lnhub.ops.lnrpc.NodeInfo;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;

@@ -1,7 +1,7 @@
 package lnhub.ops.api;
 
 import java.util.List;
-import lnhub.actors.NodeMember;
+import lnhub.actors.api.NodeMember;
 import lnhub.ops.hubrpc.Member;
 import lnhub.ops.hubrpc.MemberLoad;
 import lnhub.ops.hubrpc.MemberShards;

@@ -3,9 +3,9 @@ package lnhub.ops.api;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.ExperienceApi.Chance;
-import lnhub.actors.ExperienceApi.Known;
-import lnhub.actors.ExperienceApi.Parameters;
+import lnhub.actors.api.ExperienceApi.Chance;
+import lnhub.actors.api.ExperienceApi.Known;
+import lnhub.actors.api.ExperienceApi.Parameters;
 import lnhub.ops.routerrpc.AprioriParameters;
 import lnhub.ops.routerrpc.MissionControlConfig;
 import lnhub.ops.routerrpc.MissionControlConfig.ProbabilityModel;
@@ -106,7 +106,7 @@ final class MissionControlMessages {
                         .setCapacityFraction(CAPACITY_FRACTION)).build();
     }
 
-    /** @throws lnhub.actors.NodeApi.Refused naming what differs */
+    /** @throws lnhub.actors.api.NodeApi.Refused naming what differs */
     static void requireSame(MissionControlConfig wanted, MissionControlConfig ours) {
         if (wanted.getModel() != ProbabilityModel.APRIORI || wanted.hasBimodal()) {
             throw Requests.invalid("model must be APRIORI: this node has no other");

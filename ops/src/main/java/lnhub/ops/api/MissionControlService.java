@@ -2,7 +2,7 @@ package lnhub.ops.api;
 
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.routerrpc.GetMissionControlConfigRequest;
 import lnhub.ops.routerrpc.GetMissionControlConfigResponse;
 import lnhub.ops.routerrpc.MissionControlConfig;

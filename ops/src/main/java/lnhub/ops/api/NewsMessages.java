@@ -1,14 +1,14 @@
 package lnhub.ops.api;
 
 import java.util.Optional;
-import lnhub.actors.NodeApi.GraphEdge;
-import lnhub.actors.NodeApi.GraphNode;
-import lnhub.actors.NodeNews;
-import lnhub.actors.NodeNews.BestBlock;
-import lnhub.actors.NodeNews.ChangedPolicy;
-import lnhub.actors.NodeNews.ChannelEvent;
-import lnhub.actors.NodeNews.GraphChange;
-import lnhub.actors.NodeNews.SpentChannel;
+import lnhub.actors.api.NodeApi.GraphEdge;
+import lnhub.actors.api.NodeApi.GraphNode;
+import lnhub.actors.api.NodeNews;
+import lnhub.actors.api.NodeNews.BestBlock;
+import lnhub.actors.api.NodeNews.ChangedPolicy;
+import lnhub.actors.api.NodeNews.ChannelEvent;
+import lnhub.actors.api.NodeNews.GraphChange;
+import lnhub.actors.api.NodeNews.SpentChannel;
 import lnhub.ops.chainrpc.BlockEpoch;
 import lnhub.ops.lnrpc.ChannelEdgeUpdate;
 import lnhub.ops.lnrpc.ChannelEventUpdate;

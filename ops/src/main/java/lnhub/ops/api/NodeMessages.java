@@ -3,10 +3,10 @@ package lnhub.ops.api;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.IntUnaryOperator;
-import lnhub.actors.NodeApi.NodeInfo;
-import lnhub.actors.NodeApi.SendCoins;
-import lnhub.actors.NodeApi.WalletBalance;
-import lnhub.actors.TransactionApi.SendMany;
+import lnhub.actors.api.NodeApi.NodeInfo;
+import lnhub.actors.api.NodeApi.SendCoins;
+import lnhub.actors.api.NodeApi.WalletBalance;
+import lnhub.actors.api.TransactionApi.SendMany;
 import lnhub.ops.lnrpc.Chain;
 import lnhub.ops.lnrpc.GetInfoResponse;
 import lnhub.ops.lnrpc.ListPeersResponse;
@@ -85,7 +85,7 @@ final class NodeMessages {
                 CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()), requestId);
     }
 
-    static ListPeersResponse peers(List<lnhub.actors.NodeApi.Peer> peers) {
+    static ListPeersResponse peers(List<lnhub.actors.api.NodeApi.Peer> peers) {
         var response = ListPeersResponse.newBuilder();
         for (var peer : peers) {
             response.addPeers(Peer.newBuilder()

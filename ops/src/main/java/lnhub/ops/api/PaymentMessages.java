@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.NodeApi.Attempt;
-import lnhub.actors.NodeApi.AttemptFailure;
-import lnhub.actors.NodeApi.AttemptStatus;
-import lnhub.actors.NodeApi.Hop;
-import lnhub.actors.NodeApi.PaymentFailure;
-import lnhub.actors.NodeApi.PaymentStatus;
-import lnhub.actors.NodeApi.PaymentTarget;
-import lnhub.actors.NodeApi.QueryRoutes;
-import lnhub.actors.NodeApi.SendPayment;
+import lnhub.actors.api.NodeApi.Attempt;
+import lnhub.actors.api.NodeApi.AttemptFailure;
+import lnhub.actors.api.NodeApi.AttemptStatus;
+import lnhub.actors.api.NodeApi.Hop;
+import lnhub.actors.api.NodeApi.PaymentFailure;
+import lnhub.actors.api.NodeApi.PaymentStatus;
+import lnhub.actors.api.NodeApi.PaymentTarget;
+import lnhub.actors.api.NodeApi.QueryRoutes;
+import lnhub.actors.api.NodeApi.SendPayment;
 import lnhub.ops.lnrpc.Failure;
 import lnhub.ops.lnrpc.Failure.FailureCode;
 import lnhub.ops.lnrpc.FeeLimit;
@@ -135,7 +135,7 @@ final class PaymentMessages {
         };
     }
 
-    static Payment payment(lnhub.actors.NodeApi.Payment payment) {
+    static Payment payment(lnhub.actors.api.NodeApi.Payment payment) {
         var message = Payment.newBuilder().setPaymentHash(payment.paymentHash().toHex())
                 .setValue(payment.amountMsat() / 1000).setValueSat(payment.amountMsat() / 1000)
                 .setValueMsat(payment.amountMsat()).setCreationDate(payment.created().getEpochSecond())
@@ -169,7 +169,7 @@ final class PaymentMessages {
         };
     }
 
-    static HTLCAttempt attempt(Attempt attempt, lnhub.actors.NodeApi.Payment payment) {
+    static HTLCAttempt attempt(Attempt attempt, lnhub.actors.api.NodeApi.Payment payment) {
         var message = HTLCAttempt.newBuilder().setAttemptId(attempt.id()).setStatus(status(attempt.status()))
                 .setRoute(route(attempt, payment)).setAttemptTimeNs(Messages.nanos(attempt.started()));
         attempt.resolved().ifPresent(at -> message.setResolveTimeNs(Messages.nanos(at)));
@@ -199,7 +199,7 @@ final class PaymentMessages {
     }
 
     /** With what the onion tells the destination. */
-    private static Route route(Attempt attempt, lnhub.actors.NodeApi.Payment payment) {
+    private static Route route(Attempt attempt, lnhub.actors.api.NodeApi.Payment payment) {
         Route.Builder route = route(attempt.route()).toBuilder();
         var last = route.getHopsBuilder(route.getHopsCount() - 1);
         payment.paymentSecret().ifPresent(secret -> last.setMppRecord(MPPRecord.newBuilder()
@@ -208,7 +208,7 @@ final class PaymentMessages {
         return route.build();
     }
 
-    static Route route(lnhub.actors.NodeApi.Route route) {
+    static Route route(lnhub.actors.api.NodeApi.Route route) {
         var message = Route.newBuilder().setTotalTimeLock(route.totalTimeLock())
                 .setTotalFees(route.totalFeesMsat() / 1000).setTotalFeesMsat(route.totalFeesMsat())
                 .setTotalAmt(route.totalAmountMsat() / 1000).setTotalAmtMsat(route.totalAmountMsat());

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.NetworkApi;
+import lnhub.actors.api.NetworkApi;
 import lnhub.ops.lnrpc.Channel;
 import lnhub.ops.lnrpc.ForwardingEvent;
 import lnhub.ops.lnrpc.ForwardingHistoryResponse;

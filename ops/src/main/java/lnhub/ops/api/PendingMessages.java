@@ -1,12 +1,12 @@
 package lnhub.ops.api;
 
 import java.util.List;
-import lnhub.actors.NodeApi.Channel;
-import lnhub.actors.NodeApi.CloseKind;
-import lnhub.actors.NodeApi.ClosedChannel;
-import lnhub.actors.NodeApi.PendingChannel;
-import lnhub.actors.NodeApi.PendingHtlc;
-import lnhub.actors.NodeApi.PendingState;
+import lnhub.actors.api.NodeApi.Channel;
+import lnhub.actors.api.NodeApi.CloseKind;
+import lnhub.actors.api.NodeApi.ClosedChannel;
+import lnhub.actors.api.NodeApi.PendingChannel;
+import lnhub.actors.api.NodeApi.PendingHtlc;
+import lnhub.actors.api.NodeApi.PendingState;
 import lnhub.ops.hubrpc.PendingClaim.WaitsFor;
 import lnhub.ops.hubrpc.PendingClaimsResponse;
 import lnhub.ops.lnrpc.Amount;

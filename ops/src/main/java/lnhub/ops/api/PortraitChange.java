@@ -2,7 +2,7 @@ package lnhub.ops.api;
 
 import java.util.ArrayList;
 import java.util.List;
-import lnhub.actors.NodePortrait;
+import lnhub.actors.api.NodePortrait;
 import lnhub.ops.lnrpc.Op;
 import lnhub.ops.peersrpc.NodeAnnouncementUpdateRequest;
 import lnhub.ops.peersrpc.UpdateAction;

@@ -8,7 +8,7 @@ import java.lang.management.MemoryUsage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.hubrpc.StatsResponse;
 
 /** What this process has used so far, as the JVM and the system tell. */

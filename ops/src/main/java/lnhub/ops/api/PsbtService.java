@@ -2,8 +2,8 @@ package lnhub.ops.api;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
-import lnhub.actors.NodeApi;
-import lnhub.actors.PsbtApi;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.PsbtApi;
 import lnhub.ops.walletrpc.FinalizePsbtRequest;
 import lnhub.ops.walletrpc.FinalizePsbtResponse;
 import lnhub.ops.walletrpc.FundPsbtRequest;

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import lnhub.actors.NodeApi;
-import lnhub.actors.NodeApi.PaymentStatus;
-import lnhub.actors.NodeApi.SendPayment;
-import lnhub.actors.NodeApi.Updates;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.NodeApi.PaymentStatus;
+import lnhub.actors.api.NodeApi.SendPayment;
+import lnhub.actors.api.NodeApi.Updates;
 import lnhub.ops.lnrpc.HTLCAttempt;
 import lnhub.ops.lnrpc.Payment;
 import lnhub.ops.routerrpc.BuildRouteRequest;
@@ -68,7 +68,7 @@ final class RouterService extends MissionControlService {
 
     @Override
     public void subscribeHtlcEvents(SubscribeHtlcEventsRequest request, StreamObserver<HtlcEvent> caller) {
-        streams.<lnhub.actors.HtlcEvent, HtlcEvent>open(caller, updates -> {
+        streams.<lnhub.actors.api.HtlcEvent, HtlcEvent>open(caller, updates -> {
             Requests.refuse(request);
             return node.news().htlcs(updates);
         }, event -> Optional.of(HtlcMessages.event(event)));

@@ -3,7 +3,7 @@ package lnhub.ops.api;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.signrpc.KeyLocator;
 import lnhub.ops.signrpc.SignMessageReq;
 import lnhub.ops.signrpc.SignMessageResp;

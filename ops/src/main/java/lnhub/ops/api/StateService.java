@@ -5,7 +5,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.lnrpc.GetStateRequest;
 import lnhub.ops.lnrpc.GetStateResponse;
 import lnhub.ops.lnrpc.StateGrpc;

@@ -2,7 +2,7 @@ package lnhub.ops.api;
 
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.WalletApi;
+import lnhub.actors.api.WalletApi;
 import lnhub.ops.lnrpc.OutputDetail;
 import lnhub.ops.lnrpc.OutputScriptType;
 import lnhub.ops.lnrpc.PreviousOutPoint;

@@ -3,7 +3,7 @@ package lnhub.ops.api;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Set;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.verrpc.Version;
 import lnhub.ops.verrpc.VersionRequest;
 import lnhub.ops.verrpc.VersionerGrpc;

@@ -3,7 +3,7 @@ package lnhub.ops.api;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.signrpc.KeyDescriptor;
 import lnhub.ops.signrpc.KeyLocator;
 import lnhub.ops.walletrpc.EstimateFeeRequest;

@@ -12,7 +12,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.page.DatabaseCheck;
 
 /**

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import lnhub.actors.FiguresApi.Durations;
+import lnhub.actors.api.FiguresApi.Durations;
 
 /** The values of one scrape, gathered by metric. */
 final class Samples {

@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import lnhub.actors.NodeApi.Channel;
-import lnhub.actors.NodeApi.Htlc;
-import lnhub.actors.NodeApi.NodeInfo;
-import lnhub.actors.NodeApi.PendingChannel;
-import lnhub.actors.NodeApi.WalletBalance;
-import lnhub.actors.NodeMember;
+import lnhub.actors.api.NodeApi.Channel;
+import lnhub.actors.api.NodeApi.Htlc;
+import lnhub.actors.api.NodeApi.NodeInfo;
+import lnhub.actors.api.NodeApi.PendingChannel;
+import lnhub.actors.api.NodeApi.WalletBalance;
+import lnhub.actors.api.NodeMember;
 import lnhub.protocol.channel.PendingClaim;
 
 /** Whether everything is well, and if not, what somebody should do about it. */

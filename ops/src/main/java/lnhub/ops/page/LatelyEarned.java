@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import lnhub.actors.EarningsApi;
-import lnhub.actors.EarningsApi.Flow;
+import lnhub.actors.api.EarningsApi;
+import lnhub.actors.api.EarningsApi.Flow;
 import lnhub.protocol.units.ShortChannelId;
 
 /** What the last days have brought, each from midnight to midnight UTC. Those that are over are read only once. */

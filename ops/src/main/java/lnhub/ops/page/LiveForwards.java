@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import lnhub.actors.HtlcEvent;
-import lnhub.actors.HtlcEvent.Cause;
-import lnhub.actors.HtlcEvent.Htlc;
-import lnhub.actors.HtlcEvent.What;
-import lnhub.actors.NodeApi.Subscription;
-import lnhub.actors.NodeApi.Updates;
+import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.api.HtlcEvent.Cause;
+import lnhub.actors.api.HtlcEvent.Htlc;
+import lnhub.actors.api.HtlcEvent.What;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeApi.Updates;
 
 /**
  * Counts what becomes of HTLCs, in all processes of the node, while somebody looks. Some minutes after the last look it

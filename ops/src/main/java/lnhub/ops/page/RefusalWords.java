@@ -1,7 +1,7 @@
 package lnhub.ops.page;
 
 import java.util.Map;
-import lnhub.actors.HtlcEvent;
+import lnhub.actors.api.HtlcEvent;
 
 /** Why a payment failed, for people. Codes are those of BOLT 4, "Failure Messages". */
 public final class RefusalWords {

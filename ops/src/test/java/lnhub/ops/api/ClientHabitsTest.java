@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.FakeNode;
 import lnhub.ops.lnrpc.AddressType;
 import lnhub.ops.lnrpc.ChannelPoint;

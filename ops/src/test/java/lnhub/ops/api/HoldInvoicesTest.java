@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import java.time.Duration;
-import lnhub.actors.NodeApi.AddInvoice;
+import lnhub.actors.api.NodeApi.AddInvoice;
 import lnhub.ops.FakeNode;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceRequest;
 import lnhub.ops.invoicesrpc.CancelInvoiceMsg;

@@ -3,7 +3,7 @@ package lnhub.ops.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import lnhub.actors.NodeApi.PaymentTarget;
+import lnhub.actors.api.NodeApi.PaymentTarget;
 import lnhub.ops.routerrpc.SendPaymentRequest;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import java.time.Instant;
 import java.util.Optional;
-import lnhub.actors.LedgerApi;
+import lnhub.actors.api.LedgerApi;
 import lnhub.ops.FakeNode;
 import lnhub.ops.invoicesrpc.LookupInvoiceMsg;
 import lnhub.ops.invoicesrpc.LookupModifier;

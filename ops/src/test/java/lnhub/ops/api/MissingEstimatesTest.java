@@ -3,8 +3,8 @@ package lnhub.ops.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
-import lnhub.actors.NodeApi;
-import lnhub.actors.PsbtApi;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.PsbtApi;
 import lnhub.ops.FakeNode;
 import lnhub.ops.lnrpc.CloseChannelRequest;
 import lnhub.ops.walletrpc.BumpForceCloseFeeRequest;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import java.time.Instant;
 import java.util.Optional;
-import lnhub.actors.ExperienceApi;
+import lnhub.actors.api.ExperienceApi;
 import lnhub.ops.FakeNode;
 import lnhub.ops.routerrpc.GetMissionControlConfigRequest;
 import lnhub.ops.routerrpc.MissionControlConfig;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.PeerMessage;
+import lnhub.actors.api.PeerMessage;
 import lnhub.ops.FakeNode;
 import lnhub.ops.lnrpc.AbandonChannelRequest;
 import lnhub.ops.lnrpc.EstimateFeeRequest;

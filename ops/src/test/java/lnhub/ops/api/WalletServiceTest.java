@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.CallOptions;
 import io.grpc.stub.ClientCalls;
 import java.util.List;
-import lnhub.actors.WalletApi;
+import lnhub.actors.api.WalletApi;
 import lnhub.ops.FakeNode;
 import lnhub.ops.lnrpc.GetTransactionsRequest;
 import lnhub.ops.lnrpc.ListUnspentRequest;

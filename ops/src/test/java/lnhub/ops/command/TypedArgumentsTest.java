@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Arrays;
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.FakeNode;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;

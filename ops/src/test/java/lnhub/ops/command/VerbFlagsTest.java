@@ -2,7 +2,7 @@ package lnhub.ops.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import lnhub.actors.NodeApi;
+import lnhub.actors.api.NodeApi;
 import lnhub.ops.FakeNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import lnhub.actors.NodeApi.Refused;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.ops.FakeFigures;
 import lnhub.ops.FakeNode;
 import org.junit.jupiter.api.AfterEach;

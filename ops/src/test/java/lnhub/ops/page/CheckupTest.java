@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.NodeApi.Channel;
-import lnhub.actors.NodeApi.NodeInfo;
-import lnhub.actors.NodeApi.PendingChannel;
-import lnhub.actors.NodeApi.WalletBalance;
-import lnhub.actors.NodeMember;
-import lnhub.actors.NodeMember.State;
+import lnhub.actors.api.NodeApi.Channel;
+import lnhub.actors.api.NodeApi.NodeInfo;
+import lnhub.actors.api.NodeApi.PendingChannel;
+import lnhub.actors.api.NodeApi.WalletBalance;
+import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.NodeMember.State;
 import lnhub.ops.FakeFigures;
 import lnhub.ops.FakeNode;
 import org.junit.jupiter.api.Test;

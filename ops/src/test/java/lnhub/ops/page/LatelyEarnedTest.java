@@ -8,7 +8,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.EarningsApi.Flow;
+import lnhub.actors.api.EarningsApi.Flow;
 import lnhub.ops.page.LatelyEarned.Earned;
 import lnhub.ops.page.LatelyEarned.Sum;
 import lnhub.protocol.units.ShortChannelId;

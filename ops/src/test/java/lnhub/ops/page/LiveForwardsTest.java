@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Optional;
-import lnhub.actors.HtlcEvent;
-import lnhub.actors.HtlcEvent.Htlc;
-import lnhub.actors.HtlcEvent.What;
+import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.api.HtlcEvent.Htlc;
+import lnhub.actors.api.HtlcEvent.What;
 import lnhub.ops.page.LiveForwards.Ended;
 import lnhub.ops.page.LiveForwards.Seen;
 import lnhub.protocol.units.Bytes32;

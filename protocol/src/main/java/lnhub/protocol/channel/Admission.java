@@ -7,6 +7,7 @@ import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.FailureOnion;

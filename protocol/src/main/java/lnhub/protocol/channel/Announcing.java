@@ -2,6 +2,8 @@ package lnhub.protocol.channel;
 
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;

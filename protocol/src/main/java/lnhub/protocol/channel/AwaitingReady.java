@@ -1,6 +1,7 @@
 package lnhub.protocol.channel;
 
 import java.util.List;
+import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReady;

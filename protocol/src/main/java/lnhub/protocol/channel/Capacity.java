@@ -6,6 +6,7 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.CrossingBuffer;
 
 /**
  * What a channel could still carry, by its last signed commitments.

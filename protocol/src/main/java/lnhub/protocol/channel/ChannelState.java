@@ -1,6 +1,7 @@
 package lnhub.protocol.channel;
 
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.limits.ClaimWeight;
 import lnhub.protocol.claims.FundingSpend;
 
 /**

@@ -13,6 +13,8 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.Limits;
+import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.Bytes32;

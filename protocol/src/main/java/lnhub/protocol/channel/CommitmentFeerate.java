@@ -6,6 +6,9 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.channel.limits.FeeExposure;
+import lnhub.protocol.channel.limits.Limits;
 import lnhub.protocol.transactions.CommitmentFormat;
 
 /**

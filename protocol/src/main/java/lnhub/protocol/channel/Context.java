@@ -3,6 +3,8 @@ package lnhub.protocol.channel;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.channel.limits.LimitContext;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.onion.PeelResult;
@@ -56,13 +58,13 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
         /**
          * What the wallet has for the end of a channel, in satoshi; 0: that is not known.
          *
-         * @param ownWeight what that would have to pay for already, see {@link ClaimWeight}
+         * @param ownWeight what that would have to pay for already, see {@link lnhub.protocol.channel.limits.ClaimWeight}
          */
         default long claimSat(long ownWeight) {
             return 0;
         }
 
-        /** The {@link ClaimWeight} of all channels of the node. */
+        /** The {@link lnhub.protocol.channel.limits.ClaimWeight} of all channels of the node. */
         default long admittedWeight() {
             return 0;
         }

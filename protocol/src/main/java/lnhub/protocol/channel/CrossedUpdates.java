@@ -4,6 +4,8 @@ import java.util.List;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.channel.limits.Limits;
 
 /**
  * Updates of ours that the funder could pay for when they were proposed, and cannot beside the peer's that have crossed

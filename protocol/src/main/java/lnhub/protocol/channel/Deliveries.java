@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.OutPoint;
 

@@ -12,6 +12,8 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.Limits;
+import lnhub.protocol.channel.limits.SmallHtlcs;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;

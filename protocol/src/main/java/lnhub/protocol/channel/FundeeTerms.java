@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.SideParams;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 
 /**
  * What the operator asks of the peer in one channel that it opens, in place of what {@link ChannelPolicy} asks in all

@@ -5,6 +5,7 @@ import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.sweep.SweepRequest;
 

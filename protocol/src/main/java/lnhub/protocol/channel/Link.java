@@ -12,6 +12,7 @@ import java.util.Set;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.limits.UnsignedUpdates;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.TlvStream;

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.crypto.Secp256k1;

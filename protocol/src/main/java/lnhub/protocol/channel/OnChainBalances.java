@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
 

@@ -9,6 +9,7 @@ import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.OutPoint;

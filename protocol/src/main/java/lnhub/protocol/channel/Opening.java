@@ -3,6 +3,8 @@ package lnhub.protocol.channel;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.commitment.Tally;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.ShutdownScript;

@@ -10,6 +10,8 @@ import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.Limits;
+import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.wire.ChannelTlvs;

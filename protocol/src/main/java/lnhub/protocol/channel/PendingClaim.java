@@ -6,6 +6,7 @@ import java.util.function.IntUnaryOperator;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.wire.ChannelReestablish;
 
 /** What the numbers in a channel_reestablish mean for us (BOLT 2, "Message Retransmission"). */

@@ -15,6 +15,7 @@ import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.Estimates;
 import lnhub.protocol.sweep.SweepOrder;

@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.ClaimWeight;
 import lnhub.protocol.claims.AnchorClaim;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.channel.limits.Limits;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.UpdateAddHtlc;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.Limits;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.UpdateAddHtlc;

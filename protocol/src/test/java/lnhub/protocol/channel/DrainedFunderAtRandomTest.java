@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.Limits;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.Message;

@@ -6,6 +6,7 @@ import java.util.List;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import org.junit.jupiter.api.Test;
 
 /**

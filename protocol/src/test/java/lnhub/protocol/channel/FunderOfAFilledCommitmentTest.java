@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.channel.limits.FeeExposure;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.onion.BuiltOnion;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.FailureOnion;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,9 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 

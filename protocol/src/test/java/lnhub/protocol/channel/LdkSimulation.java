@@ -5,6 +5,7 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.CommitmentSigned;

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CommitmentFormat;
 

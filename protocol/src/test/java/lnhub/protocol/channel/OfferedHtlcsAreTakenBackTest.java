@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.ChannelRef;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.AnchorClaim;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.FailureOnion;
@@ -82,7 +83,7 @@ final class Pair {
 
     /**
      * Not opened yet. Alice has the slots of reference.conf, which her reserve in {@link #CAPACITY_SAT} pays for: she
-     * can spend down to it, see {@link CrossingBuffer}.
+     * can spend down to it, see {@link lnhub.protocol.channel.limits.CrossingBuffer}.
      */
     static Pair drainable() {
         Pair pair = new Pair();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ClosingSigned;

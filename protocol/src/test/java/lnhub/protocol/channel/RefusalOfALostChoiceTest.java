@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Test;

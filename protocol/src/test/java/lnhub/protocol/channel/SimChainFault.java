@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.transactions.OutPoint;
 
 /** A mistake on chain that {@link ChainSimulation} must notice, planted between the channel and its driver. */

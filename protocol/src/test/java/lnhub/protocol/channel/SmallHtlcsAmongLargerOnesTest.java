@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +22,7 @@ class SmallHtlcsAmongLargerOnesTest {
     private static final int EXPIRY = HEIGHT + 60;
     /** 20 satoshi per virtual byte, for the next block as for a day. Mempools ask for 5. */
     private static final int ESTIMATE_PER_KW = 5_000;
-    /** Just not counted by {@link SmallHtlcs}. */
+    /** Just not counted by {@link lnhub.protocol.channel.limits.SmallHtlcs}. */
     private static final long LARGER_SAT = 7_100;
     private static final long SMALLER_SAT = 3_600;
     private static final long MOST_SAT = ChannelPolicy.DEFAULT.maxDustExposureMsat() / 1000;

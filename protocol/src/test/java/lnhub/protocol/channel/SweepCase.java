@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.sweep.SweepPromise;
 

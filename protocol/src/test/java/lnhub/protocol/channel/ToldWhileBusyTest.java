@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.onion.BuiltOnion;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.FailureOnion;

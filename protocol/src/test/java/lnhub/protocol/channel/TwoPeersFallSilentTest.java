@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.claims.ChainFacts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

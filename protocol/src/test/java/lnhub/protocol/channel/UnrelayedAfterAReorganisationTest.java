@@ -10,6 +10,7 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.transactions.Commitment;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,0 +1,38 @@
+package lnhub.actors.api;
+
+/** The parts of {@link NodeApi} that have an interface of their own. */
+public interface NodeParts {
+
+    NetworkApi network();
+
+    LedgerApi ledger();
+
+    WalletApi wallet();
+
+    NodeNews news();
+
+    RoutingApi routing();
+
+    HoldInvoiceApi holdInvoices();
+
+    ChannelBackupApi channelBackups();
+    AcceptorApi acceptors();
+    ExperienceApi experience();
+
+    EarningsApi earnings();
+
+    TransactionApi transactions();
+    PluginApi plugins();
+
+    OpeningApi openings();
+
+    ChainEventApi chainEvents();
+
+    PortraitApi portrait();
+
+    PsbtApi psbts();
+
+    FundingApi fundings();
+
+    FiguresApi figures();
+}

@@ -1,0 +1,22 @@
+package lnhub.actors.api;
+
+import java.util.List;
+import lnhub.protocol.units.Bytes;
+
+/**
+ * What the node says of itself to everybody (BOLT 7, node_announcement).
+ *
+ * @param alias     1 to 32 bytes of UTF-8
+ * @param rgbColor  0xRRGGBB
+ * @param addresses where others can connect to it, as host:port; IPv6 in brackets
+ */
+public record NodePortrait(String alias, int rgbColor, List<String> addresses) {
+    public NodePortrait {
+        addresses = List.copyOf(addresses);
+    }
+
+    /** The addresses as they are announced. @throws IllegalArgumentException naming the wrong one */
+    public Bytes descriptors() {
+        return AnnouncedAddresses.encode(addresses);
+    }
+}

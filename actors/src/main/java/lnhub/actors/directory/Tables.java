@@ -1,0 +1,136 @@
+package lnhub.actors.directory;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import lnhub.actors.Questions;
+import lnhub.actors.Questions.Question;
+import lnhub.actors.forward.NodeChannels;
+import lnhub.persistence.tables.ChannelClosings;
+import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.persistence.tables.ChannelPolicies;
+import lnhub.persistence.tables.ForwardProgram;
+import lnhub.persistence.tables.ForwardingHistory;
+import lnhub.persistence.tables.TransactionLabels;
+import lnhub.persistence.tables.WalletTransactions;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.routing.forward.InboundFee;
+import lnhub.routing.forward.RelayPolicy;
+
+/** The tables that the API reads and writes. @param blocking runs what waits for the database */
+public record Tables(ForwardingHistory history, ChannelDirectory directory, ChannelClosings closings,
+        ChannelPolicies policies, WalletTransactions transactions, TransactionLabels labels, ForwardProgram program,
+        Questions blocking) {
+    private static final int PAGE = 1_000;
+    /** Forwards that tell which channels are busy. */
+    private static final int LATELY = 20_000;
+    private static final int MAX_POLICIES = 1_000_000;
+
+    public static Tables of(DataSource dataSource, Executor blocking) {
+        return new Tables(new ForwardingHistory(dataSource), new ChannelDirectory(dataSource),
+                new ChannelClosings(dataSource), new ChannelPolicies(dataSource),
+                new WalletTransactions(dataSource), new TransactionLabels(dataSource), new ForwardProgram(dataSource),
+                new Questions(blocking));
+    }
+
+    /**
+     * Gives the channels the policies that were stored: before they wake up, and when another member has stored some.
+     * Blocks.
+     */
+    public void loadPolicies(NodeChannels channels) throws SQLException {
+        synchronized (policies) {
+            for (ChannelPolicies.Policy row : all(policies::page, ChannelPolicies.Policy::entityId, MAX_POLICIES)) {
+                channels.setPolicy(new ChannelRef(Bytes32.fromHex(row.entityId())), new RelayPolicy(row.feeBaseMsat(),
+                        row.feeProportionalMillionths(), row.cltvExpiryDelta(), row.htlcMinimumMsat(),
+                        row.htlcMaximumMsat(),
+                        new InboundFee(row.inboundBaseMsat(), row.inboundProportionalMillionths())));
+            }
+        }
+    }
+
+    /** Loads them now, and whenever another member has stored some. Blocks. */
+    public void followPolicies(NodeChannels channels) throws SQLException {
+        channels.onPoliciesStored(() -> ask(() -> {
+            loadPolicies(channels);
+            return null;
+        }));
+        loadPolicies(channels);
+    }
+
+    /**
+     * Stores policies and gives them to the channels, of this process and of others. Blocks. What is read meanwhile is
+     * set before or read after, never in between: what is set last is what is stored.
+     */
+    public void storePolicies(NodeChannels channels, Map<ChannelRef, RelayPolicy> changes) throws SQLException {
+        if (changes.isEmpty()) {
+            return;
+        }
+        synchronized (policies) {
+            try {
+                policies.put(changes.entrySet().stream().map(each -> row(each.getKey(), each.getValue())).toList());
+            } catch (SQLException perhapsDone) {
+                channels.policiesInDoubt().set(true);
+                throw perhapsDone;
+            }
+            changes.forEach(channels::setPolicy);
+        }
+        channels.policiesStored();
+    }
+
+    /** Channels that have forwarded something lately. Blocks. */
+    public Set<ChannelRef> latelyBusy() throws SQLException {
+        return history.latelyBusy(LATELY).stream().map(ChannelRef::new).collect(Collectors.toSet());
+    }
+
+    /** Channels that were open when they last changed. Blocks. */
+    public Set<ChannelRef> open() throws SQLException {
+        return listed(row -> row.state().equals("Normal"));
+    }
+
+    /** Channels that waited for their funding when they last changed, closing ones too. Blocks. */
+    public Set<ChannelRef> unconfirmed() throws SQLException {
+        return listed(row -> row.shortChannelId().isEmpty());
+    }
+
+    private Set<ChannelRef> listed(Predicate<ChannelDirectory.Listing> wanted) throws SQLException {
+        return DirectoryLog.open(directory).stream().filter(wanted)
+                .map(row -> new ChannelRef(Bytes32.fromHex(row.entityId()))).collect(Collectors.toSet());
+    }
+
+    private static ChannelPolicies.Policy row(ChannelRef ref, RelayPolicy policy) {
+        return new ChannelPolicies.Policy(ref.toHex(), policy.feeBaseMsat(), policy.feeProportionalMillionths(),
+                policy.cltvExpiryDelta(), policy.htlcMinimumMsat(), policy.htlcMaximumMsat(),
+                policy.inbound().baseMsat(), policy.inbound().proportionalMillionths());
+    }
+
+    public interface Pages<T> {
+        List<T> after(String entityId, int limit) throws SQLException;
+    }
+
+    public <T> CompletionStage<T> ask(Question<T> question) {
+        return blocking.ask(question);
+    }
+
+    /** All rows of a table that is paged by entity id. @param most more rows than this are an error */
+    public static <T> List<T> all(Pages<T> pages, Function<T, String> entityId, int most) throws SQLException {
+        List<T> all = new ArrayList<>();
+        List<T> page = pages.after("", PAGE);
+        while (!page.isEmpty()) {
+            all.addAll(page);
+            if (all.size() > most) {
+                throw new SQLException("more than " + most + " rows");
+            }
+            page = page.size() < PAGE ? List.of() : pages.after(entityId.apply(page.getLast()), PAGE);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,179 @@
+package lnhub.actors.funding;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.api.FundingApi.Outside;
+import lnhub.actors.api.FundingApi.Step;
+import lnhub.actors.api.NodeApi.OpenUpdate;
+import lnhub.actors.chain.UnacceptableTransaction;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.NodeFacts;
+import lnhub.actors.services.Refusals;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Effect.Outcome;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.psbt.Psbt;
+import lnhub.protocol.psbt.UnsignedTransaction;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import org.bitcoinj.base.SegwitAddress;
+
+/** How far a program has got with the funding transaction of one channel. For one actor. */
+final class OutsideFunding {
+    private static final int VERSION = 2;
+    /** BIP 141: what pays to a channel looks like this, and little else does. */
+    private static final int P2WSH_SIZE = 34;
+
+    private final ApiServices services;
+    private final Outside request;
+    private final FundingAddresses shown;
+    private final Runnable ended;
+    private Optional<Outcome.FundingWanted> wanted = Optional.empty();
+    private Optional<UnsignedTransaction> verified = Optional.empty();
+    /** Signed, and not given to the channel yet. */
+    private Optional<ChainTransaction> signed = Optional.empty();
+    private boolean over;
+
+    /** @param ended run when nobody can go on with it any more */
+    OutsideFunding(ApiServices services, Outside request, FundingAddresses shown, Runnable ended) {
+        this.shown = shown;
+        this.services = services;
+        this.request = request;
+        this.ended = ended;
+    }
+
+    void stop() {
+        ended.run();
+    }
+
+    /** The channel has its transaction, or nobody waits for that any more. */
+    boolean isOver() {
+        return over;
+    }
+
+    /** The channel that waits. */
+    Optional<Outcome.FundingWanted> waiting() {
+        return wanted.filter(channel -> !over);
+    }
+
+    OpenUpdate.FundingWanted wanted(Outcome.FundingWanted channel) {
+        wanted = Optional.of(channel);
+        shown.add(channel.script());
+        Psbt template = request.begun().map(PsbtTemplate::parse).orElseGet(() ->
+                Psbt.of(new UnsignedTransaction(VERSION, List.of(), List.of(), 0)));
+        byte[] program = channel.script().slice(2, P2WSH_SIZE).toArray();
+        return new OpenUpdate.FundingWanted(SegwitAddress.fromProgram(
+                NodeFacts.bitcoin(services.facts().network()), 0, program).toBech32(), channel.amountSat(),
+                template.paying(new Output(channel.amountSat(), channel.script())).encode());
+    }
+
+    /**
+     * @return what the channel is told now, if anything
+     * @throws lnhub.actors.api.NodeApi.Refused when it cannot be done, or not yet
+     */
+    Optional<Command> step(Step step) {
+        if (step instanceof Step.Cancel && !over) {
+            over = true;
+            return wanted.map(channel -> new Command.GiveUpOpening("the operator has given it up"));
+        }
+        if (over || signed.isPresent()) {
+            throw Refusals.precondition("the channel has its funding transaction already: once it is pending it can be"
+                    + " closed, or given up with abandonchannel");
+        }
+        if (wanted.isEmpty()) {
+            throw Refusals.precondition("the peer has not accepted the channel yet");
+        }
+        return step instanceof Step.Verify verify ? verify(verify) : finalise((Step.Finalise) step);
+    }
+
+    private Output output() {
+        return wanted.map(channel -> new Output(channel.amountSat(), channel.script())).orElseThrow();
+    }
+
+    private Optional<Command> verify(Step.Verify verify) {
+        Refusals.check(!verify.last() || !request.publish(), "cannot set skip_finalize for a channel that did not set"
+                + " no_publish");
+        Psbt psbt = PsbtTemplate.parse(verify.psbt());
+        UnsignedTransaction transaction = psbt.transaction();
+        Refusals.check(transaction.outputs().contains(output()), "the PSBT does not pay " + output().amountSat()
+                + " sat to the channel's address");
+        Refusals.check(transaction.outputs().stream().map(Output::scriptPubkey).filter(output().scriptPubkey()::equals)
+                .count() == 1, "the PSBT pays the channel's address more than once: all but one would be lost");
+        Refusals.check(!transaction.inputs().isEmpty(), "the PSBT has no inputs");
+        verified = Optional.of(transaction);
+        if (!verify.last()) {
+            return Optional.empty();
+        }
+        for (int i = 0; i < transaction.inputs().size(); i++) {
+            Refusals.check(psbt.isNativeSegwit(i), "input " + i + " must be known to spend a segwit output: else the"
+                    + " signed transaction may have another id");
+        }
+        return Optional.of(given(Bytes.EMPTY, transaction.txid(), transaction.outputs()));
+    }
+
+    private Optional<Command> finalise(Step.Finalise finalise) {
+        UnsignedTransaction agreed = verified.orElseThrow(() ->
+                Refusals.precondition("the funding transaction must be verified before it is signed"));
+        Bytes raw = finalise.transaction().orElseGet(() -> Refusals.read("the PSBT",
+                PsbtTemplate.parse(finalise.psbt().orElseThrow()).finalised(), Psbt::extract));
+        ChainTransaction transaction = Refusals.read("the transaction", raw, ChainTransaction::parse);
+        Refusals.check(UnsignedTransaction.of(transaction).equals(agreed), "the signed transaction is not the one that"
+                + " was verified");
+        Refusals.check(transaction.inputs().stream().noneMatch(input -> input.witness().isEmpty()), "all inputs must"
+                + " be segwit: else others could change the id of the transaction, and the channel would be lost");
+        if (!request.publish()) {
+            return Optional.of(given(Bytes.EMPTY, transaction.txid(), transaction.outputs()));
+        }
+        signed = Optional.of(transaction);
+        return Optional.empty();
+    }
+
+    private Command given(Bytes raw, Bytes32 txid, List<Output> outputs) {
+        over = true;
+        return new Command.FundingPrepared(raw, new OutPoint(txid, outputs.indexOf(output())));
+    }
+
+    // --- before this node publishes it ---
+
+    boolean isSigned() {
+        return signed.isPresent() && !over;
+    }
+
+    /**
+     * Whether the channel may have the transaction, and publish it: not before the peers of all other channels that it
+     * pays for have signed. Fails with a refusal when the mempool would not take it.
+     */
+    CompletionStage<Boolean> mayPublish() {
+        ChainTransaction transaction = signed.orElseThrow();
+        CompletionStage<Boolean> agreed = services.chain().blocks().refusal(transaction.raw()).thenApply(refused -> {
+            refused.ifPresent(why -> {
+                throw Refusals.precondition(new UnacceptableTransaction(why).getMessage());
+            });
+            return true;
+        });
+        for (int i = 0; i < transaction.outputs().size(); i++) {
+            Output output = transaction.outputs().get(i);
+            if (mayPayChannel(output) && !output.equals(output())) {
+                CompletionStage<Boolean> other = services.channels().members().find(transaction.outPoint(i))
+                        .thenApply(found -> found.filter(channel -> channel.state() instanceof Live live
+                                && !UnpublishedFunding.isUnsigned(live) && live.funded().params().funder())
+                                .isPresent());
+                agreed = agreed.thenCombine(other, Boolean::logicalAnd);
+            }
+        }
+        return agreed;
+    }
+
+    static boolean mayPayChannel(Output output) {
+        return output.scriptPubkey().length() == P2WSH_SIZE && output.scriptPubkey().at(0) == 0;
+    }
+
+    Command published() {
+        ChainTransaction transaction = signed.orElseThrow();
+        return given(transaction.raw(), transaction.txid(), transaction.outputs());
+    }
+}

@@ -1,0 +1,257 @@
+package lnhub.actors.funding;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import lnhub.actors.StageFailure;
+import lnhub.actors.api.PsbtApi;
+import lnhub.actors.api.WalletApi.Coin;
+import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.Unspent;
+import lnhub.actors.chain.Wallet;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.AwakeChannels;
+import lnhub.actors.services.ChosenFeerate;
+import lnhub.actors.services.Refusals;
+import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.psbt.Psbt;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+
+/** Completes transactions of programs with coins of the wallet, and signs them. */
+public final class PsbtCalls implements PsbtApi {
+    /** Each time somebody else has got one of the coins first. */
+    private static final int MOST_ATTEMPTS = 20;
+
+    private final ApiServices services;
+    /** Done when the last request to pay has its coins. */
+    private final AtomicReference<CompletableFuture<Void>> last =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
+
+    /** What the wallet has at one moment. */
+    private record Purse(List<Wallet.Coin> coins, Wallet.Balance balance) {
+    }
+
+    public PsbtCalls(ApiServices services) {
+        this.services = services;
+    }
+
+    private Wallet wallet() {
+        return services.chain().wallet();
+    }
+
+    private long until(long seconds) {
+        Refusals.within("the seconds of a lease", seconds, 1, LONGEST_LEASE_S);
+        return services.facts().clock().instant().getEpochSecond() + seconds;
+    }
+
+    // --- coins for programs ---
+
+    @Override
+    public CompletionStage<Long> lease(Bytes32 name, OutPoint coin, long seconds) {
+        Refusals.check(!name.equals(Bytes32.ZEROES), "id must be 32 random bytes");
+        long untilS = until(seconds);
+        return Refusals.ofWallet(wallet().utxos()).thenCompose(coins -> {
+            if (coins.stream().noneMatch(known -> known.output().outPoint().equals(coin))) {
+                throw Refusals.notFound("unknown output");
+            }
+            return Refusals.ofWallet(wallet().lease(name, List.of(coin), untilS));
+        }).thenApply(taken -> {
+            if (!taken.isEmpty()) {
+                throw Refusals.precondition("output already locked, or not confirmed yet");
+            }
+            return untilS;
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> endLease(Bytes32 name, OutPoint coin) {
+        return Refusals.ofWallet(wallet().leases()).thenCompose(leases -> {
+            if (leases.stream().noneMatch(lease -> lease.name().equals(name) && lease.coin().equals(coin))) {
+                throw Refusals.precondition("output unlock not allowed: it is not leased under that id");
+            }
+            return Refusals.ofWallet(wallet().endLease(name, List.of(coin)));
+        });
+    }
+
+    @Override
+    public CompletionStage<List<LeasedCoin>> leases() {
+        return Refusals.ofWallet(wallet().leases().thenCombine(wallet().utxos(), (leases, coins) -> {
+            Map<OutPoint, Wallet.Coin> known = new HashMap<>();
+            coins.forEach(coin -> known.put(coin.output().outPoint(), coin));
+            return leases.stream().filter(lease -> known.containsKey(lease.coin())).map(lease -> {
+                Wallet.Coin coin = known.get(lease.coin());
+                return new LeasedCoin(lease.name(), lease.coin(), coin.output().amountSat(),
+                        coin.output().scriptPubkey(), lease.untilS());
+            }).toList();
+        }));
+    }
+
+    // --- paying ---
+
+    /** One at a time: most programs lease under the same name, which does not keep them from each other's coins. */
+    @Override
+    public CompletionStage<Funded> fund(Fund request) {
+        ChosenFeerate.check(OptionalInt.of(request.feeratePerKw()), services.chain().view());
+        PsbtTemplate template = PsbtTemplate.read(request, wallet()::scriptOf);
+        long untilS = until(request.leaseSeconds());
+        CompletableFuture<Void> chosen = new CompletableFuture<>();
+        CompletionStage<?> counted = new AwakeChannels(services).counted();
+        return last.getAndSet(chosen).thenCompose(before -> counted)
+                .thenCompose(all -> attempt(request, template, untilS, new HashSet<>(), MOST_ATTEMPTS))
+                .whenComplete((funded, failure) -> chosen.complete(null));
+    }
+
+    /** @param taken coins that looked free and are not */
+    private CompletionStage<Funded> attempt(
+            Fund request, PsbtTemplate template, long untilS, Set<OutPoint> taken, int attempts) {
+        return purse().thenCompose(purse -> {
+            PsbtTemplate.Plan plan = template.plan(purse.coins, purse.coins.stream()
+                    .filter(coin -> !coin.locked() && !taken.contains(coin.output().outPoint())
+                            && coin.output().confirmations() >= Math.max(1, request.leastConfirmations()))
+                    .map(PsbtCalls::shown).toList());
+            requireReserve(plan, purse, 0);
+            List<OutPoint> coins = plan.coins().stream().map(Coin::outPoint).toList();
+            return changeScript(plan).thenCompose(script -> coins.isEmpty()
+                    ? CompletableFuture.completedFuture(funded(request, plan, script, untilS))
+                    : Refusals.ofWallet(wallet().lease(request.name(), coins, untilS)).thenCompose(others -> {
+                        if (others.isEmpty()) {
+                            return reserveIsLeft(request.name(), plan)
+                                    .thenApply(left -> funded(request, plan, script, untilS));
+                        }
+                        if (attempts == 1) {
+                            throw Refusals.unavailable("others take the wallet's coins all the time: try again");
+                        }
+                        taken.addAll(others);
+                        return attempt(request, template, untilS, taken, attempts - 1);
+                    }));
+        });
+    }
+
+    private CompletionStage<Purse> purse() {
+        return Refusals.ofWallet(wallet().utxos().thenCombine(wallet().balance(), Purse::new));
+    }
+
+    /** Once more when the coins are leased: until then another payment may have counted on them for the reserve. */
+    private CompletionStage<Void> reserveIsLeft(Bytes32 name, PsbtTemplate.Plan plan) {
+        long leasedSat = plan.coins().stream().mapToLong(Coin::amountSat).sum();
+        return purse().thenAccept(now -> requireReserve(plan, now, leasedSat)).exceptionallyCompose(failure ->
+                wallet().endLease(name, plan.coins().stream().map(Coin::outPoint).toList())
+                        .handle((free, late) -> null)
+                        .thenCompose(free -> CompletableFuture.failedFuture(StageFailure.cause(failure))));
+    }
+
+    private static Coin shown(Wallet.Coin coin) {
+        return new Coin(coin.output().outPoint(), coin.output().amountSat(), coin.output().scriptPubkey(),
+                coin.address(), coin.output().confirmations());
+    }
+
+    /**
+     * As for every payment of the wallet, what closing channels may cost stays there; the change counts as left.
+     *
+     * @param leasedSat of the plan's coins, what the balance lacks already
+     */
+    private static void requireReserve(PsbtTemplate.Plan plan, Purse purse, long leasedSat) {
+        Wallet.Balance balance = purse.balance;
+        Set<OutPoint> taken = Set.copyOf(plan.coins().stream().map(Coin::outPoint).toList());
+        long crumbsSat = purse.coins.stream().filter(coin -> !coin.locked()).map(Wallet.Coin::output)
+                .filter(coin -> coin.confirmations() > 0 && !taken.contains(coin.outPoint())
+                        && FeeCoins.isCrumb(coin.scriptPubkey(), coin.amountSat()))
+                .mapToLong(Unspent::amountSat).sum();
+        long takenSat = plan.coins().stream().mapToLong(Coin::amountSat).sum();
+        // An output of the template may be anybody's.
+        long spentSat = plan.change() == PsbtTemplate.NO_CHANGE ? takenSat - plan.changeSat() : takenSat;
+        long spendableSat = balance.confirmedSat() + leasedSat - crumbsSat - balance.feeReserveSat();
+        if (spentSat > 0 && balance.feeReserveSat() > 0 && spentSat > spendableSat) {
+            throw Refusals.precondition("the wallet " + new InsufficientFunds(spentSat, Math.max(0, spendableSat),
+                    balance.feeReserveSat()).getMessage());
+        }
+    }
+
+    private CompletionStage<Optional<Bytes>> changeScript(PsbtTemplate.Plan plan) {
+        return plan.changeSat() == 0 || plan.change() != PsbtTemplate.NO_CHANGE
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : Refusals.ofWallet(wallet().newAddress()).thenApply(address ->
+                        Optional.of(wallet().scriptOf(address)));
+    }
+
+    private static Funded funded(Fund request, PsbtTemplate.Plan plan, Optional<Bytes> script, long untilS) {
+        Psbt psbt = PsbtTemplate.withChange(plan, script);
+        return new Funded(psbt.encode(), script.isPresent() ? psbt.transaction().outputs().size() - 1 : plan.change(),
+                plan.coins().stream().map(coin -> new LeasedCoin(request.name(), coin.outPoint(), coin.amountSat(),
+                        coin.scriptPubkey(), untilS)).toList());
+    }
+
+    // --- signing ---
+
+    @Override
+    public CompletionStage<Signed> sign(Bytes raw) {
+        Psbt psbt = PsbtTemplate.parse(raw);
+        for (int i = 0; i < psbt.transaction().inputs().size(); i++) {
+            Refusals.check(psbt.spent(i).isPresent(), "input (index=" + i + ") doesn't specify any UTXO info");
+        }
+        return signed(psbt, new ArrayList<>()).thenApply(done -> new Signed(done.psbt.encode(), done.inputs));
+    }
+
+    @Override
+    public CompletionStage<Finalised> finalise(Bytes raw) {
+        Psbt psbt = PsbtTemplate.parse(raw);
+        int inputs = psbt.transaction().inputs().size();
+        Refusals.within("the number of inputs", inputs, 1, Integer.MAX_VALUE);
+        boolean complete = true;
+        for (int i = 0; i < inputs; i++) {
+            complete &= psbt.isFinal(i);
+        }
+        Refusals.check(!complete, "PSBT is already fully signed");
+        return signed(psbt, new ArrayList<>()).thenApply(signed -> {
+            Psbt done = signed.psbt.finalised();
+            return new Finalised(done.encode(), Refusals.read("the PSBT", done, Psbt::extract));
+        });
+    }
+
+    private record Work(Psbt psbt, List<Integer> inputs) {
+    }
+
+    private CompletionStage<Work> signed(Psbt psbt, List<Integer> ours) {
+        return Refusals.ofWallet(wallet().utxos().thenCombine(wallet().leases(), (coins, leases) -> {
+            Set<OutPoint> leased = new HashSet<>();
+            leases.forEach(lease -> leased.add(lease.coin()));
+            Map<OutPoint, Wallet.Coin> known = new HashMap<>();
+            coins.forEach(coin -> known.put(coin.output().outPoint(), coin));
+            Psbt told = psbt;
+            for (int i = 0; i < psbt.transaction().inputs().size(); i++) {
+                Wallet.Coin coin = known.get(psbt.transaction().inputs().get(i).outPoint());
+                if (coin != null && !psbt.isFinal(i)) {
+                    told = told.withSpent(i, new Output(coin.output().amountSat(), coin.output().scriptPubkey()));
+                    requireSignable(told, i, !coin.locked() || leased.contains(coin.output().outPoint()));
+                    ours.add(i);
+                }
+            }
+            return told;
+        })).thenCompose(told -> ours.isEmpty() ? CompletableFuture.completedFuture(new Work(told, ours))
+                : Refusals.ofWallet(wallet().signFeeInputs(told.toSign(ours), Optional.empty()))
+                        .thenApply(transaction -> new Work(told.withSignatures(ours, transaction), ours)));
+    }
+
+    private static void requireSignable(Psbt psbt, int input, boolean free) {
+        if (!free) {
+            throw Refusals.precondition("input " + input + " spends a coin that is kept for a channel or for the fees"
+                    + " of closing one");
+        }
+        psbt.objection(input).ifPresent(objection -> {
+            throw Refusals.invalid("input " + input + " cannot be signed: " + objection);
+        });
+        Refusals.check(psbt.sighashType(input) == 1, "input " + input + " wants another signature than for all of the"
+                + " transaction (SIGHASH_ALL), which this wallet does not give");
+    }
+}

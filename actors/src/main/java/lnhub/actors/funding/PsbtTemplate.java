@@ -1,0 +1,180 @@
+package lnhub.actors.funding;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import lnhub.actors.api.PsbtApi.Fund;
+import lnhub.actors.api.PsbtApi.Template;
+import lnhub.actors.api.WalletApi.Coin;
+import lnhub.actors.api.WalletApi.Cost;
+import lnhub.actors.chain.Wallet;
+import lnhub.actors.services.Refusals;
+import lnhub.actors.services.SpendingCost;
+import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.psbt.Psbt;
+import lnhub.protocol.psbt.UnsignedTransaction;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+
+/** What a program wants paid, and which coins of the wallet it takes. Amounts of outputs are what is paid. */
+public final class PsbtTemplate {
+    static final int NO_CHANGE = -1;
+    /** As all transactions of the wallet: it can be replaced (BIP 125). */
+    private static final int REPLACEABLE = -3;
+    private static final int VERSION = 2;
+    private static final int MAX_OUTPUTS = 1_000;
+    private static final int TAPROOT_SIZE = 34;
+    private static final byte OP_1 = 0x51;
+    /** Of a taproot output that its key spends. */
+    private static final long TAPROOT_WEIGHT = 4 * 41 + 1 + 1 + 64;
+
+    private final Fund request;
+    private final Psbt psbt;
+    private final boolean begun;
+    /** The output that gets what is left. */
+    private final int change;
+
+    /** @param coins that are added, or that the template names itself */
+    record Plan(Psbt psbt, List<Coin> coins, long feeSat, long changeSat, int change) {
+    }
+
+    private PsbtTemplate(Fund request, Psbt psbt, boolean begun, int change) {
+        this.request = request;
+        this.psbt = psbt;
+        this.begun = begun;
+        this.change = change;
+    }
+
+    /** @throws lnhub.actors.api.NodeApi.Refused saying what is wrong with it */
+    static PsbtTemplate read(Fund request, Function<String, Bytes> scriptOf) {
+        PsbtTemplate template = switch (request.template()) {
+            case Template.Whole whole -> new PsbtTemplate(request, parse(whole.psbt()), false, NO_CHANGE);
+            case Template.Payments payments ->
+                    new PsbtTemplate(request, Psbt.of(transaction(payments, scriptOf)), false, NO_CHANGE);
+            case Template.Begun begun -> new PsbtTemplate(request, parse(begun.psbt()), true, begun.change());
+        };
+        int outputs = template.psbt.transaction().outputs().size();
+        Refusals.within("the number of outputs", outputs, 1, MAX_OUTPUTS);
+        Refusals.within("the change's output", template.change, NO_CHANGE, outputs - 1);
+        return template;
+    }
+
+    static Psbt parse(Bytes raw) {
+        return Refusals.read("the PSBT", raw, Psbt::parse);
+    }
+
+    private static UnsignedTransaction transaction(Template.Payments payments, Function<String, Bytes> scriptOf) {
+        return transaction(payments.inputs(), payments.amountsSat().entrySet().stream().map(payment ->
+                new Output(payment.getValue(), Refusals.read("address", payment.getKey(), scriptOf))).toList());
+    }
+
+    private static UnsignedTransaction transaction(List<OutPoint> inputs, List<Output> outputs) {
+        return Refusals.read("the outputs", outputs, paid -> new UnsignedTransaction(VERSION,
+                inputs.stream().map(input -> new UnsignedTransaction.Input(input, REPLACEABLE)).toList(), paid, 0));
+    }
+
+    /** A template with nothing but these. */
+    public static Psbt paying(List<Output> outputs) {
+        return Psbt.of(transaction(List.of(), outputs));
+    }
+
+    /**
+     * @param all  coins of the wallet
+     * @param free those of them that may be taken
+     * @throws lnhub.actors.api.NodeApi.Refused when they do not suffice
+     */
+    Plan plan(List<Wallet.Coin> all, List<Coin> free) {
+        Map<OutPoint, Output> known = new HashMap<>();
+        all.forEach(coin -> known.put(coin.output().outPoint(),
+                new Output(coin.output().amountSat(), coin.output().scriptPubkey())));
+        List<UnsignedTransaction.Input> inputs = psbt.transaction().inputs();
+        Psbt told = psbt;
+        long givenSat = 0;
+        long weight = 0;
+        for (int i = 0; i < inputs.size(); i++) {
+            Output spent = spent(i, known);
+            told = told.withSpent(i, spent);
+            givenSat += spent.amountSat();
+            weight += weight(i, spent.scriptPubkey());
+        }
+        List<Output> outputs = psbt.transaction().outputs();
+        List<Integer> lengths = outputs.stream().map(output -> output.scriptPubkey().length()).toList();
+        long paidSat = psbt.transaction().outputSat();
+        if (begun) {
+            requireNotFree(free);
+            return plan(told, free, new SpendingCost(lengths, paidSat, request.feeratePerKw(),
+                    new SpendingCost.Given(inputs.size(), weight, givenSat)));
+        }
+        SpendingCost cost = new SpendingCost(lengths, paidSat, request.feeratePerKw());
+        return inputs.isEmpty() ? plan(told, free, cost) : exactly(told, free, cost);
+    }
+
+    private Output spent(int input, Map<OutPoint, Output> known) {
+        OutPoint outPoint = psbt.transaction().inputs().get(input).outPoint();
+        return Optional.ofNullable(known.get(outPoint)).or(() -> psbt.spent(input)).orElseThrow(() ->
+                Refusals.precondition("input " + input + " is no coin of the wallet, and what it spends is not said"));
+    }
+
+    /** Of what a signer will add nothing is known but the form of the output. */
+    private static long weight(int input, Bytes script) {
+        if (script.length() == TAPROOT_SIZE && script.at(0) == OP_1) {
+            return TAPROOT_WEIGHT;
+        }
+        Refusals.check(script.length() == 22 && script.at(0) == 0, "what input " + input + " will weigh is not known:"
+                + " only those that spend P2WPKH and P2TR outputs can be completed");
+        return SpendingCost.INPUT_WEIGHT;
+    }
+
+    private boolean spends(Coin coin) {
+        return psbt.transaction().inputs().stream().anyMatch(input -> input.outPoint().equals(coin.outPoint()));
+    }
+
+    /** Or somebody else could get them meanwhile. */
+    private void requireNotFree(List<Coin> free) {
+        free.stream().filter(this::spends).findFirst().ifPresent(coin -> {
+            throw Refusals.precondition("coin " + coin.outPoint().txid().reversed() + ":" + coin.outPoint().index()
+                    + " of the template must be leased first");
+        });
+    }
+
+    private Plan exactly(Psbt told, List<Coin> free, SpendingCost cost) {
+        List<Coin> named = free.stream().filter(this::spends).toList();
+        List<UnsignedTransaction.Input> inputs = psbt.transaction().inputs();
+        for (int i = 0; i < inputs.size(); i++) {
+            OutPoint wanted = inputs.get(i).outPoint();
+            if (named.stream().noneMatch(coin -> coin.outPoint().equals(wanted))) {
+                throw Refusals.precondition("input " + i + " not found in list of non-locked UTXO");
+            }
+        }
+        Refusals.check(named.size() == inputs.size(), "an input is there twice");
+        cost.requireEnough(named);
+        Cost fee = cost.of(named);
+        return new Plan(told, named, fee.feeSat(), cost.leftSat(named) - fee.feeSat(), NO_CHANGE);
+    }
+
+    private Plan plan(Psbt told, List<Coin> free, SpendingCost cost) {
+        List<Coin> chosen = cost.choose(free);
+        Cost fee = change == NO_CHANGE ? cost.of(chosen) : cost.withoutChange(chosen);
+        if (begun && request.maxFeeRatio() > 0
+                && fee.feeSat() > request.maxFeeRatio() * psbt.transaction().outputSat()) {
+            throw Refusals.precondition("a fee of " + fee.feeSat() + " sat is more than the part of what is paid that"
+                    + " max_fee_ratio allows");
+        }
+        Psbt funded = told;
+        for (Coin coin : chosen) {
+            funded = funded.spending(coin.outPoint(), REPLACEABLE, new Output(coin.amountSat(), coin.scriptPubkey()));
+        }
+        return new Plan(funded, chosen, fee.feeSat(), cost.leftSat(chosen) - fee.feeSat(), change);
+    }
+
+    /** @param script where the wallet gets what is left, if no output of the template does */
+    static Psbt withChange(Plan plan, Optional<Bytes> script) {
+        if (plan.changeSat == 0) {
+            return plan.psbt;
+        }
+        return script.map(own -> plan.psbt.paying(new Output(plan.changeSat, own))).orElseGet(() -> plan.psbt.paying(
+                plan.change, plan.psbt.transaction().outputs().get(plan.change).amountSat() + plan.changeSat));
+    }
+}

@@ -1,0 +1,86 @@
+package lnhub.actors.funding;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.StageFailure;
+import lnhub.actors.api.PsbtApi;
+import lnhub.actors.chain.UnacceptableTransaction;
+import lnhub.actors.chain.Wallet;
+import lnhub.actors.chain.Wallet.FundedTransaction;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.Refusals;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.psbt.Psbt;
+import lnhub.protocol.psbt.UnsignedTransaction;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
+
+/**
+ * One transaction of the wallet that pays for several channels: signed, found acceptable to the mempool, and its coins
+ * locked. The wallet knows it by its last channel: once nobody has that any more, its coins are free.
+ */
+final class SharedFunding {
+    private static final int VERSION = 2;
+
+    private final ApiServices services;
+    private final PsbtApi psbts;
+
+    /** @param channels their outputs, in the order in which they were asked for */
+    record Made(Bytes32 name, FundedTransaction transaction, List<OutPoint> channels) {
+    }
+
+    SharedFunding(ApiServices services, PsbtApi psbts) {
+        this.services = services;
+        this.psbts = psbts;
+    }
+
+    private Wallet wallet() {
+        return services.chain().wallet();
+    }
+
+    CompletionStage<Made> make(List<Output> channels, int feeratePerKw, int leastConfirmations) {
+        Bytes32 name = Hashes.sha256(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+        Psbt template = Psbt.of(new UnsignedTransaction(VERSION, List.of(), channels, 0));
+        PsbtApi.Fund wanted = new PsbtApi.Fund(new PsbtApi.Template.Whole(template.encode()), feeratePerKw,
+                leastConfirmations, 0, name, PsbtApi.USUAL_LEASE_S);
+        return ExpectedChannels.count(services, channels.size(), () -> psbts.fund(wanted)).thenCompose(funded ->
+                sign(name, funded, channels).exceptionallyCompose(failure -> {
+                    endLease(name, funded);
+                    return CompletableFuture.failedFuture(StageFailure.cause(failure));
+                }));
+    }
+
+    private CompletionStage<Made> sign(Bytes32 name, PsbtApi.Funded funded, List<Output> channels) {
+        return psbts.finalise(funded.psbt()).thenCompose(signed ->
+                services.chain().blocks().refusal(signed.transaction()).thenCompose(refused -> {
+                    refused.ifPresent(why -> {
+                        throw Refusals.precondition(new UnacceptableTransaction(why).getMessage());
+                    });
+                    ChainTransaction tx = ChainTransaction.parse(signed.transaction());
+                    List<OutPoint> places = channels.stream().map(tx.outputs()::indexOf).map(tx::outPoint).toList();
+                    long paidSat = funded.leased().stream().mapToLong(PsbtApi.LeasedCoin::amountSat).sum();
+                    FundedTransaction made = new FundedTransaction(signed.transaction(), tx.txid(),
+                            places.getLast().index(),
+                            paidSat - tx.outputs().stream().mapToLong(Output::amountSat).sum());
+                    // What is leased, too, the wallet would still sign for programs.
+                    return wallet().keep(name, made).thenCompose(kept -> endLease(name, funded))
+                            .thenApply(kept -> new Made(name, made, places));
+                }));
+    }
+
+    private CompletionStage<Void> endLease(Bytes32 name, PsbtApi.Funded funded) {
+        return wallet().endLease(name, funded.leased().stream().map(PsbtApi.LeasedCoin::outPoint).toList());
+    }
+
+    /** It will never be published: nobody but the caller has it. */
+    void release(Made made) {
+        List<OutPoint> coins = ChainTransaction.parse(made.transaction.signedTx()).inputs().stream()
+                .map(ChainTransaction.Input::outPoint).toList();
+        wallet().release(made.transaction.txid()).thenCompose(free -> wallet().endLease(made.name, coins));
+    }
+}

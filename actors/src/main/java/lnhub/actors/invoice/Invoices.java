@@ -1,0 +1,143 @@
+package lnhub.actors.invoice;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.typed.ClusterShardingSettings;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import akka.cluster.sharding.typed.javadsl.EntityContext;
+import akka.cluster.sharding.typed.javadsl.EntityRef;
+import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import lnhub.actors.cluster.PlacedById;
+import lnhub.actors.entity.ChannelGateway;
+import lnhub.actors.entity.OperatorList;
+import lnhub.actors.entity.Residence;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
+
+/** The invoices of this node. Safe to share between threads. */
+public final class Invoices {
+    public static final EntityTypeKey<InvoiceCommand> KEY = EntityTypeKey.create(InvoiceCommand.class, "invoice");
+    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(20);
+    /** Anybody may ask a shop for any number of them, and most are never paid: memory is for those in use. */
+    private static final Duration IDLE = Duration.ofSeconds(10);
+    private static final int SALT_DIGITS = 16;
+
+    private final ClusterSharding sharding;
+    private final InvoiceIssuer issuer;
+    private final InstantSource clock;
+    private final Bytes32 namingKey;
+
+    private Invoices(ClusterSharding sharding, InvoiceIssuer issuer, InstantSource clock) {
+        this.sharding = sharding;
+        this.issuer = issuer;
+        this.clock = clock;
+        this.namingKey = Hashes.hmacSha256(issuer.nodeKey().unsafeArray(), "names of invoices".getBytes(US_ASCII));
+    }
+
+    /**
+     * Once per node of the cluster, before its channels wake up.
+     *
+     * @param channels gets the {@code Settle}s
+     * @param list     of what was paid
+     * @param news     told when an invoice is made and of each change of its state; never blocks
+     */
+    public static Invoices start(ActorSystem<?> system, InvoiceIssuer issuer, ChannelGateway channels,
+            InstantSource clock, OperatorList<InvoiceView> list, Consumer<InvoiceView> news) {
+        ClusterSharding sharding = ClusterSharding.get(system);
+        ClusterShardingSettings settings = ClusterShardingSettings.create(system);
+        ActorRef<InvoiceTurns.Message> turns =
+                system.systemActorOf(Behaviors.setup(InvoiceTurns::new), "invoice-turns", Props.empty());
+        InvoiceRows rows = new InvoiceRows(list);
+        sharding.init(PlacedById.place(system, Entity.of(KEY, entity -> InvoiceTurns.inTurn(turns, read ->
+                        Behaviors.setup(context -> InvoiceEntity.create(paymentHash(entity), channels,
+                                clock, rows, residence(entity, context.getSelf(), sharding, read), news))))
+                .withStopMessage(new InvoiceCommand.Stop())
+                .withSettings(settings.withPassivationStrategy(
+                        settings.passivationStrategySettings().withIdleEntityPassivation(IDLE)))));
+        return new Invoices(sharding, issuer, clock);
+    }
+
+    private static Residence residence(EntityContext<InvoiceCommand> entity, ActorRef<InvoiceCommand> self,
+            ClusterSharding sharding, Runnable read) {
+        return new Residence(read, () -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)),
+                () -> sharding.entityRefFor(KEY, entity.getEntityId()).tell(new InvoiceCommand.Wake()));
+    }
+
+    /**
+     * Completes once the invoice is durable, with {@code Found} or {@code AlreadyExists}.
+     *
+     * @throws IllegalArgumentException says which value is out of its range
+     */
+    public CompletionStage<InvoiceAnswer> add(NewInvoice wanted) {
+        return add(issuer.issue(wanted, Math.floorDiv(clock.millis(), 1000)));
+    }
+
+    /** As {@link #add}, a hold invoice: its HTLCs wait for {@link #settle} or {@link #cancel}. */
+    public CompletionStage<InvoiceAnswer> hold(Bytes32 paymentHash, NewInvoice wanted) {
+        return add(issuer.hold(paymentHash, wanted, Math.floorDiv(clock.millis(), 1000)));
+    }
+
+    private CompletionStage<InvoiceAnswer> add(StoredInvoice invoice) {
+        return entity(invoice.paymentHash())
+                .ask(replyTo -> new InvoiceCommand.Add(invoice, replyTo), ANSWER_WITHIN);
+    }
+
+    /**
+     * Gives the preimage to the HTLCs that pay a hold invoice. Completes once that is durable, or was so before, with
+     * {@code Found}; else with {@code Refused} or {@code Unknown}.
+     *
+     * @param blockHeight that the chain may have reached
+     */
+    public CompletionStage<InvoiceAnswer> settle(Bytes32 preimage, int blockHeight) {
+        return entity(Hashes.sha256(preimage.unsafeArray()))
+                .ask(replyTo -> new InvoiceCommand.Settle(preimage, blockHeight, replyTo), ANSWER_WITHIN);
+    }
+
+    /** Gives back what pays the invoice or would pay it, whichever kind it is. Answers as {@link #settle}. */
+    public CompletionStage<InvoiceAnswer> cancel(Bytes32 paymentHash) {
+        return entity(paymentHash).ask(InvoiceCommand.Cancel::new, ANSWER_WITHIN);
+    }
+
+    /** Answers as {@link #lookup}; one that is open then is never paid. */
+    public CompletionStage<InvoiceAnswer> expire(Bytes32 paymentHash) {
+        return entity(paymentHash).ask(InvoiceCommand.Expire::new, ANSWER_WITHIN);
+    }
+
+    /** {@code Found} or {@code Unknown}. */
+    public CompletionStage<InvoiceAnswer> lookup(Bytes32 paymentHash) {
+        return entity(paymentHash).ask(InvoiceCommand.Lookup::new, ANSWER_WITHIN);
+    }
+
+    /**
+     * An HTLC for this node. Its channel repeats this until it gets a {@code Settle}; repeating is harmless.
+     *
+     * @param blockHeight that the chain may have reached
+     * @param tip of the best block that is known
+     * @param name that the network has for the channel, 0: not known
+     */
+    public void receive(ChannelRef channel, Effect.Deliver delivery, int blockHeight, int tip, ShortChannelId name) {
+        entity(delivery.paymentHash()).tell(new InvoiceCommand.Receive(channel, delivery, blockHeight, tip, name));
+    }
+
+    private static Bytes32 paymentHash(EntityContext<InvoiceCommand> entity) {
+        return Bytes32.fromHex(entity.getEntityId().substring(SALT_DIGITS));
+    }
+
+    /** A payer chooses the hash, and must not choose the hash code of its name: a shard would take quadratic time. */
+    private EntityRef<InvoiceCommand> entity(Bytes32 paymentHash) {
+        String salt = Hashes.hmacSha256(namingKey.unsafeArray(), paymentHash.unsafeArray()).toHex();
+        return sharding.entityRefFor(KEY, salt.substring(0, SALT_DIGITS) + paymentHash.toHex());
+    }
+}

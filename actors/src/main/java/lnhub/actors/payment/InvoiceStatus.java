@@ -1,4 +1,0 @@
-package lnhub.actors.payment;
-
-/** Where an invoice is. ACCEPTED: it is paid, and waits for the operator's preimage. An open one may be too old. */
-public enum InvoiceStatus { OPEN, ACCEPTED, SETTLED, CANCELED }

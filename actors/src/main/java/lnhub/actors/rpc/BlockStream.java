@@ -1,0 +1,114 @@
+package lnhub.actors.rpc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.StageFailure;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.NodeNews.BestBlock;
+import lnhub.actors.chain.Tip;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.Refusals;
+import lnhub.protocol.units.Bytes32;
+
+/** The blocks as they come, after those that the listener has missed. */
+final class BlockStream {
+    /** Two weeks. */
+    private static final int MOST_MISSED = 2_016;
+    /** Where the last known block was abandoned, its last relative in the chain is not known: so many come again. */
+    private static final int REPEATED = 6;
+
+    private final ApiServices services;
+    private final Updates<BestBlock> updates;
+    /** What came while the missed ones were looked up; empty once those were told. */
+    private Optional<List<Tip>> early = Optional.of(new ArrayList<>());
+    private Optional<Tip> last = Optional.empty();
+    private Runnable unlisten = () -> { };
+    private boolean over;
+
+    private BlockStream(ApiServices services, Updates<BestBlock> updates) {
+        this.services = services;
+        this.updates = updates;
+    }
+
+    static Subscription start(ApiServices services, Optional<BestBlock> known, Updates<BestBlock> updates) {
+        BlockStream stream = new BlockStream(services, updates);
+        Tip tip = services.chain().view().tip();
+        known.ifPresent(block -> Refusals.check(tip.height() - block.height() <= MOST_MISSED, "block " + block.height()
+                + " is more than " + MOST_MISSED + " blocks ago: leave height and hash out to begin with the best"));
+        stream.listen();
+        CompletionStage<List<Tip>> missed = known.map(block -> stream.after(block, tip))
+                .orElseGet(() -> CompletableFuture.completedFuture(List.of(tip)));
+        missed.whenComplete((blocks, failure) -> {
+            if (failure == null) {
+                stream.begin(blocks);
+            } else {
+                stream.failed(Refusals.ofWallet(StageFailure.cause(failure)));
+            }
+        });
+        return stream::end;
+    }
+
+    private synchronized void listen() {
+        unlisten = services.news().blocks().listen(this::next);
+    }
+
+    private CompletionStage<List<Tip>> after(BestBlock known, Tip tip) {
+        return hash(known.height()).thenCompose(hash -> {
+            boolean isThere = hash.filter(known.hash()::equals).isPresent();
+            return upTo(tip, isThere ? known.height() + 1 : Math.max(0, known.height() + 1 - REPEATED),
+                    new ArrayList<>());
+        });
+    }
+
+    private CompletionStage<Optional<Bytes32>> hash(int height) {
+        return services.chain().blocks().blockHash(height);
+    }
+
+    private CompletionStage<List<Tip>> upTo(Tip tip, int height, List<Tip> found) {
+        if (height >= tip.height()) {
+            if (height == tip.height()) {
+                found.add(tip);
+            }
+            return CompletableFuture.completedFuture(found);
+        }
+        return hash(height).thenCompose(hash -> {
+            hash.ifPresent(there -> found.add(new Tip(height, there)));
+            return upTo(tip, height + 1, found);
+        });
+    }
+
+    private synchronized void begin(List<Tip> missed) {
+        List<Tip> since = early.orElseThrow();
+        early = Optional.empty();
+        missed.forEach(this::next);
+        since.forEach(this::next);
+    }
+
+    private synchronized void next(Tip block) {
+        if (over || last.equals(Optional.of(block))) {
+            return;
+        }
+        if (early.isPresent()) {
+            early.get().add(block);
+            return;
+        }
+        last = Optional.of(block);
+        updates.next(new BestBlock(block.height(), block.hash()));
+    }
+
+    private synchronized void failed(Throwable cause) {
+        if (!over) {
+            end();
+            updates.failed(cause);
+        }
+    }
+
+    private synchronized void end() {
+        over = true;
+        unlisten.run();
+    }
+}

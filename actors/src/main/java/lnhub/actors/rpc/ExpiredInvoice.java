@@ -1,0 +1,61 @@
+package lnhub.actors.rpc;
+
+import java.time.Instant;
+import lnhub.actors.api.NodeApi.Payment;
+import lnhub.actors.api.NodeApi.PaymentStatus;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.services.Refusals;
+
+/**
+ * Whoever pays an expired invoice may have done so before, and lost the answer. Told that it has expired he asks the
+ * payee for another one, and pays twice: so he follows the payment that there is, unless that has failed.
+ */
+final class ExpiredInvoice implements Updates<Payment> {
+    private final String paymentRequest;
+    private final Updates<Payment> payer;
+    private final Refused refusal;
+    private boolean underWay;
+    private boolean refused;
+
+    /** @param expiresAt seconds since the epoch */
+    ExpiredInvoice(String paymentRequest, long expiresAt, Updates<Payment> payer) {
+        this.paymentRequest = paymentRequest;
+        this.payer = payer;
+        // In lnd's words, which clients look for.
+        this.refusal = Refusals.invalid("invoice expired. Valid until " + Instant.ofEpochSecond(expiresAt));
+    }
+
+    @Override
+    public void next(Payment payment) {
+        if (refused) {
+            return;
+        }
+        if (!underWay && (payment.status() == PaymentStatus.FAILED || isOfAnother(payment))) {
+            refused = true;
+            payer.failed(refusal);
+            return;
+        }
+        underWay = true;
+        payer.next(payment);
+    }
+
+    /** Anybody can make an invoice with a hash that he has seen, and would be shown the preimage. */
+    private boolean isOfAnother(Payment payment) {
+        return payment.paymentRequest().filter(paid -> !paid.equalsIgnoreCase(paymentRequest)).isPresent();
+    }
+
+    @Override
+    public void completed() {
+        if (!refused) {
+            payer.completed();
+        }
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        if (!refused) {
+            payer.failed(cause instanceof Refused none && none.code() == Refused.Code.NOT_FOUND ? refusal : cause);
+        }
+    }
+}

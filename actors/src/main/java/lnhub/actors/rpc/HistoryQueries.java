@@ -1,0 +1,110 @@
+package lnhub.actors.rpc;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import lnhub.actors.api.EarningsApi;
+import lnhub.actors.api.EarningsApi.Flow;
+import lnhub.actors.api.NodeApi.Forward;
+import lnhub.actors.api.NodeApi.ForwardingPage;
+import lnhub.actors.api.NodeApi.ForwardingQuery;
+import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.Refusals;
+import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.persistence.tables.ForwardingHistory;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
+
+/** The forwarding history, with the names that the network has for our channels. */
+final class HistoryQueries implements EarningsApi {
+    private static final ShortChannelId UNKNOWN = new ShortChannelId(0);
+    private static final int MAX_CHANNELS = 10_000;
+
+    private final ApiServices services;
+
+    HistoryQueries(ApiServices services) {
+        this.services = services;
+    }
+
+    CompletionStage<ForwardingPage> page(ForwardingQuery query) {
+        Refusals.within("limit", query.limit(), 1, ForwardingHistory.MAX_LIMIT);
+        Refusals.within("offset", query.offset(), 0, Integer.MAX_VALUE);
+        Refusals.within("the number of channels", query.incoming().size() + query.outgoing().size(), 0, MAX_CHANNELS);
+        long fromMs = Refusals.read("start", query.start(), HistoryQueries::millis);
+        long toMs = Refusals.read("end", query.end(), HistoryQueries::millis);
+        return services.tables().ask(() -> {
+            List<Bytes32> incoming = refs(query.incoming());
+            List<Bytes32> outgoing = refs(query.outgoing());
+            if (incoming.isEmpty() != query.incoming().isEmpty() || outgoing.isEmpty() != query.outgoing().isEmpty()) {
+                return new ForwardingPage(List.of());
+            }
+            Map<Bytes32, ShortChannelId> names = new HashMap<>();
+            List<Forward> page = new ArrayList<>();
+            for (ForwardingHistory.Forward row : services.tables().history()
+                    .page(fromMs, toMs, query.offset(), query.limit(), incoming, outgoing)) {
+                page.add(new Forward(name(row.incomingChannel(), names), name(row.outgoingChannel(), names),
+                        row.incomingHtlc(), row.amountInMsat(), row.amountOutMsat(),
+                        Instant.ofEpochMilli(row.resolvedMs())));
+            }
+            return new ForwardingPage(List.copyOf(page));
+        });
+    }
+
+    @Override
+    public CompletionStage<List<Flow>> flows(Instant from, Instant to) {
+        long fromMs = Refusals.read("from", from, HistoryQueries::millis);
+        long toMs = Refusals.read("to", to, HistoryQueries::millis);
+        return services.tables().ask(() -> {
+            Map<Bytes32, ShortChannelId> names = new HashMap<>();
+            List<Flow> flows = new ArrayList<>();
+            for (ForwardingHistory.Flow row : services.tables().history().flows(fromMs, toMs)) {
+                flows.add(new Flow(name(row.channel(), names), row.incoming(), row.forwards(), row.amountMsat(),
+                        row.feeMsat()));
+            }
+            return List.copyOf(flows);
+        });
+    }
+
+    /** Of those that are, or were, channels of this node. */
+    private List<Bytes32> refs(Set<ShortChannelId> ids) throws SQLException {
+        return Stream.concat(services.tables().directory().withIds(ids).stream().map(Bytes32::fromHex),
+                ids.stream().flatMap(id -> services.channels().all().get(id).stream())
+                        .map(channel -> channel.ref().value())).distinct().toList();
+    }
+
+    private static long millis(Instant instant) {
+        try {
+            return instant.toEpochMilli();
+        } catch (ArithmeticException beyond) {
+            throw new IllegalArgumentException(instant + " is too far away", beyond);
+        }
+    }
+
+    private ShortChannelId name(Bytes32 channel, Map<Bytes32, ShortChannelId> names) throws SQLException {
+        ShortChannelId known = names.get(channel);
+        if (known == null) {
+            known = lookUp(new ChannelRef(channel)).orElse(UNKNOWN);
+            names.put(channel, known);
+        }
+        return known;
+    }
+
+    private Optional<ShortChannelId> lookUp(ChannelRef ref) throws SQLException {
+        Optional<ShortChannelId> living = services.channels().all().get(ref).map(NodeChannel::shortChannelId)
+                .or(() -> services.channels().all().seen(ref).map(NodeChannels.Seen::state).flatMap(state ->
+                        state instanceof Live live ? live.funded().shortChannelId() : Optional.empty()));
+        return living.isPresent() ? living : services.tables().directory().get(ref.toHex())
+                .flatMap(ChannelDirectory.Listing::shortChannelId);
+    }
+}

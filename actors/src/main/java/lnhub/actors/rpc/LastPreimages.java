@@ -1,0 +1,125 @@
+package lnhub.actors.rpc;
+
+import akka.actor.typed.ActorSystem;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import lnhub.actors.BriefFailure;
+import lnhub.actors.api.PluginApi.Place;
+import lnhub.actors.directory.DirectoryLog;
+import lnhub.actors.directory.Tables;
+import lnhub.actors.forward.HoldingRelay;
+import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The preimages that a program has given lately. One may be lost with the process that hosted its channel, or with a
+ * failed write. That channel may never ask for it: its time to wait is over, or it has lost data. And when the stream
+ * has ended nobody hears it ask. So they are told again for as long as channels wait for a program, and as long once
+ * more after the stream's end. One that has its preimage does nothing.
+ */
+final class LastPreimages {
+    private static final Logger LOG = LoggerFactory.getLogger(LastPreimages.class);
+    /** It doubles each time: most channels are back within seconds. */
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+
+    private final ActorSystem<?> system;
+    private final Tables tables;
+    private final BiConsumer<ChannelRef, Command> tell;
+    private final Deque<Given> given = new ArrayDeque<>();
+
+    private record Given(Place place, Optional<ChannelRef> channel, Bytes32 preimage, long atNanos) {
+    }
+
+    LastPreimages(ActorSystem<?> system, Tables tables, BiConsumer<ChannelRef, Command> tell) {
+        this.system = system;
+        this.tables = tables;
+        this.tell = tell;
+    }
+
+    /** @param channel empty where this process does not know it: it has no host now, or closes in another one */
+    synchronized void given(Place place, Optional<ChannelRef> channel, Bytes32 preimage) {
+        if (given.isEmpty()) {
+            remindLater();
+        }
+        given.add(new Given(place, channel, preimage, System.nanoTime()));
+        if (given.size() > ForwardDecider.MOST) {
+            given.remove();
+        }
+    }
+
+    private void remindLater() {
+        system.scheduler().scheduleOnce(LONGEST_PAUSE, this::remind, system.executionContext());
+    }
+
+    private synchronized void remind() {
+        recent().forEach(some -> withChannels(some).thenAccept(this::tell));
+        if (!given.isEmpty() && !system.whenTerminated().isCompleted()) {
+            remindLater();
+        }
+    }
+
+    /** The stream has ended. */
+    synchronized void repeat() {
+        recent().forEach(some -> repeat(some, FIRST_PAUSE, HoldingRelay.BACK_WITHIN));
+        given.clear();
+    }
+
+    /** Forgets the others. Those that need no database are apart, so that they do not wait for it. */
+    private Collection<List<Given>> recent() {
+        long now = System.nanoTime();
+        given.removeIf(each -> now - each.atNanos() >= HoldingRelay.BACK_WITHIN.toNanos());
+        return given.stream().collect(Collectors.partitioningBy(each -> each.channel().isPresent())).values();
+    }
+
+    private void tell(List<Given> all) {
+        all.forEach(each -> each.channel().ifPresent(channel -> tell.accept(channel,
+                new Command.EndHeld(each.place().htlcId(), new Settlement.Fulfilled(each.preimage())))));
+    }
+
+    private void repeat(List<Given> all, Duration pause, Duration left) {
+        if (all.isEmpty() || !left.isPositive() || system.whenTerminated().isCompleted()) {
+            return;
+        }
+        system.scheduler().scheduleOnce(pause, () -> withChannels(all).thenAccept(found -> {
+            tell(found);
+            Duration twice = pause.multipliedBy(2);
+            repeat(found, twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE, left.minus(pause));
+        }), system.executionContext());
+    }
+
+    /** The same while the database is away; without those that name no channel of ours once it has answered. */
+    private CompletionStage<List<Given>> withChannels(List<Given> all) {
+        if (all.stream().allMatch(each -> each.channel().isPresent())) {
+            return CompletableFuture.completedFuture(all);
+        }
+        return tables.ask(() -> lookUp(all)).exceptionally(failed -> {
+            LOG.warn("the channels for a program's last preimages are not known yet: {}", new BriefFailure(failed));
+            return all;
+        });
+    }
+
+    private List<Given> lookUp(List<Given> all) throws SQLException {
+        Map<Optional<ShortChannelId>, List<ChannelDirectory.Listing>> rows = DirectoryLog.open(tables.directory())
+                .stream().collect(Collectors.groupingBy(ChannelDirectory.Listing::shortChannelId));
+        return all.stream().flatMap(each -> rows.getOrDefault(Optional.of(each.place().channel()), List.of()).stream()
+                .map(row -> new Given(each.place(), Optional.of(new ChannelRef(Bytes32.fromHex(row.entityId()))),
+                        each.preimage(), each.atNanos()))).toList();
+    }
+}

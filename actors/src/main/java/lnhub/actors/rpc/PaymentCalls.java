@@ -1,0 +1,139 @@
+package lnhub.actors.rpc;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import lnhub.actors.api.NodeApi.Payment;
+import lnhub.actors.api.NodeApi.PaymentStatus;
+import lnhub.actors.api.NodeApi.PaymentTarget;
+import lnhub.actors.api.NodeApi.SendPayment;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.payment.PaymentOrder;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.PaymentApi;
+import lnhub.actors.services.Refusals;
+import lnhub.protocol.invoice.Invoice;
+import lnhub.protocol.invoice.InvoiceText;
+import lnhub.protocol.invoice.RoutingHint;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Features;
+
+/** Payments of the operator's, made into orders that leave no question open. */
+final class PaymentCalls {
+    /** No node forwards what expires later (BOLT 4, "max_htlc_cltv Selection"). */
+    private static final int MAX_CLTV_EXPIRY_DELTA = 2_016;
+    private static final int MAX_OUTGOING = 1_000;
+
+    private final ApiServices services;
+
+    PaymentCalls(ApiServices services) {
+        this.services = services;
+    }
+
+    Subscription send(SendPayment request, Updates<Payment> updates) {
+        Updates<Payment> wanted = request.inFlightUpdates() ? updates : onlyLast(updates);
+        if (request.target() instanceof PaymentTarget.ToInvoice target) {
+            Invoice invoice = read(target);
+            if (services.facts().clock().instant().getEpochSecond() >= invoice.expiresAt()) {
+                return track(invoice.paymentHash(),
+                        new ExpiredInvoice(InvoiceText.bare(target.paymentRequest()), invoice.expiresAt(), wanted));
+            }
+        }
+        return services.payments().pay(order(request), wanted);
+    }
+
+    Subscription track(Bytes32 paymentHash, Updates<Payment> updates) {
+        return services.payments().track(paymentHash, updates);
+    }
+
+    private PaymentApi.Order order(SendPayment request) {
+        Refusals.within("the fee limit in millisatoshi", request.feeLimitMsat(), 0, Invoice.MAX_AMOUNT_MSAT);
+        Refusals.check(request.timeout().toMillis() > 0, "the timeout must be positive");
+        Refusals.check(request.maxParts() >= 1, "a payment has at least one part");
+        Refusals.within("the number of outgoing channels", request.outgoingChannels().size(), 0, MAX_OUTGOING);
+        // lnd's clients send "no limit" as the largest number there is.
+        OptionalInt wanted = request.cltvLimit();
+        Refusals.check(wanted.isEmpty() || wanted.getAsInt() > 0, "the cltv limit must be positive");
+        int cltvLimit = Math.min(wanted.orElse(MAX_CLTV_EXPIRY_DELTA), MAX_CLTV_EXPIRY_DELTA);
+        PaymentApi.Order order = switch (request.target()) {
+            case PaymentTarget.ToInvoice invoice -> toInvoice(invoice, request, cltvLimit);
+            case PaymentTarget.ToNode node -> toNode(node, request, cltvLimit);
+        };
+        Refusals.within("the amount in millisatoshi", order.amountMsat(), 1, Invoice.MAX_AMOUNT_MSAT);
+        Refusals.within("the final cltv_expiry_delta", order.finalCltvExpiryDelta(), 0, MAX_CLTV_EXPIRY_DELTA);
+        check(order, request);
+        return order;
+    }
+
+    private void check(PaymentApi.Order order, SendPayment request) {
+        long parts = Math.ceilDiv(order.amountMsat(), order.maxPartMsat());
+        Refusals.check(parts <= order.maxParts(), "max_shard_size_msat makes " + parts + " parts of the payment, and"
+                + " max_parts and the payee allow " + order.maxParts());
+        Refusals.customTypes(order.records().keySet());
+        boolean toItself = order.destination().equals(services.facts().nodeId());
+        Refusals.check(!toItself || request.toItself(), "self-payments not allowed: the invoice is this node's own, and"
+                + " paying it needs allow_self_payment");
+        Refusals.check(!toItself || !order.outgoingChannels().isEmpty() || order.lastHop().isPresent(),
+                "a payment to this node itself needs to know by which channels it leaves (outgoing_chan_ids), with"
+                + " whom it comes back (last_hop_pubkey), or both");
+        Refusals.check(toItself || order.lastHop().isEmpty(),
+                "last_hop_pubkey is supported for payments to this node itself only");
+    }
+
+    private Invoice read(PaymentTarget.ToInvoice target) {
+        return InvoiceCalls.read(target.paymentRequest(), services.facts().network());
+    }
+
+    /** A payee that does not say that it takes parts would refuse each. */
+    private static int parts(Features payee, SendPayment request) {
+        return payee.supports(Features.BASIC_MPP) ? Math.min(request.maxParts(), PaymentOrder.MAX_PARTS) : 1;
+    }
+
+    private PaymentApi.Order toInvoice(PaymentTarget.ToInvoice target, SendPayment request, int cltvLimit) {
+        Invoice invoice = read(target);
+        if (invoice.amountMsat().isPresent()) {
+            Refusals.check(target.amountMsat() == 0 || target.amountMsat() == invoice.amountMsat().getAsLong(),
+                    "the invoice says what to pay: " + invoice.amountMsat().getAsLong() + " msat");
+        } else {
+            Refusals.check(target.amountMsat() > 0, "amount must be specified when paying a zero amount invoice");
+        }
+        return new PaymentApi.Order(invoice.paymentHash(), invoice.payee(),
+                invoice.amountMsat().orElse(target.amountMsat()),
+                (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
+                Optional.of(invoice.paymentSecret()), invoice.paymentMetadata(),
+                invoice.routingHints().stream().limit(RouteHints.MAX).toList(),
+                Optional.of(InvoiceText.bare(target.paymentRequest())),
+                request.feeLimitMsat(), cltvLimit, request.timeout().toMillis(), request.outgoingChannels(),
+                parts(invoice.features(), request), request.lastHop(), request.records(), request.maxPartMsat());
+    }
+
+    private static PaymentApi.Order toNode(PaymentTarget.ToNode target, SendPayment request, int cltvLimit) {
+        List<RoutingHint> hints = RouteHints.given(target.routeHints());
+        return new PaymentApi.Order(target.paymentHash(), target.destination(), target.amountMsat(),
+                target.finalCltvExpiryDelta(), target.paymentSecret(), Optional.empty(), hints, Optional.empty(),
+                request.feeLimitMsat(), cltvLimit, request.timeout().toMillis(), request.outgoingChannels(), 1,
+                request.lastHop(), request.records(), request.maxPartMsat());
+    }
+
+    private static Updates<Payment> onlyLast(Updates<Payment> updates) {
+        return new Updates<>() {
+            @Override
+            public void next(Payment payment) {
+                if (payment.status() == PaymentStatus.SUCCEEDED || payment.status() == PaymentStatus.FAILED) {
+                    updates.next(payment);
+                }
+            }
+
+            @Override
+            public void completed() {
+                updates.completed();
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                updates.failed(cause);
+            }
+        };
+    }
+}

@@ -1,0 +1,163 @@
+package lnhub.actors.rpc;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import lnhub.actors.api.NodeApi.ChannelFee;
+import lnhub.actors.api.NodeApi.FeeReport;
+import lnhub.actors.api.NodeApi.PolicyFailure;
+import lnhub.actors.api.NodeApi.PolicyUpdate;
+import lnhub.actors.directory.DirectoryLog;
+import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.Refusals;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.routing.forward.InboundFee;
+import lnhub.routing.forward.RelayPolicy;
+import lnhub.routing.graph.Direction;
+
+/** What we ask for forwarding, and what it has brought. */
+final class PolicyCalls {
+    /**
+     * 3R + 2G + 2S blocks with R = 2, G = 2, S = 12 (BOLT 2, "cltv_expiry_delta Selection"): with less, an HTLC could
+     * be lost between its two channels.
+     */
+    static final int MIN_CLTV_EXPIRY_DELTA = 34;
+    private static final int MAX_CLTV_EXPIRY_DELTA = 2_016;
+    private static final long MAX_U32 = 0xFFFF_FFFFL;
+    private static final Executor NEXT_LOOK = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
+    /** Three seconds. */
+    private static final int LOOKS = 150;
+
+    private final ApiServices services;
+
+    PolicyCalls(ApiServices services) {
+        this.services = services;
+    }
+
+    /** A policy takes effect once it is stored, so that a restart does not undo what peers were told. */
+    CompletionStage<List<PolicyFailure>> update(Optional<OutPoint> funding, PolicyUpdate update) {
+        check(update);
+        List<PolicyFailure> failures = new ArrayList<>();
+        Map<ChannelRef, RelayPolicy> changes = new LinkedHashMap<>();
+        List<NodeChannel> channels = services.channels().all().all().stream()
+                .filter(c -> funding.map(c.params().funding()::equals).orElse(true)).toList();
+        if (funding.isPresent() && channels.isEmpty()) {
+            failures.add(new PolicyFailure(funding.get(), "no open channel has this funding output"));
+        }
+        for (NodeChannel channel : channels) {
+            reason(channel, update).ifPresentOrElse(
+                    reason -> failures.add(new PolicyFailure(channel.params().funding(), reason)),
+                    () -> changes.put(channel.ref(), changed(channel, update)));
+        }
+        if (changes.isEmpty() && funding.isPresent()) {
+            return CompletableFuture.completedFuture(List.copyOf(failures));
+        }
+        return services.tables().ask(() -> {
+            if (funding.isEmpty()) {
+                requireAll(channels);
+            }
+            services.tables().storePolicies(services.channels().all(), changes);
+            return List.copyOf(failures);
+        }).thenCompose(answer -> shown(channels, changes, LOOKS).thenApply(_ -> answer));
+    }
+
+    /**
+     * Tools read the graph right after the answer: Balance of Satoshis waits two minutes when it finds the old fee. The
+     * policy is in force whatever gossip does, so that is waited for only briefly.
+     */
+    private CompletableFuture<Void> shown(List<NodeChannel> channels, Map<ChannelRef, RelayPolicy> changes, int looks) {
+        List<NodeChannel> behind = channels.stream().dropWhile(channel -> !changes.containsKey(channel.ref())
+                || inGraph(channel).map(RelayPolicy::of).map(changes.get(channel.ref())::equals).orElse(true)).toList();
+        CompletableFuture<Void> now = CompletableFuture.completedFuture(null);
+        return behind.isEmpty() || looks == 0 ? now
+                : now.thenComposeAsync(_ -> shown(behind, changes, looks - 1), NEXT_LOOK);
+    }
+
+    private Optional<ChannelUpdate> inGraph(NodeChannel ours) {
+        return services.network().graph().get().channel(ours.shortChannelId())
+                .flatMap(channel -> channel.direction(channel.nodeId(0).equals(ours.peer()) ? 1 : 0))
+                .map(Direction::update).or(() -> services.network().ownUpdates().apply(ours.shortChannelId()));
+    }
+
+    /** One that still woke up, here or in another process, would keep what it had, and nobody would hear of it. */
+    private void requireAll(List<NodeChannel> channels) throws SQLException {
+        Set<ChannelRef> known = channels.stream().map(NodeChannel::ref).collect(Collectors.toSet());
+        long asleep = DirectoryLog.open(services.tables().directory()).stream()
+                .filter(row -> row.state().equals("Normal")
+                        && !known.contains(new ChannelRef(Bytes32.fromHex(row.entityId())))).count();
+        if (asleep > 0) {
+            throw Refusals.unavailable(asleep + " channels still wake up, and nothing was changed: try again in a"
+                    + " moment, or change single channels");
+        }
+    }
+
+    private static void check(PolicyUpdate update) {
+        Refusals.within("the base fee in millisatoshi", update.feeBaseMsat(), 0, MAX_U32);
+        Refusals.within("the fee rate in millionths", update.feeProportionalMillionths(), 0, MAX_U32);
+        Refusals.within("the cltv_expiry_delta in blocks", update.cltvExpiryDelta(), MIN_CLTV_EXPIRY_DELTA,
+                MAX_CLTV_EXPIRY_DELTA);
+        update.inbound().ifPresent(fee -> Refusals.check(fee.baseMsat() <= 0 && fee.proportionalMillionths() <= 0,
+                "positive values for inbound fees are not supported: most payers do not know of them, and would not"
+                        + " pay them"));
+        update.htlcMinimumMsat().ifPresent(minimum ->
+                Refusals.within("the smallest HTLC in millisatoshi", minimum, 0, Long.MAX_VALUE));
+        update.htlcMaximumMsat().ifPresent(maximum ->
+                Refusals.within("the largest HTLC in millisatoshi", maximum, 1, Long.MAX_VALUE));
+    }
+
+    /** Why this channel cannot have it: its peer's limits and its capacity bound what it can carry. */
+    private static Optional<String> reason(NodeChannel channel, PolicyUpdate update) {
+        long least = channel.params().remote().htlcMinimumMsat();
+        long most = NodeChannel.largestHtlcMsat(channel.params());
+        long minimum = update.htlcMinimumMsat().orElse(channel.policy().htlcMinimumMsat());
+        long maximum = update.htlcMaximumMsat().orElse(channel.policy().htlcMaximumMsat());
+        if (minimum < least) {
+            return Optional.of("the peer takes no HTLC below " + least + " msat, so the smallest cannot be " + minimum);
+        }
+        if (maximum > most) {
+            return Optional.of("the capacity and the peer let at most " + most
+                    + " msat be in flight, so the largest HTLC cannot be " + maximum);
+        }
+        return minimum > maximum ? Optional.of("the smallest HTLC, " + minimum + " msat, would be above the largest, "
+                + maximum + " msat") : Optional.empty();
+    }
+
+    private static RelayPolicy changed(NodeChannel channel, PolicyUpdate update) {
+        return new RelayPolicy(update.feeBaseMsat(), update.feeProportionalMillionths(), update.cltvExpiryDelta(),
+                update.htlcMinimumMsat().orElse(channel.policy().htlcMinimumMsat()),
+                update.htlcMaximumMsat().orElse(channel.policy().htlcMaximumMsat()),
+                update.inbound().map(fee -> new InboundFee(fee.baseMsat(), fee.proportionalMillionths()))
+                        .orElse(channel.policy().inbound()));
+    }
+
+    // --- what it has brought ---
+
+    CompletionStage<FeeReport> report() {
+        List<ChannelFee> channels = services.channels().all().all().stream().map(channel -> new ChannelFee(
+                channel.params().funding(), Optional.of(channel.shortChannelId()), channel.policy().feeBaseMsat(),
+                channel.policy().feeProportionalMillionths(), GraphQueries.shown(channel.policy().inbound()))).toList();
+        Instant now = services.facts().clock().instant();
+        return services.tables().ask(() -> new FeeReport(channels, feesMsat(now, 1), feesMsat(now, 7),
+                feesMsat(now, 30)));
+    }
+
+    private long feesMsat(Instant now, int days) throws SQLException {
+        return services.tables().history().totals(now.minus(Duration.ofDays(days)).toEpochMilli(), Long.MAX_VALUE)
+                .feeMsat();
+    }
+}

@@ -1,0 +1,149 @@
+package lnhub.actors.rpc;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import lnhub.actors.api.FiguresApi;
+import lnhub.actors.chain.ChainView;
+import lnhub.actors.forward.ForwardCounts;
+import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.services.ApiServices;
+import lnhub.persistence.journal.CountedJournal;
+import lnhub.protocol.channel.AwaitingReady;
+import lnhub.protocol.channel.AwaitingSignature;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.OnChainBalances;
+import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Tally;
+import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.units.ChannelRef;
+
+/** What this process sees and counts by itself. */
+final class ProcessFigures implements FiguresApi {
+    private final ApiServices services;
+    private final NodeChannels channels;
+    private volatile Instant lastBlock;
+    private volatile Map<ChannelRef, Claims> known = Map.of();
+
+    /** What a channel on chain has still to take, as of one of its events: not cheap to find out. */
+    private record Claims(long revision, List<PendingClaim> pending) {
+    }
+
+    ProcessFigures(ApiServices services) {
+        this.services = services;
+        this.channels = services.channels().all();
+        Clock clock = services.facts().clock();
+        this.lastBlock = clock.instant();
+        services.chain().view().onBlock(tip -> lastBlock = clock.instant());
+    }
+
+    @Override
+    public Figures now() {
+        Map<ChannelState, Integer> states = new EnumMap<>(ChannelState.class);
+        for (ChannelState state : ChannelState.values()) {
+            states.put(state, 0);
+        }
+        Map<NodeChannel, Carried> largest = channels.forwards().largest(channels.all());
+        Set<ChannelRef> named = largest.keySet().stream().map(NodeChannel::ref).collect(Collectors.toSet());
+        Held others = Held.NOTHING;
+        for (NodeChannels.Seen seen : channels.seen()) {
+            if (!(seen.state() instanceof Live live)) {
+                continue;
+            }
+            states.merge(state(live, seen.connected()), 1, Integer::sum);
+            if (live instanceof Normal normal && !named.contains(seen.ref())) {
+                others = others.plus(held(normal, seen.connected()));
+            }
+        }
+        ForwardCounts forwards = channels.forwards();
+        return new Figures(states, channels(largest, others), forwards.failures(), durations(forwards.durations()),
+                journal(), chain());
+    }
+
+    private static ChannelState state(Live state, boolean connected) {
+        return switch (state) {
+            case AwaitingSignature opening -> ChannelState.OPENING;
+            case AwaitingReady opening -> ChannelState.OPENING;
+            case Normal open when !ChannelQueries.isShuttingDown(open) ->
+                    connected ? ChannelState.ACTIVE : ChannelState.INACTIVE;
+            case OnChain ended -> ChannelState.ON_CHAIN;
+            default -> ChannelState.CLOSING;
+        };
+    }
+
+    private List<ChannelFigures> channels(Map<NodeChannel, Carried> largest, Held others) {
+        List<ChannelFigures> figures = new ArrayList<>();
+        largest.forEach((channel, carried) -> figures.add(new ChannelFigures(
+                Optional.of(new Name(channel.shortChannelId(), channel.peer())), channels.seen(channel.ref())
+                        .flatMap(seen -> seen.state() instanceof Normal open ? Optional.of(held(open, seen.connected()))
+                                : Optional.empty()), carried)));
+        figures.add(new ChannelFigures(Optional.empty(), Optional.of(others), channels.forwards().others()));
+        return figures;
+    }
+
+    private static Held held(Normal state, boolean connected) {
+        Commitments commitments = state.funded().commitments();
+        Tally tally = Tally.of(commitments, View.LOCAL, List.of());
+        boolean active = connected && !ChannelQueries.isShuttingDown(state);
+        return new Held(active ? 1 : 0, tally.toHolderMsat(), tally.toOtherMsat(),
+                commitments.params().capacitySat() * 1000 - tally.toHolderMsat() - tally.toOtherMsat(),
+                commitments.received().size(), commitments.offered().size());
+    }
+
+    private static Durations durations(lnhub.persistence.journal.Durations counted) {
+        return new Durations(lnhub.persistence.journal.Durations.ENDS, counted.counts(), counted.seconds());
+    }
+
+    private static JournalFigures journal() {
+        CountedJournal.Written written = CountedJournal.written();
+        return new JournalFigures(written.transactions(), written.events(), written.bytes(),
+                durations(CountedJournal.durations()), CountedJournal.lagMs());
+    }
+
+    private ChainFigures chain() {
+        ChainView view = services.chain().view();
+        return new ChainFigures(view.height(), lastBlock, view.reliableAt(services.chain().blocks()), view.audience());
+    }
+
+    @Override
+    public CompletionStage<List<PendingClaim>> claims() {
+        return services.tables().ask(this::allPending).thenCompose(all -> ClaimsInTheMempool
+                .check(services.chain(), all).thenApply(checked -> all.stream().map(checked).toList()));
+    }
+
+    private List<PendingClaim> allPending() {
+        Map<ChannelRef, Claims> before = known;
+        Map<ChannelRef, Claims> now = new HashMap<>();
+        List<PendingClaim> all = new ArrayList<>();
+        ChainView view = services.chain().view();
+        for (NodeChannels.Seen seen : channels.seen()) {
+            if (seen.state() instanceof OnChain ended) {
+                PendingClaim.ofCommitment(ended, view.height(), channels.policy(seen.ref()).cltvExpiryDelta(),
+                        view::feerateWithin).ifPresent(all::add);
+                Claims claims = before.get(seen.ref());
+                now.put(seen.ref(), claims != null && claims.revision() == seen.revision() ? claims
+                        : new Claims(seen.revision(), pending(seen.ref(), ended)));
+            }
+        }
+        known = now;
+        now.values().forEach(claims -> all.addAll(claims.pending()));
+        return all;
+    }
+
+    private List<PendingClaim> pending(ChannelRef ref, OnChain ended) {
+        return OnChainBalances.of(ended, services.channels().signers().apply(ref)).map(OnChainBalances::claims)
+                .orElse(List.of());
+    }
+}

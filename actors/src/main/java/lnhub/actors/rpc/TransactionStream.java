@@ -1,0 +1,67 @@
+package lnhub.actors.rpc;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.StageFailure;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.WalletApi.Transaction;
+import lnhub.actors.services.ApiServices;
+import lnhub.protocol.units.Bytes32;
+
+/** Follows the wallet's transactions. The news have only their ids: the rest is in the table by then. */
+final class TransactionStream {
+    private final WalletQueries wallet;
+    private final Updates<Transaction> updates;
+    /** One is read after the other, so that they are told in their order. */
+    private CompletionStage<Void> last;
+    private Runnable unlisten = () -> { };
+    private boolean over;
+
+    private TransactionStream(WalletQueries wallet, Updates<Transaction> updates) {
+        this.wallet = wallet;
+        this.updates = updates;
+        this.last = CompletableFuture.completedFuture(null);
+    }
+
+    static Subscription start(ApiServices services, WalletQueries wallet, Updates<Transaction> updates) {
+        TransactionStream stream = new TransactionStream(wallet, updates);
+        stream.listen(services);
+        return stream::end;
+    }
+
+    private synchronized void listen(ApiServices services) {
+        unlisten = services.news().transactions().listen(this::changed);
+        last = wallet.requireList().whenComplete(this::endIfFailed);
+    }
+
+    /** A stream that went on would lack a transaction, and its reader not know. */
+    private void endIfFailed(Void done, Throwable failure) {
+        if (failure != null && !isOver()) {
+            end();
+            updates.failed(StageFailure.cause(failure));
+        }
+    }
+
+    private synchronized void changed(Bytes32 txid) {
+        if (!over) {
+            last = last.thenCompose(told -> wallet.transaction(txid)).thenAccept(found -> found.ifPresent(this::next))
+                    .whenComplete(this::endIfFailed);
+        }
+    }
+
+    private void next(Transaction transaction) {
+        if (!isOver()) {
+            updates.next(transaction);
+        }
+    }
+
+    private synchronized boolean isOver() {
+        return over;
+    }
+
+    private synchronized void end() {
+        over = true;
+        unlisten.run();
+    }
+}

@@ -1,0 +1,282 @@
+package lnhub.actors.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import lnhub.actors.api.LedgerApi.Pages;
+import lnhub.actors.api.LedgerApi.PaymentPage;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.invoice.InvoiceAnswer;
+import lnhub.actors.invoice.InvoiceStatus;
+import lnhub.actors.invoice.InvoiceView;
+import lnhub.actors.invoice.StoredInvoice;
+import lnhub.actors.node.NodeRegistry;
+import lnhub.actors.payment.Attempt;
+import lnhub.actors.payment.PaymentEvent.AttemptEnd;
+import lnhub.actors.payment.PaymentEvent.AttemptFailed;
+import lnhub.actors.payment.PaymentEvent.AttemptStarted;
+import lnhub.actors.payment.PaymentEvent.PaymentSucceeded;
+import lnhub.actors.payment.PaymentFailure;
+import lnhub.actors.payment.PaymentOrder;
+import lnhub.actors.payment.PaymentStatus;
+import lnhub.actors.payment.PaymentView;
+import lnhub.actors.payment.RouteHop;
+import lnhub.actors.rpc.TestStates;
+import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.kryo.KryoCodec;
+import lnhub.persistence.tables.Schema;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.invoice.Invoice;
+import lnhub.protocol.invoice.InvoiceCodec;
+import lnhub.protocol.invoice.InvoiceNetwork;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Features;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Payments and invoices as an operator finds them again, from a real table. */
+@Tag("ci")
+class NodeLedgerTest {
+    private static final long NOW = 1_700_000_000;
+    private static final PrivateKey KEY = PrivateKey.wrap(TestStates.bytes32(1).toArray());
+
+    @TempDir
+    private Path folder;
+    private HikariDataSource database;
+    private NodeLedger ledger;
+
+    @BeforeEach
+    void start() throws Exception {
+        database = JournalConfig.dataSource(JournalConfig.h2(folder), 4);
+        Schema.migrate(database);
+        ledger = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), ForkJoinPool.commonPool(),
+                Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC),
+                hash -> CompletableFuture.completedStage(new InvoiceAnswer.Unknown()));
+    }
+
+    @AfterEach
+    void stop() {
+        database.close();
+    }
+
+    private static <T> T get(CompletionStage<T> stage) throws Exception {
+        return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
+    }
+
+    private static Pages latest(int limit) {
+        return new Pages(0, true, Optional.empty(), Optional.empty(), limit);
+    }
+
+    private static PaymentView payment(int n, long revision, PaymentStatus status) {
+        Bytes32 preimage = TestStates.bytes32(n);
+        PaymentOrder order = new PaymentOrder(preimage, Hashes.sha256(preimage.toArray()), TestStates.PEER, 1_000 + n,
+                18, Optional.empty(), Optional.empty(), List.of(), Optional.empty(),
+                new PaymentOrder.Limits(10, 100, 1_000, List.of()));
+        return new PaymentView(revision, order, NOW * 1000 + n, status,
+                status == PaymentStatus.SUCCEEDED ? Optional.of(preimage) : Optional.empty(),
+                status == PaymentStatus.FAILED ? Optional.of(PaymentFailure.NO_ROUTE) : Optional.empty(), List.of());
+    }
+
+    @Test
+    void paymentsAreListedAsTheyAreNow() throws Exception {
+        List<CompletionStage<?>> puts = LongStream.rangeClosed(1, 9).<CompletionStage<?>>mapToObj(n ->
+                ledger.paid().put(payment((int) n, 1, PaymentStatus.IN_FLIGHT))).toList();
+        for (CompletionStage<?> put : puts) {
+            get(put);
+        }
+        get(ledger.paid().put(payment(3, 4, PaymentStatus.SUCCEEDED)));
+        get(ledger.paid().put(payment(3, 1, PaymentStatus.IN_FLIGHT)));
+        get(ledger.paid().put(payment(8, 3, PaymentStatus.FAILED)));
+        PaymentPage complete = get(ledger.payments(latest(100), false, false));
+        assertThat(complete.payments()).singleElement().satisfies(payment -> {
+            assertThat(payment.index()).isEqualTo(3);
+            assertThat(payment.preimage()).contains(TestStates.bytes32(3));
+        });
+        PaymentPage all = get(ledger.payments(latest(3), true, true));
+        assertThat(all.total()).hasValue(9);
+        assertThat(all.payments()).extracting(NodeApi.Payment::index).containsExactly(7L, 8L, 9L);
+        assertThat(all.payments()).extracting(NodeApi.Payment::failure).containsExactly(NodeApi.PaymentFailure.NONE,
+                NodeApi.PaymentFailure.NO_ROUTE, NodeApi.PaymentFailure.NONE);
+    }
+
+    /** Of two threads the one that reads may be the faster. */
+    @Test
+    void aPaymentIsListedAsSoonAsAnybodyCanHaveHeardOfIt() throws Exception {
+        Deque<Runnable> tasks = new ArrayDeque<>();
+        NodeLedger slow = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), tasks::push, ledger.clock(),
+                ledger.expire());
+        slow.paid().put(payment(1, 2, PaymentStatus.SUCCEEDED));
+
+        CompletionStage<PaymentPage> page = slow.payments(latest(9), false, true);
+        while (!tasks.isEmpty()) {
+            tasks.pop().run();
+        }
+
+        assertThat(get(page).payments()).hasSize(1);
+        assertThat(get(page).total()).hasValue(1);
+    }
+
+    private static Bytes32 hash(int n) {
+        return Hashes.sha256(TestStates.bytes32(n).toArray());
+    }
+
+    private List<Long> listed() throws Exception {
+        return get(ledger.payments(latest(9), true, false)).payments().stream().map(NodeApi.Payment::index).toList();
+    }
+
+    /** An entity that wakes up tells again what it knows. */
+    @Test
+    void aPaymentThatWasDeletedStaysAway() throws Exception {
+        get(ledger.paid().put(payment(1, 1, PaymentStatus.IN_FLIGHT)));
+        get(ledger.paid().put(payment(2, 1, PaymentStatus.SUCCEEDED)));
+        get(ledger.paid().put(payment(3, 1, PaymentStatus.FAILED)));
+        get(ledger.paid().put(payment(4, 1, PaymentStatus.SUCCEEDED)));
+        assertThatThrownBy(() -> get(ledger.deletePayment(hash(1), false))).hasMessageContaining("in-flight HTLCs");
+        assertThatThrownBy(() -> get(ledger.deletePayment(hash(9), false))).hasMessageContaining("there is no payment");
+        get(ledger.deletePayment(hash(2), false));
+        get(ledger.paid().put(payment(2, 1, PaymentStatus.SUCCEEDED)));
+        assertThat(listed()).containsExactly(1L, 3L, 4L);
+        assertThatThrownBy(() -> get(ledger.deletePayment(hash(2), false))).hasMessageContaining("there is no payment");
+        assertThat(get(ledger.deletePayments(true, false))).isEqualTo(1);
+        assertThat(listed()).containsExactly(1L, 4L);
+        assertThat(get(ledger.deletePayments(false, false))).isEqualTo(1);
+        assertThat(listed()).containsExactly(1L);
+    }
+
+    private static Attempt attempt(long number, AttemptEnd end) {
+        return new Attempt(new AttemptStarted(number, TestStates.ref(1), List.of(new RouteHop(TestStates.PEER,
+                TestStates.id(1), 1_000, 600)), TestStates.bytes32(3), 1), Optional.of(end));
+    }
+
+    @Test
+    void onlyTheAttemptsThatFailedMayGo() throws Exception {
+        PaymentView paid = payment(1, 1, PaymentStatus.SUCCEEDED);
+        get(ledger.paid().put(new PaymentView(1, paid.order(), paid.startedAtMs(), paid.status(), paid.preimage(),
+                paid.failure(), List.of(attempt(1, new AttemptFailed(1, 1, 2, 5)),
+                        attempt(2, new PaymentSucceeded(2, TestStates.bytes32(1), 6))))));
+        assertThat(get(ledger.deletePayments(false, true))).isZero();
+        assertThat(get(ledger.payments(latest(9), false, false)).payments()).singleElement().satisfies(left ->
+                assertThat(left.attempts()).extracting(NodeApi.Attempt::id).containsExactly(2L));
+    }
+
+    @Test
+    void aLargePageIsReadInSlices() throws Exception {
+        List<CompletionStage<?>> puts = LongStream.rangeClosed(1, 1_200).<CompletionStage<?>>mapToObj(n -> {
+            PaymentView one = payment(1, 1, PaymentStatus.SUCCEEDED);
+            PaymentOrder order = new PaymentOrder(TestStates.bytes32(1), Hashes.sha256(new byte[(int) n]),
+                    TestStates.PEER, 1_000, 18, Optional.empty(), Optional.empty(), List.of(), Optional.empty(),
+                    one.order().limits());
+            return ledger.paid().put(new PaymentView(1, order, 1, one.status(), one.preimage(), one.failure(),
+                    List.of()));
+        }).toList();
+        for (CompletionStage<?> put : puts) {
+            get(put);
+        }
+        for (boolean backwards : List.of(true, false)) {
+            List<Long> page = get(ledger.payments(new Pages(0, backwards, Optional.empty(), Optional.empty(), 1_100),
+                    false, false)).payments().stream().map(NodeApi.Payment::index).toList();
+            assertThat(page).hasSize(1_100).isSorted().doesNotHaveDuplicates();
+            assertThat(page.getFirst()).isEqualTo(backwards ? 101 : 1);
+        }
+    }
+
+    private static StoredInvoice invoice(int n, long createdAt) {
+        Bytes32 preimage = TestStates.bytes32(n);
+        Bytes32 hash = Hashes.sha256(preimage.toArray());
+        Invoice written = new Invoice(InvoiceNetwork.REGTEST, OptionalLong.of(5_000), createdAt, hash,
+                TestStates.bytes32(n + 50), Optional.of("n " + n), Optional.empty(), 3_600, 18, List.of(), List.of(),
+                Features.of(Features.VAR_ONION_OPTIN, Features.PAYMENT_SECRET), Optional.empty(), KEY.publicKey());
+        return new StoredInvoice(hash, Optional.of(preimage), TestStates.bytes32(n + 50), OptionalLong.of(5_000),
+                createdAt, 3_600, 18, InvoiceCodec.encode(written, KEY), "");
+    }
+
+    @Test
+    void invoicesAreOpenUntilTheyArePaidOrTooOld() throws Exception {
+        get(ledger.invoiced().put(new InvoiceView(invoice(1, NOW - 3_600), 0, Optional.empty())));
+        get(ledger.invoiced().put(new InvoiceView(invoice(2, NOW - 10), 0, Optional.empty())));
+        get(ledger.invoiced().find(new InvoiceView(invoice(3, NOW - 9), 0, Optional.empty())));
+        get(ledger.invoiced().put(new InvoiceView(invoice(2, NOW - 10), 5_000, Optional.of(NOW * 1000))));
+        List<NodeApi.Invoice> all = get(ledger.invoices(latest(9), false));
+        assertThat(all).extracting(NodeApi.Invoice::state).containsExactly(NodeApi.InvoiceState.CANCELED,
+                NodeApi.InvoiceState.SETTLED, NodeApi.InvoiceState.OPEN);
+        assertThat(all).extracting(NodeApi.Invoice::addIndex).containsExactly(1L, 2L, 3L);
+        assertThat(all).extracting(NodeApi.Invoice::settleIndex).containsExactly(0L, 1L, 0L);
+        assertThat(get(ledger.settledInvoices(0, 9))).extracting(NodeApi.Invoice::addIndex).containsExactly(2L);
+        assertThat(get(ledger.settledInvoices(1, 9))).isEmpty();
+        assertThat(get(ledger.lastSettleIndex())).isOne();
+        assertThat(get(ledger.invoices(latest(9), true))).extracting(NodeApi.Invoice::description)
+                .containsExactly("n 3");
+        assertThat(get(ledger.invoiceAt(TestStates.bytes32(52))).description()).isEqualTo("n 2");
+        assertThatThrownBy(() -> get(ledger.invoiceAt(TestStates.bytes32(99)))).hasMessageContaining("no invoice");
+    }
+
+    /** Strangers have left them unpaid. */
+    @Test
+    void ofManyOldInvoicesFewAreAskedAtOnceAndNoneTwice() throws Exception {
+        List<StoredInvoice> old = new ArrayList<>();
+        for (int n = 1; n <= 40; n++) {
+            old.add(invoice(n, NOW - 3_600));
+            get(ledger.invoiced().put(new InvoiceView(old.getLast(), 0, Optional.empty())));
+        }
+        Deque<Runnable> asked = new ArrayDeque<>();
+        NodeLedger own = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run, ledger.clock(),
+                hash -> CompletableFuture.supplyAsync(() -> new InvoiceAnswer.Found(new InvoiceView(
+                        old.stream().filter(one -> one.paymentHash().equals(hash)).findAny().orElseThrow(), 2,
+                        InvoiceStatus.CANCELED, 0, Optional.empty())), asked::add));
+
+        CompletionStage<List<NodeApi.Invoice>> page = own.invoices(latest(40), false);
+        while (!asked.isEmpty()) {
+            assertThat(asked).hasSizeLessThanOrEqualTo(16);
+            asked.removeLast().run();
+        }
+
+        assertThat(get(page)).extracting(NodeApi.Invoice::addIndex).hasSize(40).isSorted();
+        assertThat(own.invoices(latest(40), false)).isCompleted();
+    }
+
+    @Test
+    void whoSettlesWhileTheChainIsOutOfSightIsToldToTryAgain() {
+        assertThat(NodeInvoices.refusal(NodeApi.InvoiceState.ACCEPTED).code())
+                .isEqualTo(NodeApi.Refused.Code.UNAVAILABLE);
+        assertThat(NodeInvoices.refusal(NodeApi.InvoiceState.CANCELED).code())
+                .isEqualTo(NodeApi.Refused.Code.FAILED_PRECONDITION);
+    }
+
+    private static InvoiceView held(int n, long revision, InvoiceStatus status) {
+        return new InvoiceView(invoice(n, NOW - 9_000), revision, status, 5_000, Optional.empty());
+    }
+
+    /** However old it is: the payer's money waits. */
+    @Test
+    void aPaymentThatWaitsForTheOperatorIsPendingUntilItIsGivenBack() throws Exception {
+        get(ledger.invoiced().put(held(1, 2, InvoiceStatus.ACCEPTED)));
+        get(ledger.invoiced().put(held(2, 2, InvoiceStatus.ACCEPTED)));
+        assertThat(get(ledger.invoices(latest(9), true))).extracting(NodeApi.Invoice::state)
+                .containsExactly(NodeApi.InvoiceState.ACCEPTED, NodeApi.InvoiceState.ACCEPTED);
+        get(ledger.invoiced().put(held(2, 3, InvoiceStatus.CANCELED)));
+        get(ledger.invoiced().put(held(2, 2, InvoiceStatus.ACCEPTED)));
+        assertThat(get(ledger.invoices(latest(9), true))).extracting(NodeApi.Invoice::addIndex).containsExactly(1L);
+        assertThat(get(ledger.invoices(latest(9), false))).extracting(NodeApi.Invoice::state)
+                .containsExactly(NodeApi.InvoiceState.ACCEPTED, NodeApi.InvoiceState.CANCELED);
+    }
+}

@@ -1,0 +1,229 @@
+package lnhub.actors.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.typed.javadsl.Behaviors;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import lnhub.actors.api.NetworkApi;
+import lnhub.actors.api.NetworkApi.NetworkNode;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.chain.Unspent;
+import lnhub.actors.chain.Wallet;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.ChannelAnnouncement;
+import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.NodeAnnouncement;
+import lnhub.routing.graph.Channel;
+import lnhub.routing.graph.Graph;
+import lnhub.routing.graph.Node;
+import lnhub.routing.graph.UpdateBudget;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A network of one public channel, between strangers, and one of ours that only its two ends know of. */
+class NetworkCallsTest {
+    private static final PublicKey STRANGER = TestStates.key(8);
+    private static final ShortChannelId PUBLIC = ShortChannelId.of(400, 1, 1);
+    private static final OutPoint FUNDING = new OutPoint(TestStates.bytes32(66), 1);
+
+    @TempDir
+    private Path folder;
+    private TestHub hub;
+    private NetworkApi network;
+
+    @BeforeEach
+    void start() throws Exception {
+        hub = new TestHub(folder);
+        network = hub.api.network();
+        hub.graph.set(Graph.EMPTY.with(announced(PUBLIC, TestStates.key(9))));
+        hub.fundings.watch(FUNDING, PUBLIC);
+        hub.show(1, TestStates.normal(1));
+    }
+
+    private static Channel announced(ShortChannelId id, PublicKey other) {
+        Signature none = Signature.wrap(new byte[Signature.SIZE]);
+        boolean first = STRANGER.compareTo(other) < 0;
+        return Channel.announced(new ChannelAnnouncement(none, none, none, none, Features.EMPTY, Bytes32.ZEROES, id,
+                first ? STRANGER : other, first ? other : STRANGER, STRANGER, other, Bytes.EMPTY), 70_000);
+    }
+
+    @AfterEach
+    void stop() {
+        hub.close();
+    }
+
+    @Test
+    void aNodeOfTheGraphHasItsChannelsAndTheirFundings() throws Exception {
+        NetworkNode found = TestHub.get(network.node(STRANGER));
+        assertThat(found.channelCount()).isEqualTo(1);
+        assertThat(found.capacitySat()).isEqualTo(70_000);
+        assertThat(found.channels().getFirst().channelPoint()).contains(FUNDING);
+        assertThatThrownBy(() -> network.node(TestStates.key(7))).isInstanceOf(Refused.class)
+                .hasMessage("unable to find node");
+    }
+
+    /** Before its first public channel nobody else knows it. */
+    @Test
+    void theNodeItselfIsAlwaysKnownWithItsHiddenChannels() throws Exception {
+        NetworkNode self = TestHub.get(network.node(TestStates.NODE));
+        assertThat(self.node().alias()).isEqualTo("hub");
+        assertThat(self.node().addresses()).containsExactly("127.0.0.1:9735");
+        assertThat(self.channelCount()).isEqualTo(1);
+        assertThat(self.capacitySat()).isEqualTo(TestStates.CAPACITY_SAT);
+        assertThat(self.channels()).isEmpty();
+    }
+
+    @Test
+    void channelsAreFoundByIdAndByFundingOursToo() throws Exception {
+        assertThat(TestHub.get(network.channel(PUBLIC)).capacitySat()).isEqualTo(70_000);
+        assertThat(TestHub.get(network.channel(FUNDING)).shortChannelId()).isEqualTo(PUBLIC);
+        assertThat(TestHub.get(network.channel(TestStates.id(1))).channelPoint()).contains(TestStates.funding(1));
+        var ours = TestHub.get(network.channel(TestStates.funding(1)));
+        assertThat(ours.shortChannelId()).isEqualTo(TestStates.id(1));
+        assertThat(ours.nodeId1()).isLessThan(ours.nodeId2());
+        assertThatThrownBy(() -> network.channel(TestStates.id(2))).hasMessage("edge not found");
+        assertThatThrownBy(() -> network.channel(TestStates.funding(2))).hasMessage("edge not found");
+    }
+
+    @Test
+    void peersAreNamedByTheirChannels() {
+        assertThat(network.peerAliases(Set.of(TestStates.id(1), PUBLIC))).isEmpty();
+        byte[] alias = Arrays.copyOf("peer".getBytes(StandardCharsets.UTF_8), Bytes32.SIZE);
+        NodeAnnouncement told = new NodeAnnouncement(Signature.wrap(new byte[Signature.SIZE]), Features.EMPTY, 1,
+                TestStates.PEER, Bytes.fromHex("000000"), Bytes32.wrap(alias), Bytes.EMPTY, Bytes.EMPTY);
+        hub.graph.set(hub.graph.get().with(announced(ShortChannelId.of(400, 2, 1), TestStates.PEER))
+                .with(new Node.Announced(told, UpdateBudget.full(1, 0))));
+        assertThat(network.peerAliases(Set.of(TestStates.id(1), PUBLIC))).isEqualTo(Map.of(TestStates.id(1), "peer"));
+    }
+
+    @Test
+    void whatItSignsIsKnownAsItsOwn() throws Exception {
+        Bytes text = Bytes.wrap("text".getBytes(StandardCharsets.UTF_8));
+        NetworkApi.Signer signer = TestHub.get(network.signer(text, TestHub.get(network.sign(text, false))));
+        assertThat(signer.nodeId()).contains(TestStates.NODE);
+        assertThat(signer.known()).isTrue();
+        assertThat(TestHub.get(network.signer(text, TestHub.get(network.sign(text, true)))).known()).isFalse();
+        assertThat(Secp256k1.verify(Hashes.sha256(text.unsafeArray()), TestHub.get(network.signBytes(text)),
+                TestStates.NODE)).isTrue();
+        assertThatThrownBy(() -> network.signer(text, "?")).isInstanceOf(Refused.class)
+                .hasMessageContaining("104 characters");
+    }
+
+    @Test
+    void thePeersEntityEndsTheConnection() throws Exception {
+        CompletableFuture<Void> ended = network.disconnect(TestStates.PEER).toCompletableFuture();
+        hub.peer.expectMessageClass(PeerCommand.Disconnect.class).replyTo().tell(new PeerCommand.Answer.Done());
+        TestHub.get(ended);
+        CompletableFuture<Void> again = network.disconnect(TestStates.PEER).toCompletableFuture();
+        hub.peer.expectMessageClass(PeerCommand.Disconnect.class).replyTo()
+                .tell(new PeerCommand.Answer.Failure("it is not connected"));
+        assertThatThrownBy(() -> TestHub.get(again)).isInstanceOf(ExecutionException.class)
+                .hasMessageContaining("it is not connected");
+    }
+
+    private void answers(int n, ChannelState state) {
+        hub.others.put(TestStates.ref(n), hub.kit.spawn(Behaviors.<ChannelCommand>receiveMessage(message -> {
+            if (message instanceof ChannelCommand.Query query) {
+                query.replyTo().tell(new ChannelCommand.Snapshot(state, true));
+            }
+            return Behaviors.same();
+        })));
+    }
+
+    @Test
+    void aChannelIsAbandonedWhenItSaysSo() throws Exception {
+        answers(1, TestStates.normal(1));
+        assertThatThrownBy(() -> TestHub.get(network.abandon(TestStates.funding(1))))
+                .hasMessageContaining("the channel is not abandoned");
+        ChannelState unfunded = hub.show(2, TestStates.awaitingReady(2));
+        answers(2, unfunded.apply(new Event.FundingAbandoned("the operator has given it up")));
+        TestHub.get(network.abandon(TestStates.funding(2)));
+        assertThatThrownBy(() -> TestHub.get(network.abandon(TestStates.funding(3))))
+                .hasMessageContaining("channel not found");
+    }
+
+    private void assertNotAbandoned(int n, String why) {
+        assertThatThrownBy(() -> TestHub.get(network.abandon(TestStates.funding(n)))).hasMessageContaining(why);
+    }
+
+    /** Nobody could get back what such a transaction pays to the channel. */
+    @Test
+    void aChannelIsNotAbandonedWhenSomebodyHasPublishedItsFunding() throws Exception {
+        ChannelState waiting = hub.show(4, TestStates.awaitingPublication(4));
+        answers(4, waiting.apply(new Event.FundingAbandoned("the operator has given it up")));
+        OutPoint funding = TestStates.funding(4);
+        hub.chain.spendable.put(funding, new Unspent(funding, 1_000_000, Bytes.EMPTY, 0, 0));
+        assertNotAbandoned(4, "its funding transaction is published");
+        hub.chain.spendable.clear();
+        hub.chain.unconfirmed.add(TestStates.spender(4));
+        assertNotAbandoned(4, "its funding transaction is published");
+        hub.chain.unconfirmed.clear();
+        hub.wallet.unseen.add(new Wallet.FundedTransaction(Bytes.EMPTY, funding.txid(), 0, 0));
+        assertNotAbandoned(4, "other channels that the same transaction pays for are being opened");
+        hub.wallet.unseen.clear();
+        TestHub.get(network.abandon(funding));
+    }
+
+    /** After a stop bitcoind needs some minutes for what it has missed: the funding may be in one of those blocks. */
+    @Test
+    void aChannelIsNotAbandonedWhileBitcoindCatchesUp() throws Exception {
+        ChannelState waiting = hub.show(4, TestStates.awaitingPublication(4));
+        answers(4, waiting.apply(new Event.FundingAbandoned("the operator has given it up")));
+        hub.view.unheard();
+        assertNotAbandoned(4, "has not caught up");
+    }
+
+    /** A full mempool has thrown out what pays for both, and the node has just started: the other will publish it. */
+    @Test
+    void aChannelIsNotAbandonedWhileTheOneThatHasItsTransactionSleeps() throws Exception {
+        ChannelState waiting = hub.show(4, TestStates.awaitingPublication(4));
+        answers(4, waiting.apply(new Event.FundingAbandoned("the operator has given it up")));
+        OutPoint other = new OutPoint(TestStates.funding(4).txid(), TestStates.funding(4).index() + 1);
+        hub.tables.directory().put(new ChannelDirectory.Listing(TestStates.ref(5).toHex(), 1,
+                ChannelParams.channelId(other), TestStates.PEER, Optional.empty(), 5, "AwaitingReady", false));
+        hub.awake = false;
+        assertNotAbandoned(4, "still waking up");
+
+        Event.FundingCreatedSent sent = (Event.FundingCreatedSent) TestStates.normalEvents(5).getFirst();
+        ChannelParams p = sent.params();
+        hub.show(5, ChannelState.NEW.apply(new Event.FundingCreatedSent(new ChannelParams(p.ref(),
+                ChannelParams.channelId(other), p.localNodeId(), p.remoteNodeId(), true, p.announced(), p.format(),
+                other, p.capacitySat(), p.local(), p.remote(), p.minimumDepth(), p.anySegwit(), p.closeScript()),
+                sent.opened(), Bytes.fromHex("02"))).apply(TestStates.normalEvents(5).get(1)));
+        assertNotAbandoned(4, "another channel of this node publishes the transaction");
+    }
+
+    /** This process has all of its own; another one has thousands to wake up, or a shard is on its way there. */
+    @Test
+    void aChannelIsNotAbandonedWhileTheOneThatHasItsTransactionSleepsInAnotherProcess() throws Exception {
+        ChannelState waiting = hub.show(4, TestStates.awaitingPublication(4));
+        answers(4, waiting.apply(new Event.FundingAbandoned("the operator has given it up")));
+        OutPoint other = new OutPoint(TestStates.funding(4).txid(), TestStates.funding(4).index() + 1);
+        hub.tables.directory().put(new ChannelDirectory.Listing(TestStates.ref(5).toHex(), 1,
+                ChannelParams.channelId(other), TestStates.PEER, Optional.empty(), 5, "AwaitingReady", false));
+        assertNotAbandoned(4, "still waking up");
+    }
+}

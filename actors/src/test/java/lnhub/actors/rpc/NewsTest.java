@@ -1,0 +1,129 @@
+package lnhub.actors.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import lnhub.actors.api.NodeApi.CloseKind;
+import lnhub.actors.api.NodeApi.Invoice;
+import lnhub.actors.api.NodeApi.InvoiceState;
+import lnhub.actors.api.NodeApi.Refused.Code;
+import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.NodeNews.BestBlock;
+import lnhub.actors.api.NodeNews.ChannelEvent;
+import lnhub.actors.invoice.InvoiceView;
+import lnhub.actors.invoice.ListedInvoice;
+import lnhub.actors.invoice.StoredInvoice;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.wire.Features;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What is told as it happens. */
+@Timeout(120)
+class NewsTest extends HubFixture {
+    private static BestBlock block(int height) {
+        return new BestBlock(height, FakeChain.tipAt(height).hash());
+    }
+
+    @Test
+    void theBestBlockComesFirstAndThenEachThatFollows() throws Exception {
+        RecordedUpdates<BestBlock> blocks = new RecordedUpdates<>();
+        Subscription following = hub.api.news().blocks(Optional.empty(), blocks);
+        blocks.expect(block(FakeChain.HEIGHT));
+        hub.feeds.blocks().tell(FakeChain.tipAt(FakeChain.HEIGHT));
+        hub.feeds.blocks().tell(FakeChain.tipAt(FakeChain.HEIGHT + 1));
+        blocks.expect(block(FakeChain.HEIGHT + 1));
+        following.cancel();
+        assertThat(hub.feeds.blocks().isWanted()).isFalse();
+    }
+
+    @Test
+    void whoHasMissedBlocksIsToldOfThem() throws Exception {
+        hub.chain.with(593).with(594).with(595).with(596).with(597).with(598).with(599);
+        RecordedUpdates<BestBlock> blocks = new RecordedUpdates<>();
+        hub.api.news().blocks(Optional.of(block(597)), blocks);
+        blocks.expect(block(598), block(599), block(600));
+        RecordedUpdates<BestBlock> abandoned = new RecordedUpdates<>();
+        hub.api.news().blocks(Optional.of(new BestBlock(598, TestStates.HASH)), abandoned);
+        abandoned.expect(block(593), block(594), block(595), block(596), block(597), block(598), block(599),
+                block(600));
+        hub.chain.reachable = false;
+        RecordedUpdates<BestBlock> unknown = new RecordedUpdates<>();
+        hub.api.news().blocks(Optional.of(block(597)), unknown);
+        unknown.expectRefused(Code.UNAVAILABLE, "the chain cannot be asked");
+    }
+
+    @Test
+    void theLifeOfAChannelIsTold() throws Exception {
+        RecordedUpdates<ChannelEvent> events = new RecordedUpdates<>();
+        hub.startLog();
+        hub.api.news().channels(events);
+        hub.show(1, TestStates.awaitingSignature(1));
+        hub.show(1, TestStates.awaitingReady(1));
+        ChannelState open = hub.show(1, TestStates.normal(1));
+        hub.show(1, TestStates.withOutgoing(open, 30_000_000));
+        hub.show(1, open, false);
+        events.expect(new ChannelEvent.Pending(TestStates.funding(1)));
+        assertThat(events.next(ChannelEvent.Opened.class).channel().channelPoint()).isEqualTo(TestStates.funding(1));
+        events.expect(new ChannelEvent.Active(TestStates.funding(1), true),
+                new ChannelEvent.Active(TestStates.funding(1), false));
+        ChannelState spent = hub.show(1, open.apply(TestStates.spent(TestStates.spender(1), 599,
+                new FundingSpend.Unknown("none that we know"))));
+        assertThat(events.next(ChannelEvent.Closed.class).channel()).satisfies(closed -> {
+            assertThat(closed.kind()).isEqualTo(CloseKind.REMOTE_FORCE);
+            assertThat(closed.closeHeight()).isEqualTo(599);
+            assertThat(closed.closingTxid()).isEqualTo(TestStates.spender(1).txid());
+        });
+        events.expect(new ChannelEvent.Active(TestStates.funding(1), false));
+        hub.show(1, spent.apply(new Event.ChannelClosed(FakeChain.HEIGHT)));
+        events.expect(new ChannelEvent.Resolved(TestStates.funding(1), true));
+        hub.show(2, TestStates.awaitingReady(2));
+        hub.show(2, TestStates.awaitingReady(2).apply(new Event.FundingAbandoned("too late")));
+        events.expect(new ChannelEvent.Pending(TestStates.funding(2)),
+                new ChannelEvent.Resolved(TestStates.funding(2), false));
+    }
+
+    private static Invoice invoice(InvoiceState state) {
+        return new Invoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE), TestStates.PREIMAGE, 1_000, "",
+                Optional.empty(), "", TestHub.NOW, Duration.ofHours(1), 18, state, 0, Optional.empty(), 0, 0,
+                Features.EMPTY, List.of(), List.of(), Optional.empty());
+    }
+
+    @Test
+    void anInvoiceIsFollowedFromWhatItIsToItsEnd() throws Exception {
+        RecordedUpdates<Invoice> early = new RecordedUpdates<>();
+        hub.api.news().invoice(TestStates.HASH, early);
+        assertThat(early.isQuiet()).as("it may still be made").isTrue();
+        hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.OPEN));
+        RecordedUpdates<Invoice> updates = new RecordedUpdates<>();
+        hub.api.news().invoice(TestStates.HASH, updates);
+        updates.expect(invoice(InvoiceState.OPEN));
+        assertThat(hub.feeds.invoices().isWanted()).isTrue();
+        hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.SETTLED));
+        RecordedUpdates<Invoice> late = new RecordedUpdates<>();
+        hub.api.news().invoice(TestStates.HASH, late);
+        late.expect(invoice(InvoiceState.SETTLED), RecordedUpdates.END);
+        assertThat(List.of(updates.isQuiet(), late.isQuiet())).containsOnly(true);
+    }
+
+    /** The news is late, or this process's clock is ahead. Cancelled is final: only the invoice's host can say so. */
+    @Test
+    void anInvoiceThatSeemsTooOldWhenItIsHeardOfIsFollowedUntilItIsPaid() throws Exception {
+        StoredInvoice stored = new StoredInvoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE),
+                TestStates.PREIMAGE, OptionalLong.of(1_000), TestHub.NOW.getEpochSecond(), 60, 18, "", "");
+        RecordedUpdates<Invoice> updates = new RecordedUpdates<>();
+        hub.api.news().invoice(TestStates.HASH, updates);
+
+        hub.feeds.invoices().tell(new ListedInvoice(new InvoiceView(stored, 0, Optional.empty()), 1, 0));
+        hub.feeds.invoices().tell(new ListedInvoice(
+                new InvoiceView(stored, 1_000, Optional.of(TestHub.NOW.toEpochMilli())), 1, 1));
+
+        assertThat(updates.next(Invoice.class).state()).isEqualTo(InvoiceState.OPEN);
+        assertThat(updates.next(Invoice.class).state()).isEqualTo(InvoiceState.SETTLED);
+    }
+}

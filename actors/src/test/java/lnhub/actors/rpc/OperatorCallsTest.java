@@ -1,0 +1,361 @@
+package lnhub.actors.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.LongStream;
+import lnhub.actors.api.EarningsApi;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.NodeApi.Forward;
+import lnhub.actors.api.NodeApi.ForwardingQuery;
+import lnhub.actors.api.NodeApi.Hop;
+import lnhub.actors.api.NodeApi.PaymentStatus;
+import lnhub.actors.api.NodeApi.PaymentTarget;
+import lnhub.actors.api.NodeApi.PolicyFailure;
+import lnhub.actors.api.NodeApi.PolicyUpdate;
+import lnhub.actors.api.NodeApi.QueryRoutes;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.NodeApi.Refused.Code;
+import lnhub.actors.api.NodeApi.SendCoins;
+import lnhub.actors.api.NodeApi.SendPayment;
+import lnhub.actors.api.NodeApi.WalletBalance;
+import lnhub.actors.api.RoutingApi;
+import lnhub.actors.api.RoutingApi.Wishes;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.services.PaymentApi;
+import lnhub.actors.services.Refusals;
+import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.persistence.tables.ForwardingHistory;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.invoice.Invoice;
+import lnhub.protocol.invoice.InvoiceCodec;
+import lnhub.protocol.invoice.InvoiceNetwork;
+import lnhub.protocol.transactions.CoinChoice;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.Features;
+import lnhub.routing.forward.InboundFee;
+import lnhub.routing.forward.RelayPolicy;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("ci")
+class OperatorCallsTest {
+    /** From BOLT 11's examples, for mainnet; expired long ago. */
+    private static final String DONATION = "lnbc1pvjluezsp5zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygspp5"
+            + "qqqsyqcyq5rqwzqfqqqsyqcyq5rqwzqfqqqsyqcyq5rqwzqfqypqdpl2pkx2ctnv5sxxmmwwd5kgetjypeh2ursdae8g6twvus8"
+            + "g6rfwvs8qun0dfjkxaq9qrsgq357wnc5r2ueh7ck6q93dj32dlqnls087fxdwk8qakdyafkq3yap9us6v52vjjsrvywa6rt52cm"
+            + "9r9zqt8r2t7mlcwspyetp5h2tztugp9lfyql";
+
+    @TempDir
+    Path folder;
+
+    private static void assertRefused(CompletionStage<?> stage, Code code, String part) {
+        assertThatThrownBy(() -> TestHub.get(stage)).isInstanceOf(ExecutionException.class)
+                .cause().isInstanceOfSatisfying(Refused.class, refused -> {
+                    assertThat(refused.code()).isEqualTo(code);
+                    assertThat(refused).hasMessageContaining(part);
+                });
+    }
+
+    // --- policies ---
+
+    private static PolicyUpdate policy(int delta, Optional<Long> minimum, Optional<Long> maximum) {
+        return new PolicyUpdate(7, 8, delta, minimum, maximum, Optional.empty());
+    }
+
+    @Test
+    void aPolicySurvivesARestart() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            hub.show(1, TestStates.normal(1));
+            hub.show(2, TestStates.normal(2));
+            assertThat(TestHub.get(hub.api.updatePolicy(Optional.of(TestStates.funding(1)),
+                    policy(40, Optional.of(5_000L), Optional.empty())))).isEmpty();
+        }
+        try (TestHub hub = new TestHub(folder)) {
+            hub.show(1, TestStates.normal(1));
+            hub.show(2, TestStates.normal(2));
+            assertThat(hub.channels.get(TestStates.ref(1)).orElseThrow().policy())
+                    .isEqualTo(new RelayPolicy(7, 8, 40, 5_000, 900_000_000));
+            assertThat(hub.channels.get(TestStates.ref(2)).orElseThrow().policy())
+                    .isEqualTo(new RelayPolicy(1_000, 100, 80, 2_000, 900_000_000));
+        }
+    }
+
+    /** Fees are changed all the time, by tools that may not know of it. */
+    @Test
+    void aDiscountStaysUntilItIsChanged() throws Exception {
+        Optional<OutPoint> channel = Optional.of(TestStates.funding(1));
+        try (TestHub hub = new TestHub(folder)) {
+            hub.show(1, TestStates.normal(1));
+            TestHub.get(hub.api.updatePolicy(channel, new PolicyUpdate(7, 8, 40, Optional.empty(), Optional.empty(),
+                    Optional.of(new RoutingApi.InboundFee(-9, -10)))));
+            assertRefused(hub.api.updatePolicy(channel, new PolicyUpdate(7, 8, 40, Optional.empty(), Optional.empty(),
+                    Optional.of(new RoutingApi.InboundFee(0, 1)))), Code.INVALID_ARGUMENT, "positive values");
+        }
+        try (TestHub hub = new TestHub(folder)) {
+            hub.show(1, TestStates.normal(1));
+            TestHub.get(hub.api.updatePolicy(channel, policy(41, Optional.empty(), Optional.empty())));
+            assertThat(hub.channels.get(TestStates.ref(1)).orElseThrow().policy().inbound())
+                    .isEqualTo(new InboundFee(-9, -10));
+            assertThat(TestHub.get(hub.api.feeReport()).channels().getFirst().inbound())
+                    .isEqualTo(new RoutingApi.InboundFee(-9, -10));
+        }
+    }
+
+    @Test
+    void aPolicyIsCheckedBeforeItIsTaken() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            hub.show(1, TestStates.normal(1));
+            hub.show(2, TestStates.awaitingReady(2));
+            assertRefused(hub.api.updatePolicy(Optional.empty(), policy(33, Optional.empty(), Optional.empty())),
+                    Code.INVALID_ARGUMENT, "must be 34 to 2016, got 33");
+            assertRefused(hub.api.updatePolicy(Optional.empty(), new PolicyUpdate(1L << 32, 0, 40, Optional.empty(),
+                    Optional.empty(), Optional.empty())), Code.INVALID_ARGUMENT, "must be 0 to 4294967295");
+            assertThat(reason(hub, 1, Optional.of(1_999L), Optional.empty())).contains("no HTLC below 2000 msat");
+            assertThat(reason(hub, 1, Optional.empty(), Optional.of(900_000_001L)))
+                    .contains("at most 900000000 msat");
+            assertThat(reason(hub, 1, Optional.of(9_000L), Optional.of(8_000L))).contains("above the largest");
+            assertThat(reason(hub, 2, Optional.empty(), Optional.empty())).contains("no open channel");
+            assertThat(hub.tables.policies().page("", 10)).isEmpty();
+            assertThat(hub.channels.get(TestStates.ref(1)).orElseThrow().policy().feeBaseMsat()).isEqualTo(1_000);
+        }
+    }
+
+    private static String reason(TestHub hub, int n, Optional<Long> minimum, Optional<Long> maximum) throws Exception {
+        List<PolicyFailure> failures = TestHub.get(hub.api.updatePolicy(Optional.of(TestStates.funding(n)),
+                policy(40, minimum, maximum)));
+        assertThat(failures).hasSize(1);
+        return failures.getFirst().reason();
+    }
+
+    // --- history ---
+
+    @Test
+    void theHistoryIsPagedAndNamesChannelsThatAreClosedToo() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            hub.show(1, TestStates.normal(1));
+            hub.tables.directory().put(new ChannelDirectory.Listing(TestStates.ref(2).toHex(), 1,
+                    TestStates.bytes32(3), TestStates.PEER, Optional.of(TestStates.id(2)), 5, "Closed", true));
+            long now = TestHub.NOW.toEpochMilli();
+            long day = Duration.ofDays(1).toMillis();
+            hub.tables.history().insert(LongStream.range(0, 25).mapToObj(n -> new ForwardingHistory.Forward(
+                    TestStates.ref(1).value(), n, TestStates.ref(n == 24 ? 9 : 2).value(), 1_100, 1_000,
+                    now - n * day / 2)).toList());
+            List<Forward> page = TestHub.get(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH,
+                    TestHub.NOW, 20, 3, Set.of(), Set.of()))).forwards();
+            assertThat(page).containsExactly(forward(4), forward(3), forward(2));
+            List<Forward> oldest = TestHub.get(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH,
+                    TestHub.NOW, 0, 1, Set.of(), Set.of()))).forwards();
+            assertThat(oldest.getFirst().outgoing()).isEqualTo(new ShortChannelId(0));
+            assertRefused(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH, TestHub.NOW, 0, 50_001,
+                    Set.of(), Set.of())),
+                    Code.INVALID_ARGUMENT, "limit must be 1 to 50000");
+            assertThat(TestHub.get(hub.api.earnings().flows(TestHub.NOW, TestHub.NOW.plusSeconds(1))))
+                    .containsExactlyInAnyOrder(new EarningsApi.Flow(TestStates.id(1), true, 1, 1_100, 100),
+                            new EarningsApi.Flow(TestStates.id(2), false, 1, 1_000, 100));
+            var report = TestHub.get(hub.api.feeReport());
+            assertThat(List.of(report.dayFeesMsat(), report.weekFeesMsat(), report.monthFeesMsat()))
+                    .containsExactly(300L, 1_500L, 2_500L);
+            assertThat(report.channels()).singleElement()
+                    .satisfies(fee -> assertThat(fee.feeBaseMsat()).isEqualTo(1_000));
+        }
+    }
+
+    private static Forward forward(int n) {
+        return new Forward(TestStates.id(1), TestStates.id(2), n, 1_100, 1_000,
+                TestHub.NOW.minus(Duration.ofHours(12L * n)));
+    }
+
+    // --- wallet ---
+
+    /** @param amountSat 0: all */
+    private static SendCoins pay(String address, long amountSat, OptionalInt feeratePerKw) {
+        return new SendCoins(address, amountSat, amountSat == 0, feeratePerKw, "", CoinChoice.ANY);
+    }
+
+    @Test
+    void allCoinsAreSentWithoutTheFee() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            String address = TestHub.get(hub.api.newAddress());
+            assertThat(TestHub.get(hub.api.walletBalance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000));
+            Bytes32 txid = TestHub.get(hub.api.sendCoins(pay(address, 0, OptionalInt.empty())));
+            assertThat(txid).isEqualTo(TestStates.bytes32(5));
+            assertThat(hub.wallet.lastSentSat).isEqualTo(50_000 - FakeWallet.FEE_SAT);
+            assertRefused(hub.api.sendCoins(pay(address, 50_000, OptionalInt.empty())),
+                    Code.FAILED_PRECONDITION, "needs 50153 sat with the fee, 50000 sat can be spent now");
+            assertRefused(hub.api.sendCoins(pay("x", 1, OptionalInt.empty())),
+                    Code.INVALID_ARGUMENT, "address: \"x\" is no regtest address");
+            assertRefused(hub.api.sendCoins(pay(address, 1, OptionalInt.of(252))),
+                    Code.INVALID_ARGUMENT, "must be 253 to 1000000, got 252");
+            CoinChoice chosen = new CoinChoice(List.of(TestStates.funding(1)), 1);
+            TestHub.get(hub.api.sendCoins(new SendCoins(address, 0, true, OptionalInt.empty(), "", chosen)));
+            assertThat(hub.wallet.lastChoice).isEqualTo(chosen);
+            hub.wallet.confirmedSat = 100;
+            assertRefused(hub.api.sendCoins(pay(address, 0, OptionalInt.empty())),
+                    Code.FAILED_PRECONDITION, "100 sat to spend");
+        }
+    }
+
+    // --- peers ---
+
+    @Test
+    void connectingAnswersAsThePeerDoes() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            var already = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10));
+            PeerCommand.Connect connect = hub.peer.expectMessageClass(PeerCommand.Connect.class);
+            assertThat(connect.address()).isEqualTo(new PeerCommand.Address("127.0.0.1", 9735));
+            connect.replyTo().tell(new PeerCommand.Answer.AlreadyConnected());
+            assertRefused(already, Code.ALREADY_EXISTS, "already connected");
+            var failing = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10));
+            hub.peer.expectMessageClass(PeerCommand.Connect.class).replyTo()
+                    .tell(new PeerCommand.Answer.Failure("connection refused"));
+            assertRefused(failing, Code.UNAVAILABLE, "connection refused");
+            assertRefused(hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofMillis(20)),
+                    Code.DEADLINE_EXCEEDED, "no connection to");
+            assertRefused(hub.api.connect(TestStates.NODE, "127.0.0.1", 9735, Duration.ofSeconds(1)),
+                    Code.INVALID_ARGUMENT, "own id");
+        }
+    }
+
+    // --- routes, invoices, payments ---
+
+    @Test
+    void aRouteOverOurOwnChannelSaysWhatArrivesAndWhen() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            QueryRoutes query = new QueryRoutes(TestStates.PEER, 5_000_000, 40, 0, List.of(), Wishes.NONE);
+            assertRefused(hub.api.queryRoutes(query), Code.NOT_FOUND, "unable to find a path to destination");
+            hub.show(1, TestStates.normal(1));
+            var route = TestHub.get(hub.api.queryRoutes(query)).getFirst();
+            assertThat(route.hops()).containsExactly(new Hop(TestStates.id(1), TestStates.PEER,
+                    TestStates.CAPACITY_SAT, 5_000_000, 0, FakeChain.HEIGHT + 40));
+            assertThat(route.totalTimeLock()).isEqualTo(FakeChain.HEIGHT + 40);
+        }
+    }
+
+    @Test
+    void aNameFromAStrangerIsMadeShowable() {
+        byte[] alias = new byte[32];
+        byte[] name = " a\u001b[31m\u202eb\u20bf\u0000".getBytes(java.nio.charset.StandardCharsets.UTF_8);
+        System.arraycopy(name, 0, alias, 0, name.length);
+        assertThat(GraphQueries.alias(Bytes32.wrap(alias))).isEqualTo("a[31mb\u20bf");
+    }
+
+    @Test
+    void anInvoiceOfAnotherNetworkOrNoneIsRefused() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            assertRefused(hub.api.decodePayReq(DONATION), Code.INVALID_ARGUMENT, "for MAINNET");
+            assertRefused(hub.api.decodePayReq("lnbcrt1"), Code.INVALID_ARGUMENT, "not an invoice");
+            assertRefused(hub.api.lookupInvoice(TestStates.HASH), Code.NOT_FOUND, "no invoice");
+        }
+    }
+
+    @Test
+    void aPaymentBecomesACompleteOrder() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            hub.api.sendPayment(payment(TestStates.PEER, 1_000), new RecordedUpdates<>());
+            PaymentApi.Order order = hub.payments.orders.getFirst();
+            assertThat(order.maxCltvExpiryDelta()).isEqualTo(2_016);
+            assertThat(order.timeoutMs()).isEqualTo(60_000);
+            assertThat(order.toString()).doesNotContain(TestStates.PREIMAGE.toHex());
+            assertThatThrownBy(() -> hub.api.sendPayment(payment(TestStates.NODE, 1_000), new RecordedUpdates<>()))
+                    .hasMessageContaining("self-payments not allowed");
+            assertThatThrownBy(() -> hub.api.sendPayment(payment(TestStates.PEER, 0), new RecordedUpdates<>()))
+                    .hasMessageContaining("must be 1 to");
+        }
+    }
+
+    /** In lnd's words, which clients look for. */
+    @Test
+    void anInvoiceThatCannotBePaidSoIsRefusedForWhatIsWrong() throws Exception {
+        long nowSeconds = Instant.now().getEpochSecond();
+        try (TestHub hub = new TestHub(folder)) {
+            assertThatThrownBy(() -> hub.api.sendPayment(payment(donation(nowSeconds), 0), new RecordedUpdates<>()))
+                    .hasMessage("amount must be specified when paying a zero amount invoice");
+            assertThat(hub.payments.orders).isEmpty();
+            hub.api.sendPayment(payment(donation(nowSeconds), 5), new RecordedUpdates<>());
+            assertThat(hub.payments.orders.getFirst().amountMsat()).isEqualTo(5);
+        }
+    }
+
+    /** He may have paid it before, and would pay another one now. */
+    @Test
+    void whoeverPaysAnExpiredInvoiceIsToldOfItsPayment() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            for (PaymentStatus status : List.of(PaymentStatus.IN_FLIGHT, PaymentStatus.SUCCEEDED)) {
+                RecordedUpdates<NodeApi.Payment> payer = new RecordedUpdates<>();
+                hub.api.sendPayment(payment(donation(1_000), 5), payer);
+                hub.payments.updates.next(payment(status));
+                payer.expect(payment(status));
+            }
+            RecordedUpdates<NodeApi.Payment> after = new RecordedUpdates<>();
+            hub.api.sendPayment(payment(donation(1_000), 5), after);
+            hub.payments.updates.next(payment(PaymentStatus.FAILED));
+            hub.payments.updates.completed();
+            after.expectRefused(Code.INVALID_ARGUMENT, "invoice expired. Valid until 1970-01-01T01:16:40Z");
+            RecordedUpdates<NodeApi.Payment> first = new RecordedUpdates<>();
+            hub.api.sendPayment(payment(donation(1_000), 5), first);
+            hub.payments.updates.failed(Refusals.notFound("payment isn't initiated"));
+            first.expectRefused(Code.INVALID_ARGUMENT, "invoice expired");
+            assertThat(hub.payments.orders).isEmpty();
+        }
+    }
+
+    /** Anybody can make an invoice with a hash that he has seen, and would be shown its preimage. */
+    @Test
+    void aPaymentOfAnotherInvoiceWithThatHashIsNotShown() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            RecordedUpdates<NodeApi.Payment> payer = new RecordedUpdates<>();
+            hub.api.sendPayment(payment(donation(1_000), 5), payer);
+            hub.payments.updates.next(payment(PaymentStatus.IN_FLIGHT, donation(2_000)));
+            hub.payments.updates.next(payment(PaymentStatus.SUCCEEDED, donation(2_000)));
+            hub.payments.updates.completed();
+            payer.expectRefused(Code.INVALID_ARGUMENT, "invoice expired");
+        }
+    }
+
+    private static NodeApi.Payment payment(PaymentStatus status) {
+        return payment(status, donation(1_000));
+    }
+
+    private static NodeApi.Payment payment(PaymentStatus status, String invoice) {
+        return new NodeApi.Payment(TestStates.HASH, Optional.empty(), Optional.of(invoice), 5, 0, status,
+                NodeApi.PaymentFailure.NONE, Instant.EPOCH, 1, List.of(), Optional.empty(), Map.of());
+    }
+
+    private static String donation(long atSeconds) {
+        PrivateKey payee = PrivateKey.wrap(Hashes.sha256(new byte[] {7}).toArray());
+        return InvoiceCodec.encode(new Invoice(InvoiceNetwork.REGTEST, OptionalLong.empty(), atSeconds,
+                TestStates.HASH, TestStates.HASH, Optional.of("donation"), Optional.empty(), 3_600, 40, List.of(),
+                List.of(), Features.of(Features.VAR_ONION_OPTIN, Features.PAYMENT_SECRET), Optional.empty(),
+                payee.publicKey()), payee);
+    }
+
+    private static SendPayment payment(String invoice, long amountMsat) {
+        return payment(new PaymentTarget.ToInvoice(invoice, amountMsat));
+    }
+
+    private static SendPayment payment(lnhub.protocol.crypto.PublicKey to, long amountMsat) {
+        return payment(new PaymentTarget.ToNode(to, TestStates.HASH, amountMsat, 40,
+                Optional.of(TestStates.PREIMAGE), List.of()));
+    }
+
+    private static SendPayment payment(PaymentTarget target) {
+        return new SendPayment(target, 10, Duration.ofMinutes(1), 1, OptionalInt.of(Integer.MAX_VALUE), List.of(),
+                true, false, Optional.empty(), Map.of(), Long.MAX_VALUE);
+    }
+}

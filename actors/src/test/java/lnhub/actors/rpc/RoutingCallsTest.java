@@ -1,0 +1,243 @@
+package lnhub.actors.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.api.NodeApi.Hop;
+import lnhub.actors.api.NodeApi.Payment;
+import lnhub.actors.api.NodeApi.PaymentFailure;
+import lnhub.actors.api.NodeApi.PaymentStatus;
+import lnhub.actors.api.NodeApi.PolicyUpdate;
+import lnhub.actors.api.NodeApi.QueryRoutes;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.NodeApi.Route;
+import lnhub.actors.api.NodeNews.GraphChange;
+import lnhub.actors.api.RoutingApi.BuildRoute;
+import lnhub.actors.api.RoutingApi.GivenRoute;
+import lnhub.actors.api.RoutingApi.OneWay;
+import lnhub.actors.api.RoutingApi.Pair;
+import lnhub.actors.api.RoutingApi.RoutedHtlc;
+import lnhub.actors.api.RoutingApi.Wishes;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.services.PaymentApi;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.ChannelAnnouncement;
+import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.protocol.wire.Features;
+import lnhub.routing.graph.Channel;
+import lnhub.routing.graph.Direction;
+import lnhub.routing.graph.Graph;
+import lnhub.routing.graph.UpdateBudget;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** We have two channels with a peer, who has one with the shop, and one with a detour to it. */
+@Timeout(120)
+class RoutingCallsTest {
+    private static final long AMOUNT = 5_000_000;
+    private static final int DELTA = 40;
+    private static final Map<Long, Bytes> RECORDS = Map.of(70_001L, Bytes.fromHex("07"));
+    private static final PublicKey SHOP = TestStates.key(7);
+    private static final PublicKey DETOUR = TestStates.key(8);
+    private static final ShortChannelId TO_SHOP = ShortChannelId.of(400, 1, 0);
+    private static final ShortChannelId TO_DETOUR = ShortChannelId.of(400, 2, 0);
+    private static final ShortChannelId DETOUR_TO_SHOP = ShortChannelId.of(400, 3, 0);
+
+    @TempDir
+    Path folder;
+    private TestHub hub;
+
+    @BeforeEach
+    void start() throws Exception {
+        hub = new TestHub(folder);
+        hub.show(1, TestStates.normal(1));
+        hub.show(2, TestStates.normal(2));
+        hub.graph.set(Graph.EMPTY.with(channel(TestStates.id(1), TestStates.NODE, TestStates.PEER, 300))
+                .with(channel(TestStates.id(2), TestStates.NODE, TestStates.PEER, 300))
+                .with(channel(TO_SHOP, TestStates.PEER, SHOP, 1_000))
+                .with(channel(TO_DETOUR, TestStates.PEER, DETOUR, 500))
+                .with(channel(DETOUR_TO_SHOP, DETOUR, SHOP, 100)));
+    }
+
+    @AfterEach
+    void stop() {
+        hub.close();
+    }
+
+    /** Both ends ask for the same. */
+    private static Channel channel(ShortChannelId id, PublicKey a, PublicKey b, long feeBaseMsat) {
+        Signature signature = Signature.wrap(new byte[Signature.SIZE]);
+        PublicKey one = a.compareTo(b) < 0 ? a : b;
+        PublicKey two = one.equals(a) ? b : a;
+        Channel channel = Channel.announced(new ChannelAnnouncement(signature, signature, signature, signature,
+                Features.EMPTY, TestStates.bytes32(9), id, one, two, one, two, Bytes.EMPTY), 1_000_000);
+        for (int direction : List.of(0, 1)) {
+            ChannelUpdate update = new ChannelUpdate(signature, TestStates.bytes32(9), id, 1, 1, direction, DELTA, 1,
+                    feeBaseMsat, 0, 1_000_000_000, Bytes.EMPTY);
+            channel = channel.with(direction, new Direction(update, UpdateBudget.full(1, 0)));
+        }
+        return channel;
+    }
+
+    private CompletionStage<List<Route>> find(PublicKey to, Wishes wishes) {
+        return hub.api.queryRoutes(new QueryRoutes(to, AMOUNT, DELTA, 10_000, List.of(), wishes));
+    }
+
+    private List<ShortChannelId> way(PublicKey to, Wishes wishes) throws Exception {
+        return TestHub.get(find(to, wishes)).getFirst().hops().stream().map(Hop::shortChannelId).toList();
+    }
+
+    private static Wishes wishes(Set<PublicKey> nodes, Set<Pair> pairs, Set<OneWay> channels, PublicKey last) {
+        return new Wishes(nodes, pairs, channels, Optional.ofNullable(last), List.of(TestStates.id(1)),
+                OptionalInt.empty());
+    }
+
+    private static void assertRefused(CompletionStage<?> stage, Refused.Code code, String text) {
+        assertThatThrownBy(() -> TestHub.get(stage)).cause().isInstanceOfSatisfying(Refused.class, refused -> {
+            assertThat(refused.code()).isEqualTo(code);
+            assertThat(refused).hasMessageContaining(text);
+        });
+    }
+
+    @Test
+    void aRouteIsAsTheOperatorWantsIt() throws Exception {
+        List<ShortChannelId> direct = List.of(TestStates.id(1), TO_SHOP);
+        List<ShortChannelId> detour = List.of(TestStates.id(1), TO_DETOUR, DETOUR_TO_SHOP);
+        assertThat(way(SHOP, wishes(Set.of(), Set.of(), Set.of(), null))).isEqualTo(direct);
+        assertThat(way(SHOP, wishes(Set.of(), Set.of(), Set.of(), DETOUR))).isEqualTo(detour);
+        assertThat(way(SHOP, wishes(Set.of(), Set.of(new Pair(TestStates.PEER, SHOP)), Set.of(), null)))
+                .isEqualTo(detour);
+        boolean fromSecond = TestStates.PEER.compareTo(SHOP) > 0;
+        assertThat(way(SHOP, wishes(Set.of(), Set.of(), Set.of(new OneWay(TO_SHOP, fromSecond)), null)))
+                .isEqualTo(detour);
+        assertThat(way(SHOP, wishes(Set.of(), Set.of(), Set.of(new OneWay(TO_SHOP, !fromSecond)), null)))
+                .as("the other way").isEqualTo(direct);
+        assertRefused(find(SHOP, wishes(Set.of(DETOUR), Set.of(new Pair(TestStates.PEER, SHOP)), Set.of(), null)),
+                Refused.Code.NOT_FOUND, "unable to find a path to destination");
+        assertRefused(find(SHOP, wishes(Set.of(), Set.of(new Pair(TestStates.NODE, TestStates.PEER)), Set.of(), null)),
+                Refused.Code.NOT_FOUND, "unable to find a path to destination");
+    }
+
+    private static Wishes within(int blocks) {
+        return new Wishes(Set.of(), Set.of(), Set.of(), Optional.empty(), List.of(), OptionalInt.of(blocks));
+    }
+
+    @Test
+    void aRouteLocksMoneyForNoLongerThanAllowed() throws Exception {
+        assertThat(TestHub.get(find(SHOP, within(2 * DELTA))).getFirst().totalTimeLock())
+                .isEqualTo(FakeChain.HEIGHT + 2 * DELTA);
+        assertRefused(find(SHOP, within(2 * DELTA - 1)), Refused.Code.NOT_FOUND, "unable to find a path");
+        assertRefused(find(SHOP, within(DELTA - 1)), Refused.Code.INVALID_ARGUMENT, "at least the final");
+    }
+
+    /** What operators call rebalancing. */
+    @Test
+    void aRouteLeadsBackToUs() throws Exception {
+        assertThat(way(TestStates.NODE, wishes(Set.of(), Set.of(), Set.of(), TestStates.PEER)))
+                .containsExactly(TestStates.id(1), TestStates.id(2));
+        assertRefused(find(TestStates.NODE, Wishes.NONE), Refused.Code.INVALID_ARGUMENT, "last_hop_pubkey");
+    }
+
+    private CompletionStage<Route> build(PublicKey... nodes) {
+        return hub.api.routing().build(new BuildRoute(AMOUNT, DELTA, Optional.of(TestStates.id(2)), List.of(nodes)));
+    }
+
+    @Test
+    void aRouteIsBuiltOverGivenNodes() throws Exception {
+        Route route = TestHub.get(build(TestStates.PEER, DETOUR, SHOP));
+        int end = FakeChain.HEIGHT + DELTA;
+        assertThat(route.hops()).containsExactly(
+                new Hop(TestStates.id(2), TestStates.PEER, 1_000_000, AMOUNT + 100, 500, end + DELTA),
+                new Hop(TO_DETOUR, DETOUR, 1_000_000, AMOUNT, 100, end),
+                new Hop(DETOUR_TO_SHOP, SHOP, 1_000_000, AMOUNT, 0, end));
+        assertThat(route.totalAmountMsat()).isEqualTo(AMOUNT + 600);
+        assertThat(route.totalTimeLock()).isEqualTo(end + 2 * DELTA);
+        assertThat(TestHub.get(build(TestStates.PEER, TestStates.NODE)).totalFeesMsat()).isEqualTo(300);
+        assertRefused(build(DETOUR, SHOP), Refused.Code.NOT_FOUND, "no channel of ours to " + DETOUR);
+        assertRefused(build(TestStates.PEER, TestStates.key(9)), Refused.Code.NOT_FOUND, "no public channel");
+    }
+
+    private static Payment payment(PaymentStatus status) {
+        return new Payment(TestStates.HASH, Optional.empty(), Optional.empty(), AMOUNT, 0, status,
+                PaymentFailure.NO_ROUTE, TestHub.NOW, 0, List.of(), Optional.empty(), Map.of());
+    }
+
+    @Test
+    void aPaymentGoesOverAGivenRouteAndNoOther() {
+        List<RoutedHtlc> htlcs = List.of(
+                new RoutedHtlc(TestStates.PEER, TestStates.id(1), AMOUNT + 1_000, FakeChain.HEIGHT + 80),
+                new RoutedHtlc(SHOP, TO_SHOP, AMOUNT, FakeChain.HEIGHT + 40));
+        CompletionStage<Payment> sent = hub.api.routing().sendOver(
+                new GivenRoute(TestStates.HASH, Optional.of(TestStates.PREIMAGE), htlcs, RECORDS));
+        assertThat(hub.payments.routes).containsExactly(htlcs);
+        PaymentApi.Order order = hub.payments.orders.getFirst();
+        assertThat(order.destination()).isEqualTo(SHOP);
+        assertThat(order.maxFeeMsat()).isEqualTo(1_000);
+        assertThat(order.records()).isEqualTo(RECORDS);
+        hub.payments.updates.next(payment(PaymentStatus.IN_FLIGHT));
+        assertThat(sent.toCompletableFuture()).isNotDone();
+        hub.payments.updates.next(payment(PaymentStatus.FAILED));
+        hub.payments.updates.completed();
+        assertRefused(sent, Refused.Code.FAILED_PRECONDITION, "failed before it began");
+        CompletionStage<Payment> astray = hub.api.routing().sendOver(new GivenRoute(TestStates.HASH, Optional.empty(),
+                List.of(new RoutedHtlc(SHOP, TO_SHOP, AMOUNT, FakeChain.HEIGHT + 40)), Map.of()));
+        hub.payments.updates.next(payment(PaymentStatus.FAILED));
+        assertRefused(astray, Refused.Code.FAILED_PRECONDITION, "cannot be used now");
+        assertThatThrownBy(() -> hub.api.routing().sendOver(new GivenRoute(TestStates.HASH, Optional.empty(), htlcs,
+                Map.of(8L, Bytes.EMPTY)))).hasMessageContaining("types of custom records begin with 65536");
+    }
+
+    @Tag("ci")
+    @Test
+    void howTheGraphChangesIsTold() throws Exception {
+        RecordedUpdates<GraphChange> changes = new RecordedUpdates<>();
+        hub.api.news().graph(changes);
+        hub.graph.set(hub.graph.get().with(channel(TO_DETOUR, TestStates.PEER, DETOUR, 700)));
+        GraphChange dearer = changes.next(GraphChange.class);
+        assertThat(dearer.policies()).hasSize(2).allSatisfy(changed ->
+                assertThat(changed.edge().shortChannelId()).isEqualTo(TO_DETOUR));
+        assertThat(dearer.policies().getFirst().edge().policy1().orElseThrow().feeBaseMsat()).isEqualTo(700);
+        hub.graph.set(hub.graph.get().with(hub.graph.get().channel(TO_SHOP).orElseThrow().spentAt(601)));
+        GraphChange spent = changes.next(GraphChange.class);
+        assertThat(spent.policies()).isEmpty();
+        assertThat(spent.spent()).singleElement().satisfies(one -> assertThat(one.height()).isEqualTo(601));
+    }
+
+    @Test
+    void theNetworkIsToldNotToUseAChannel() throws Exception {
+        assertThat(hub.orderOf(hub.api.routing().announce(TestStates.funding(1), true, false)))
+                .isEqualTo(new ChannelCommand.Announce(true));
+        assertRefused(hub.api.routing().announce(TestStates.funding(3), true, false), Refused.Code.NOT_FOUND,
+                "no open channel");
+        hub.show(1, TestStates.normal(1), false);
+        assertRefused(hub.api.routing().announce(TestStates.funding(1), false, true),
+                Refused.Code.FAILED_PRECONDITION, "not active");
+    }
+
+    /** Tools read the graph right after the answer. Here no gossip ever brings the new fee into it. */
+    @Tag("ci")
+    @Test
+    void theAnswerToANewPolicyWaitsForTheGraphButNotForEver() throws Exception {
+        long began = System.nanoTime();
+
+        assertThat(TestHub.get(hub.api.updatePolicy(Optional.of(TestStates.funding(1)),
+                new PolicyUpdate(7, 8, DELTA, Optional.empty(), Optional.empty(), Optional.empty())))).isEmpty();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
+    }
+}

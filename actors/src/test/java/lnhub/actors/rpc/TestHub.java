@@ -1,0 +1,270 @@
+package lnhub.actors.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.ConfigFactory;
+import com.zaxxer.hikari.HikariDataSource;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import lnhub.actors.acceptor.Acceptors;
+import lnhub.actors.api.NodePortrait;
+import lnhub.actors.api.PortraitApi;
+import lnhub.actors.backup.ChannelSeal;
+import lnhub.actors.chain.ChainView;
+import lnhub.actors.channel.ChannelEntity;
+import lnhub.actors.channel.OnionKey;
+import lnhub.actors.directory.AllMembers;
+import lnhub.actors.directory.ClosingListeners;
+import lnhub.actors.directory.DirectoryLog;
+import lnhub.actors.directory.Tables;
+import lnhub.actors.forward.ChannelRecords;
+import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.gossip.FundingOutputs;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.node.NodeFeeds;
+import lnhub.actors.node.NodeRegistry;
+import lnhub.actors.payment.LearnedPairs;
+import lnhub.actors.peer.Connections;
+import lnhub.actors.peer.TestConnection;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.NodeFacts;
+import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.kryo.KryoCodec;
+import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.persistence.tables.Schema;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Decision;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Link;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.invoice.InvoiceNetwork;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.Features;
+import lnhub.routing.forward.RelayPolicy;
+import lnhub.routing.graph.Graph;
+
+/** The API with everything around it that it needs: real tables on H2, probes in place of entities. */
+public final class TestHub implements AutoCloseable {
+    static final Instant NOW = Instant.ofEpochSecond(1_700_000_000);
+    /** When a channel records, since 1970. */
+    static final long RECORDED_MS = 5_000;
+    static final RelayPolicy DEFAULTS = new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE);
+
+    /** What is written and read for the API, one after the other. */
+    private final ExecutorService writing = Executors.newSingleThreadExecutor();
+    final ActorTestKit kit;
+    final TestProbe<PeerCommand> peer;
+    public final TestProbe<ChannelCommand> channel;
+    final TestProbe<ChannelRef> woken;
+    final FakeChain chain = new FakeChain();
+    final FakeWallet wallet = new FakeWallet();
+    final ChainView view = new ChainView(FakeChain.tipAt(FakeChain.HEIGHT), FakeChain.RATES,
+            InstantSource.system(), Duration.ofHours(1));
+    final AtomicLong nanos = new AtomicLong();
+    public final NodeChannels channels = new NodeChannels(DEFAULTS, nanos::get);
+    final Connections connections = new Connections(anybody -> true);
+    private final Map<PublicKey, ActorRef<PeerCommand>> peers = new ConcurrentHashMap<>();
+    /** Entities of channels that are to be told apart from {@link #channel}. */
+    final Map<ChannelRef, ActorRef<ChannelCommand>> others = new ConcurrentHashMap<>();
+    final ClosingListeners closingListeners = new ClosingListeners();
+    final FundingOutputs fundings = new FundingOutputs();
+    final AtomicReference<Graph> graph = new AtomicReference<>(Graph.EMPTY);
+    volatile boolean awake = true;
+    volatile Bytes keptBackup = Bytes.EMPTY;
+    final RecordingPayments payments = new RecordingPayments();
+    final HikariDataSource database;
+    final PortraitApi portrait = new PortraitApi() {
+        private volatile NodePortrait now = new NodePortrait("hub", 0x3399ff, List.of());
+
+        @Override
+        public NodePortrait now() {
+            return now;
+        }
+
+        @Override
+        public void change(NodePortrait to) {
+            now = to;
+        }
+    };
+    final NodeFeeds feeds;
+    final Tables tables;
+    final ApiServices services;
+    public final HubApi api;
+
+    /** @param folder of the database; a second hub on the same folder is the node after a restart */
+    TestHub(Path folder) throws SQLException {
+        this(folder, ActorTestKit.create("api", ConfigFactory.parseString(
+                "akka.actor.provider = local, akka.log-dead-letters = off").withFallback(ConfigFactory.load())),
+                AllMembers::alone);
+    }
+
+    /** One of several processes, which share the database. */
+    TestHub(Path folder, ActorTestKit kit, BiFunction<NodeChannels, Connections, AllMembers> processes)
+            throws SQLException {
+        this.kit = kit;
+        this.peer = kit.createTestProbe(PeerCommand.class);
+        this.channel = kit.createTestProbe(ChannelCommand.class);
+        this.woken = kit.createTestProbe(ChannelRef.class);
+        database = JournalConfig.dataSource(JournalConfig.h2(folder), 4);
+        Schema.migrate(database);
+        tables = Tables.of(database, writing);
+        tables.followPolicies(channels);
+        feeds = NodeFeeds.start(kit.system(), new KryoCodec(NodeRegistry.create()), view, channels, closingListeners,
+                tables.program().isThere());
+        NodeFacts facts = new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST,
+                List.of(TestStates.NODE + "@127.0.0.1:9735"), Features.of(Features.STATIC_REMOTEKEY),
+                ChannelPolicy.DEFAULT, Clock.fixed(NOW, ZoneOffset.UTC));
+        services = new ApiServices(kit.system(), facts, tables,
+                new ApiServices.Channels(channels, processes.apply(channels, connections), closingListeners,
+                        ref -> others.getOrDefault(ref, channel.ref()),
+                        nodeId -> peers.getOrDefault(nodeId, peer.ref()), TestStates::signer, () -> awake,
+                        Acceptors.start(kit.system(), ChannelPolicy.DEFAULT, wallet::scriptOf)),
+                new ApiServices.ChainAccess(chain, view, wallet),
+                new ApiServices.Network(graph::get, () -> true, fundings, id -> Optional.empty(),
+                        id -> Optional.empty(), portrait), payments, payments, payments,
+                LearnedPairs.open(database, ForkJoinPool.commonPool(), Clock.systemUTC()),
+                feeds.forApi(false, _ -> CompletableFuture.completedFuture(7L)),
+                new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
+                hash -> Secp256k1.sign(hash, PrivateKey.wrap(TestStates.bytes32(1).toArray())),
+                () -> CompletableFuture.completedFuture(null));
+        api = new HubApi(services);
+    }
+
+    ActorRef<DirectoryLog.Message> startLog() {
+        ActorRef<DirectoryLog.Message> log = kit.system().systemActorOf(DirectoryLog.create(tables, chain, view,
+                closingListeners, TestStates::signer, woken.ref()::tell, Duration.ofMillis(20)), "directory-log",
+                Props.empty());
+        channels.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
+        return log;
+    }
+
+    /** Until the log has written down what a channel was at this revision, the how manieth that was shown. */
+    void awaitLogged(int n, long revision) {
+        woken.awaitAssert(() -> {
+            assertThat(tables.directory().get(TestStates.ref(n).toHex()).map(ChannelDirectory.Listing::revision))
+                    .hasValue(revision);
+            return revision;
+        });
+    }
+
+    /** The journal has a record of the channel with this number. */
+    void journal(int n, long revision) throws SQLException {
+        try (Connection connection = database.getConnection(); PreparedStatement insert =
+                connection.prepareStatement("""
+                        INSERT INTO "event_journal" ("persistence_id", "sequence_number", "writer", "write_timestamp",
+                            "adapter_manifest", "event_payload", "event_ser_id", "event_ser_manifest")
+                        VALUES (?, ?, '', 0, '', X'00', 0, '')""")) {
+            insert.setString(1, ChannelEntity.persistenceId(TestStates.ref(n)));
+            insert.setLong(2, revision);
+            insert.executeUpdate();
+        }
+    }
+
+    /** What the channel's entity does after each event. */
+    public ChannelState show(int n, ChannelState after) {
+        return show(n, after, true);
+    }
+
+    public ChannelState show(int n, ChannelState after, boolean connected) {
+        ChannelRef ref = TestStates.ref(n);
+        Optional<ChannelState> before = channels.seen(ref).map(NodeChannels.Seen::state);
+        long revision = nanos.incrementAndGet();
+        channels.update(ref, after, connected, revision);
+        channels.stateChanges().tell(ref, before, after, revision);
+        return after;
+    }
+
+    /** From now on its entity says of itself what it has shown, in place of the probe. */
+    void answerAsShown(int n) {
+        ChannelRef ref = TestStates.ref(n);
+        others.put(ref, kit.spawn(Behaviors.receiveMessage(message -> {
+            ((ChannelCommand.Query) message).replyTo().tell(
+                    new ChannelCommand.Snapshot(channels.seen(ref).orElseThrow().state(), true));
+            return Behaviors.same();
+        })));
+    }
+
+    /** What the channel's entity does with each record, here one that a signature is the reason for. */
+    ChannelState record(int n, ChannelState before, Event event, Effect... effects) {
+        return record(n, before, new Command.Sign(), event, effects);
+    }
+
+    ChannelState record(int n, ChannelState before, Command cause, Event event, Effect... effects) {
+        channels.records().tell(new ChannelRecords.Step(before, cause,
+                new Decision.Recorded(Link.DOWN, List.of(event), List.of(effects)),
+                new OnionKey(PrivateKey.wrap(TestStates.bytes32(1).toArray())), RECORDED_MS));
+        return show(n, before.apply(event));
+    }
+
+    /** What the peer's entity answers from now on, in place of the probe. @param used the connection that it knows */
+    void know(PublicKey nodeId, Optional<TestConnection> used) {
+        PeerCommand.Status status = new PeerCommand.Status(used.isPresent(),
+                used.map(connection -> PeerCommand.Address.of(connection.remote())),
+                used.map(TestConnection::incoming).orElse(false), Optional.empty(), 3, 0);
+        peers.put(nodeId, kit.spawn(Behaviors.receiveMessage(message -> {
+            if (message instanceof PeerCommand.Locate locate) {
+                locate.replyTo().tell(new PeerCommand.Located(status.address().stream().toList()));
+            } else if (message instanceof PeerCommand.Query query) {
+                query.replyTo().tell(status);
+            }
+            return Behaviors.same();
+        })));
+    }
+
+    static <T> T get(CompletionStage<T> stage) throws Exception {
+        return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
+    }
+
+    /** Until all is written that was to be by now. */
+    void awaitWritten() throws Exception {
+        writing.submit(() -> { }).get();
+    }
+
+    @Override
+    public void close() {
+        kit.shutdownTestKit();
+        writing.close();
+        database.close();
+    }
+
+    /** What a call tells its channel; it succeeds only when that has answered. */
+    ChannelCommand orderOf(CompletionStage<?> call) throws Exception {
+        ChannelCommand.Order order = channel.expectMessageClass(ChannelCommand.Order.class);
+        assertThat(call).isNotDone();
+        order.replyTo().tell(new ChannelCommand.Snapshot(ChannelState.NEW, false));
+        get(call);
+        return order.order();
+    }
+}
