@@ -56,7 +56,8 @@ public final class ChannelFollower {
      * @param ref empty for a channel that this node has just funded
      * @param listener called on any thread, not to block
      */
-    public ChannelFollower(ApiServices services, OutPoint funding, Optional<ChannelRef> ref, Consumer<Update> listener) {
+    public ChannelFollower(ApiServices services, OutPoint funding, Optional<ChannelRef> ref,
+            Consumer<Update> listener) {
         this.services = services;
         this.funding = funding;
         this.ref = ref;
