@@ -55,7 +55,7 @@ class MessageRegistrationsTest {
     /** What belongs to one package there has no name here. */
     private static Stream<Class<?>> wallet() {
         return NodeRegistry.create().entries().stream().<Class<?>>map(KryoRegistry.Entry::type)
-                .filter(type -> type.getPackageName().endsWith(".chain.shared"))
+                .filter(type -> type.getPackageName().endsWith(".wallet"))
                 .flatMap(type -> Stream.of(type.getInterfaces())).filter(Class::isSealed).distinct();
     }
 

@@ -31,8 +31,6 @@ enum ChainFault {
     AGREED_IS_FINAL,
     /** It goes on paying with a coin that somebody else has spent. */
     SPENT_COIN,
-    /** It keeps a coin that is granted when what it was to pay for is settled. */
-    KEEPS_LATE_COIN,
     /** It knows that it has lost data only while the block that has shown it is in the chain. */
     FORGETS_LOSS,
     /** Once it has closed by force it publishes its commitment, but not the funding transaction that this spends. */

@@ -10,6 +10,8 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.sweep.ChannelSweeps;
+import lnhub.protocol.sweep.SweepPlanner;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ErrorMessage;
@@ -147,5 +149,14 @@ final class End {
 
     <M extends Message> List<M> sent(Class<M> type) {
         return sent.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    /** Plans what it has last asked for of the claims that pay for themselves, as its actor does, with no mempool. */
+    void sweep() {
+        tell(new Command.PayDebts());
+        ChannelSweeps asked = effects.stream().filter(Effect.RequestSweeps.class::isInstance)
+                .map(effect -> ((Effect.RequestSweeps) effect).sweeps()).filter(list -> !list.needsUtxos()).toList()
+                .getLast();
+        tell(new Command.SweepsOrdered(SweepPlanner.plan(asked.estimates(), List.of(asked), List.of(), List.of())));
     }
 }

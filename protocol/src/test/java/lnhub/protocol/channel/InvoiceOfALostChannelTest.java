@@ -34,6 +34,7 @@ class InvoiceOfALostChannelTest {
         pair.settle(pair.bob);
 
         assertThat(pair.bob.commitments().received().get(0).orElseThrow().preimage()).contains(Onions.preimage(1));
+        pair.bob.sweep();
         assertThat(((OnChain) pair.bob.state()).claims()).flatMap(PublishedClaim::outputs)
                 .as("the balance and the HTLC").hasSize(2);
     }

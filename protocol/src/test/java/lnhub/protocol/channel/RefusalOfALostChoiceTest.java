@@ -61,6 +61,7 @@ class RefusalOfALostChoiceTest {
     @Test
     void theChannelWaitsForAPreimageUntilTheHtlcHasExpiredAndNoLonger() {
         refusedAgain(false, in.bob.node.policy.fulfillSafetyBlocks() - 1);
+        in.bob.sweep();
         PublishedClaim balance = ((OnChain) in.bob.state()).claims().getFirst();
         in.bob.tell(new Command.OutputSpent(balance.outputs().getFirst(), balance.transaction(), TestNode.HEIGHT + 1,
                 Onions.hash(10)));
@@ -106,6 +107,7 @@ class RefusalOfALostChoiceTest {
 
         assertThat(second.bob.commitments().localMsat()).as("what the hub has paid").isEqualTo(AMOUNT - 1_000);
         assertThat(in.bob.commitments().received().get(0).orElseThrow().preimage()).contains(Onions.preimage(1));
+        in.bob.sweep();
         assertThat(((OnChain) in.bob.state()).claims()).flatMap(PublishedClaim::outputs)
                 .as("the balance and the HTLC").hasSize(2);
     }

@@ -58,6 +58,7 @@ class StateTrustTest {
         Bytes theirs = CommitmentTransactions.signedLocal(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref));
         hub.tell(new Command.OutputSpent(pair.funding, theirs, TestNode.HEIGHT, Onions.hash(9)));
         hub.tell(new Command.PayDebts());
+        hub.sweep();
 
         assertThat(trust()).isEqualTo(StateTrust.LOST);
         assertThat(hub.effects).anyMatch(Effect.PublishClaim.class::isInstance);
