@@ -59,6 +59,8 @@ class PagesTest {
                 WORD.matcher(Files.readString(described)).results().forEach(word -> known.add(word.group()));
             }
         }
+        WORD.matcher(Files.readString(Repository.ROOT.resolve("ops/deploy/alerts.yml"))).results()
+                .forEach(word -> known.add(word.group()));
         List<String> unknown = new ArrayList<>();
         for (Page page : pages()) {
             unknown.addAll(page.unknownTypes(known));

@@ -7,13 +7,17 @@ import akka.actor.typed.ActorRef;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainWatcher;
 import lnhub.actors.chain.Publisher;
+import lnhub.actors.chain.Unmined;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.channel.ChannelState;
@@ -24,6 +28,8 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ClaimRequest.Unconfirmed;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -31,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A claim is recorded and reaches no mempool: the answer of the database is lost, or the bitcoind of its process is
- * away. Hours later the channel comes to life in a process that has followed the chain all the time.
+ * A claim is recorded, and its channel stops: it may not have reached a mempool. Hours later the channel comes to life
+ * in a process that has followed the chain all the time.
  */
 @Timeout(60)
 class ClaimOfAnotherIncarnationTest extends ChannelEntityFixture {
@@ -40,19 +46,31 @@ class ClaimOfAnotherIncarnationTest extends ChannelEntityFixture {
     private static final long HTLC_SAT = 500_000;
 
     private final CompletableFuture<BlockListener> follower = new CompletableFuture<>();
-    private final Chain takesNothing = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(),
-            new Class<?>[] {Chain.class}, (proxy, method, arguments) -> {
-                if (method.getName().equals("resume")) {
+    private final Semaphore plans = new Semaphore(0);
+    private volatile List<PublishedClaim> mempool = List.of();
+    private final Chain minesNothing = (Chain) Proxy.newProxyInstance(getClass().getClassLoader(),
+            new Class<?>[] {Chain.class}, (proxy, method, arguments) -> switch (method.getName()) {
+                case "resume" -> {
                     follower.complete((BlockListener) arguments[1]);
-                    return null;
+                    yield null;
                 }
-                return CompletableFuture.failedFuture(new ChainException(ChainException.Kind.UNREACHABLE, "away"));
+                case "unconfirmedSpends" -> {
+                    plans.release();
+                    yield CompletableFuture.completedFuture(mempool.stream()
+                            .filter(claim -> claim.outputs().stream().anyMatch(((Set<?>) arguments[0])::contains))
+                            .map(claim -> ChainTransaction.parse(claim.transaction())).toList());
+                }
+                case "unmined" -> CompletableFuture.completedFuture(mempool.stream()
+                        .filter(claim -> claim.txid().equals(arguments[0])).findFirst()
+                        .map(claim -> new Unconfirmed(claim.feeSat() * 1000 / claim.feeratePerKw(), claim.feeSat()))
+                        .map(paid -> new Unmined(paid, paid)));
+                default -> CompletableFuture.failedFuture(new ChainException(ChainException.Kind.UNREACHABLE, "away"));
             });
 
     @Test
-    void blocksBeforeTheChannelCameHereDoNotCountAsWaited() {
-        publisher = new Publisher(takesNothing, null);
-        kit.spawn(ChainWatcher.create(takesNothing, view, (ref, command) -> { }, failure -> { }));
+    void blocksBeforeTheChannelCameHereDoNotCountAsWaited() throws InterruptedException {
+        publisher = new Publisher(minesNothing, null);
+        kit.spawn(ChainWatcher.create(minesNothing, view, (ref, command) -> { }, failure -> { }));
         followUntil(EXPIRY);
         ActorRef<ChannelCommand> channel = closedByThePeer();
         long firstSat = feeSat(channel);
@@ -62,8 +80,8 @@ class ClaimOfAnotherIncarnationTest extends ChannelEntityFixture {
         channel = spawned(REF);
         assertThat(feeSat(channel)).as("fee for an HTLC of %d sat", HTLC_SAT).isEqualTo(firstSat);
 
-        followUntil(EXPIRY + 18);
-        assertThat(feeSat(channel)).as("after a block in which it has waited").isGreaterThan(firstSat);
+        followUntil(EXPIRY + 2 * 17);
+        assertThat(feeSat(channel)).as("after as many blocks in which it has waited").isGreaterThan(firstSat);
     }
 
     private void followUntil(int height) {
@@ -86,13 +104,22 @@ class ClaimOfAnotherIncarnationTest extends ChannelEntityFixture {
         return channel;
     }
 
-    /** Of its dearest claim, once it has looked at the chain as that is now. */
-    private long feeSat(ActorRef<ChannelCommand> channel) {
+    /** Of its dearest claim, once it has planned for the chain as that is now. The mempool then has its claims. */
+    private long feeSat(ActorRef<ChannelCommand> channel) throws InterruptedException {
         channel.tell(new ChannelCommand.Tell(new Command.CaughtUp(view.height())));
-        channel.tell(new ChannelCommand.Tell(new Command.PayDebts()));
+        claims(channel);
+        plans.drainPermits();
+        // Plans are made one at a time: when the third begins, the second has seen this height and has answered.
+        do {
+            channel.tell(new ChannelCommand.Tell(new Command.PayDebts()));
+        } while (!plans.tryAcquire(3, 20, TimeUnit.MILLISECONDS));
+        mempool = claims(channel);
+        return mempool.stream().mapToLong(PublishedClaim::feeSat).max().orElseThrow();
+    }
+
+    private List<PublishedClaim> claims(ActorRef<ChannelCommand> channel) {
         TestProbe<ChannelCommand.Snapshot> shown = kit.createTestProbe();
         channel.tell(new ChannelCommand.Query(shown.ref()));
-        return ((OnChain) shown.receiveMessage(SOON).state()).claims().stream().mapToLong(PublishedClaim::feeSat)
-                .max().orElseThrow();
+        return ((OnChain) shown.receiveMessage(SOON).state()).claims();
     }
 }

@@ -43,4 +43,9 @@ class DescendantsOfAnUndoneCommitmentTest {
         assertThatThrownBy(() -> cases.thePeerSpendsItsAnchor(MOST_DESCENDANTS + 1)).isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll("the commitment in a block when the HTLC expires", "too many descendants");
     }
+
+    @Test
+    void aRevokedOneIsPaidForBesideAsManyPenalties() {
+        cases.theHubPunishes(MOST_DESCENDANTS);
+    }
 }

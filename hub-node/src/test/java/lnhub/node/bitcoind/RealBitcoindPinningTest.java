@@ -56,6 +56,11 @@ class RealBitcoindPinningTest {
     }
 
     @Test
+    void cyclingBeforeEveryBlockCostsThePeerMoreThanTheHtlc() {
+        cases.aClaimIsCycledOutBeforeEveryBlock();
+    }
+
+    @Test
     void penaltiesDoNotBidAgainstACheatersPin() {
         cases.aCheaterPinsManyHtlcsAtOnce();
     }

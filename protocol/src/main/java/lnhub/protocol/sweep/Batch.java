@@ -95,6 +95,11 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
         return requests.getFirst().parent().orElse(SweepRequest.Parent.NONE);
     }
 
+    /** Whether it pays for a commitment. */
+    boolean isChild() {
+        return requests.getFirst().parent().isPresent();
+    }
+
     Optional<MempoolTx> own() {
         return conflict.filter(_ -> ours);
     }
@@ -147,13 +152,15 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
     }
 
     /**
-     * What it has offered, and for how many blocks. A transaction that the mempool lacks counts only if a rival has
-     * displaced it: otherwise no block has passed over it.
+     * What it has offered, and for how many blocks. No block has passed over a transaction that the mempool lacks,
+     * unless a rival has displaced it. Near the deadline it counts anyway: a peer that cycles replacements before each
+     * block then has to outbid the whole budget each time.
      */
     Bid lastBid() {
         Set<OutPoint> outputs = requests.stream().map(SweepRequest::output).collect(Collectors.toSet());
+        boolean counts = conflict.isPresent() || blocksLeft() <= SweepPromise.LEAD_BLOCKS;
         return channel.attempts().stream()
-                .filter(attempt -> conflict.isPresent() && attempt.outputs().stream().anyMatch(outputs::contains))
+                .filter(attempt -> counts && attempt.outputs().stream().anyMatch(outputs::contains))
                 .map(attempt -> new Bid(attempt.feeratePerKw(), attempt.waited()))
                 .max(Comparator.comparingLong(Bid::feeratePerKw))
                 .orElseGet(() -> new Bid(waitingPerKw(), ours ? 0 : parent().waited()));

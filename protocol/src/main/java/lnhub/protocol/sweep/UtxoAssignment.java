@@ -13,9 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.ChannelRef;
 
 /** Gives the wallet's UTXOs to sweeps, the nearest deadline first. A sweep keeps those it spends in the mempool. */
 final class UtxoAssignment {
@@ -32,6 +34,8 @@ final class UtxoAssignment {
     private final Map<Sweep, List<FeeInput>> starved = new LinkedHashMap<>();
     private final List<Sweep> sweeps;
     private final Map<Sweep, Long> allowances;
+    /** The CPFP children of each channel. Only one of its commitments can confirm, so they share funds and UTXOs. */
+    private final Map<ChannelRef, List<Sweep>> children;
 
     UtxoAssignment(List<Batch> batches, List<ChannelSweeps> channels, FeeSchedule schedule, List<FeeInput> utxos,
             Map<OutPoint, MempoolTx> spenders) {
@@ -44,6 +48,8 @@ final class UtxoAssignment {
                 .map(batch -> new Sweep(batch, schedule)).toList();
         allowances = Allowances.of(sweeps, channels, SweepPlanner.spendableSat(utxos, schedule.estimates()),
                 schedule.estimates().nextBlock());
+        children = sweeps.stream().filter(sweep -> sweep.batch.isChild())
+                .collect(Collectors.groupingBy(sweep -> sweep.batch.channel().channel()));
         sweeps.forEach(this::assign);
     }
 
@@ -57,8 +63,9 @@ final class UtxoAssignment {
     }
 
     private void assign(Sweep sweep) {
-        long allowanceSat = allowances.get(sweep);
-        List<FeeInput> held = sweep.batch.own().map(this::utxosOf).orElse(List.of());
+        long allowanceSat = allowanceSat(sweep);
+        List<FeeInput> held = sweep.batch.own().map(this::utxosOf)
+                .orElseGet(() -> sharing(sweep).flatMap(other -> utxosOf(other).stream()).distinct().toList());
         // A replacement with a further input must pay that much more again (BIP 125, rule 6). So a first transaction
         // takes what it will need at F, and a bump only shrinks its change.
         boolean providesAhead = !schedule.scarce() && sweep.batch.hasDeadline() && !sweep.batch.ours();
@@ -69,6 +76,14 @@ final class UtxoAssignment {
         if (sweep.batch.hasDeadline() && sweep.missingSat(utxos, sweep.wantedPerKw, allowanceSat) > 0) {
             starved.put(sweep, order.isPresent() ? utxos : held);
         }
+    }
+
+    private Stream<Sweep> sharing(Sweep sweep) {
+        return sweep.batch.isChild() ? children.get(sweep.batch.channel().channel()).stream() : Stream.of(sweep);
+    }
+
+    private long allowanceSat(Sweep sweep) {
+        return sharing(sweep).mapToLong(allowances::get).max().orElseThrow();
     }
 
     private void place(Sweep sweep, SweepOrder order) {
@@ -121,7 +136,7 @@ final class UtxoAssignment {
     private boolean evicts(Sweep sweep, MempoolTx holder) {
         List<FeeInput> utxos = Stream.concat(starved.get(sweep).stream(), utxosOf(holder).stream()).toList();
         long beforePerKw = orders.containsKey(sweep) ? orders.get(sweep).feeratePerKw() : 0;
-        Optional<SweepOrder> order = sweep.order(utxos, allowances.get(sweep) + holder.feeSat(), List.of(holder))
+        Optional<SweepOrder> order = sweep.order(utxos, allowanceSat(sweep) + holder.feeSat(), List.of(holder))
                 .filter(better -> better.feeratePerKw() > beforePerKw);
         order.ifPresent(made -> place(sweep, made));
         return order.isPresent();
@@ -135,6 +150,11 @@ final class UtxoAssignment {
 
     private static long worthSat(Sweep sweep) {
         return sweep.batch.sum(request -> Allowances.worthSat(sweep, request));
+    }
+
+    private List<FeeInput> utxosOf(Sweep sweep) {
+        return orders.containsKey(sweep) ? orders.get(sweep).utxos()
+                : sweep.batch.own().filter(holders::contains).map(this::utxosOf).orElse(List.of());
     }
 
     private List<FeeInput> utxosOf(MempoolTx tx) {

@@ -198,9 +198,9 @@ public final class PinningCases {
 
     /** The hub never sees the peer's claim, and its own is never back in time: but it is dearer to outbid each time. */
     public void aClaimIsCycledOutBeforeEveryBlock() {
-        chained.pair.pay(hub.end, 1, HTLC_SAT * 1000, expiry);
+        chained.pair.forward(hub.end, 1, HTLC_SAT * 1000, expiry, expiry + Context.USUAL_CLTV_EXPIRY_DELTA);
         close();
-        List<FeeInput> coins = peersCoins(FeePolicy.SECURITY_DELAY + FeePolicy.PATIENCE);
+        List<FeeInput> coins = peersCoins(UPSTREAM_LEFT);
         chained.mine(expiry - ledger.height());
         OutPoint htlc = output(0);
         long costSat = 0;

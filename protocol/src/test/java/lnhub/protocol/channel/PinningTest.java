@@ -81,6 +81,16 @@ class PinningTest {
                     .channel(c -> c.overpaid(1, 660_000, 40, 40).outgoing(1, 4_000_000, 76).hubCloses(0)
                             .peerPins(260_000)))
                     .savesFrom(4_000_000).paysAtMost(40_000),
+            row("one HTLC and four commitments lack the UTXOs that unseen pins hold", wallet(5, 1_000_000)
+                    .channel(c -> c.pinnableInTurn(5, 150_000, 20).incoming(1, 100_000, 130, 100).hubCloses(0)
+                            .peerPinsUnseen())
+                    .channels(4, c -> c.hubCloses(100)))
+                    .losesAtMost(750_000).paysAtMost(130_000),
+            row("an unseen pin is outbid at most once while the estimate dips",
+                    wallet(1, 150_000).fees(0, 1).fees(19, 24).cheapBlocks(18, 12, 24)
+                    .channel(c -> c.pinnableInTurn(1, 56_000, 20).outgoing(45, 11_000, 30).hubCloses(0)
+                            .peerPinsUnseen()))
+                    .mayLose().paysAtMost(178_000),
             row("cheap pins on expired HTLCs are outbid", wallet(40, 200_000).fees(0, 1).away(1, 29).fees(2, 8)
                     .channel(c -> c.incoming(10, 100_000, 30).hubCloses(0).peerPins(3_000))));
 

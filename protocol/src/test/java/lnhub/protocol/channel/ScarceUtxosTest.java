@@ -42,6 +42,11 @@ class ScarceUtxosTest {
             row("an HTLC is due behind twelve balances", wallet(3, 1_000_000).cheapBlocks(24, 10, 20)
                     .channels(12, c -> c.hubCloses(5))
                     .channel(c -> c.incoming(1, 2_000_000, 24))),
+            row("a small HTLC is due while slow commitments hold all UTXOs, and more wait for one",
+                    wallet(12, 1_000_000).cheapBlocks(24, 10, 20)
+                    .channels(23, c -> c.hubCloses(5))
+                    .channel(c -> c.incoming(1, 60_000, 24)))
+                    .paysAtMost(200_000),
             row("commitments with tiny HTLCs do not keep the UTXOs", wallet(3, 1_000_000).cheapBlocks(24, 10, 20)
                     .channels(3, c -> c.incoming(1, 400, 24).hubCloses(5))
                     .channel(c -> c.incoming(1, 2_000_000, 24)))

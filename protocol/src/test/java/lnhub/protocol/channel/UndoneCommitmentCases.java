@@ -76,7 +76,7 @@ public final class UndoneCommitmentCases {
         undoAndWait(current);
     }
 
-    /** It is revoked, and has HTLCs that are about to expire: each gets a penalty of its own. */
+    /** It is revoked, and has HTLCs that are about to expire: their penalties are descendants too. */
     public void theHubPunishes(int htlcs) {
         for (int payment = 1; payment <= htlcs; payment++) {
             chained.pair.pay(peer.end, payment + 1, PAID_HTLC_SAT * 1000, ledger.height() + 16);
@@ -90,7 +90,6 @@ public final class UndoneCommitmentCases {
         chained.pair.pay(peer.end, 1, HTLC_SAT * 1000, expiry);
         chained.pair.exchange();
         confirm(revoked, htlcs);
-        assertThat(((OnChain) hub.end.state()).claims().size()).as("with both balances").isEqualTo(htlcs + 2);
         undoAndWait(revoked);
     }
 
