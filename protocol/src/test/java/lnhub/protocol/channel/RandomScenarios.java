@@ -6,6 +6,8 @@ import lnhub.protocol.sweep.SweepPromise;
 final class RandomScenarios {
     private static final int UNIT_SAT = 50_000;
     private static final int DEFAULT_SLOTS = 240;
+    /** So much that the forwards stay within the share of a channel that one peer may take. */
+    private static final long HUB_SAT = 200_000_000;
 
     private final Schedule dice;
     private final Scenario scenario = new Scenario();
@@ -79,7 +81,7 @@ final class RandomScenarios {
                 plan.outgoing(1, amountSat(), expiry, upstream, dice.percent(60) ? upstream : dice.below(upstream));
             }
         }
-        plan.filled(dice.percent(50) ? slots - incoming : 0);
+        plan.balance(HUB_SAT).filled(dice.percent(50) ? slots - incoming : 0);
         switch (dice.below(6)) {
             case 0 -> plan.hubCloses(dice.below(20));
             case 1, 2 -> plan.peerCloses(dice.below(30));

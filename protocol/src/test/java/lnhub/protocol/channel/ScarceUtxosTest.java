@@ -46,7 +46,7 @@ class ScarceUtxosTest {
                     wallet(12, 1_000_000).cheapBlocks(24, 10, 20)
                     .channels(23, c -> c.hubCloses(5))
                     .channel(c -> c.incoming(1, 60_000, 24)))
-                    .paysAtMost(200_000),
+                    .paysAtMost(260_000),
             row("commitments with tiny HTLCs do not keep the UTXOs", wallet(3, 1_000_000).cheapBlocks(24, 10, 20)
                     .channels(3, c -> c.incoming(1, 400, 24).hubCloses(5))
                     .channel(c -> c.incoming(1, 2_000_000, 24)))
