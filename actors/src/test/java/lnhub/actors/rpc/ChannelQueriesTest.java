@@ -125,7 +125,8 @@ class ChannelQueriesTest extends HubFixture {
     /** This is when a coin is wanted most, and the page and the metrics know of nothing but these claims. */
     @Test
     void aCommitmentThatWaitsSaysUntilWhenItsHtlcsHaveTime() throws Exception {
-        hub.show(1, TestStates.withOutgoing(TestStates.normal(1), 30_000_000)
+        hub.show(1, TestStates.withOutgoing(TestStates.normal(1), 30_000_000,
+                        new Origin.Forwarded(TestStates.ref(2), 0))
                 .apply(new Event.ForceCloseStarted("an HTLC has expired", TestStates.spender(1).raw())));
         assertThat(find(TestHub.get(hub.api.pendingChannels()), 1).claims())
                 .anyMatch(claim -> claim.deadline().isPresent());
