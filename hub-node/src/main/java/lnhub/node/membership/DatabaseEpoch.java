@@ -316,22 +316,25 @@ public final class DatabaseEpoch implements AutoCloseable {
     /**
      * For a process that has hosted nothing, and will not: the file is as before this start. If this database is a
      * copy, the folder would else take the node's own for an older one, and end all its processes.
+     *
+     * @return whether the file was written
      */
-    synchronized void withdraw() {
+    synchronized boolean withdraw() {
         withdrawn = true;
         try {
             disk.write(() -> write(file, beforeStart));
+            return true;
         } catch (IOException failed) {
             LOG.warn("Delete {} before this folder is given another database: {}", file, failed.toString());
+            return false;
         }
     }
 
     /** For a start that ends before it has asked to join. The file may be the only evidence of an older database. */
     synchronized void withdrawUnlessEvidence() throws SQLException {
-        if (!withdrawn && !founded && !hasSeenOlder) {
-            withdraw();
-            // Else each start of a crash loop would leave a row.
-            Epoch.retire(tables, last.seen());
+        if (!withdrawn && !founded && !hasSeenOlder && withdraw()) {
+            // Retired rows of a crash loop would displace the one that the file names again.
+            Epoch.delete(tables, last.seen());
         }
     }
 

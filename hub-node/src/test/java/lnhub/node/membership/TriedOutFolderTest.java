@@ -23,6 +23,7 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -132,6 +133,21 @@ class TriedOutFolderTest {
             execute(shared, "DROP ALL OBJECTS; RUNSCRIPT FROM '" + folder.resolve("dump") + "'");
             assertThatThrownBy(() -> open("member", shared, OlderDatabase.REFUSE).close())
                     .hasMessageContaining("older backup");
+        }
+    }
+
+    /** There are more of them than the database keeps rows of brief runs. */
+    @Test
+    @Tag("proof")
+    void startsThatNeverJoinDoNotMakeTheDatabaseAnOlderOne() throws Exception {
+        try (HikariDataSource shared = database("member")) {
+            open("member", shared, OlderDatabase.REFUSE).close();
+            for (int start = 0; start < 1_001; start++) {
+                try (DatabaseEpoch epoch = open("member", shared, OlderDatabase.REFUSE)) {
+                    epoch.withdrawUnlessEvidence();
+                }
+            }
+            assertThatCode(() -> open("member", shared, OlderDatabase.REFUSE).close()).doesNotThrowAnyException();
         }
     }
 

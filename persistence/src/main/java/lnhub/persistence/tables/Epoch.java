@@ -154,6 +154,12 @@ public final class Epoch {
         });
     }
 
+    /** Removes the row of a run that no data folder names any more. */
+    public static void delete(DataSource dataSource, Seen seen) throws SQLException {
+        Sql.transaction(dataSource, connection ->
+                Sql.update(connection, "DELETE FROM hub_epoch WHERE id = ? AND id > 1", seen.run()));
+    }
+
     private static boolean has(Connection connection, long now, Seen seen) throws SQLException {
         return now >= seen.epoch() && of(connection, seen.run()) >= seen.epoch();
     }
