@@ -76,7 +76,7 @@ final class SweepClient {
     }
 
     private CompletionStage<List<SweepOrder>> planHere(ChannelSweeps sweeps) {
-        return MempoolConflicts.of(chain.publisher().chain(), SweepPlanner.watched(List.of(sweeps), List.of()))
+        return MempoolConflicts.of(chain.publisher().chain(), List.of(sweeps), List.of())
                 .thenApplyAsync(mempool -> SweepPlanner.plan(sweeps.estimates(), List.of(sweeps), List.of(), mempool));
     }
 

@@ -8,7 +8,10 @@ import java.util.concurrent.CompletionStage;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Unmined;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.MempoolTx;
+import lnhub.protocol.sweep.SweepPlanner;
 import lnhub.protocol.transactions.OutPoint;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,18 +24,24 @@ public final class MempoolConflicts {
     }
 
     /**
-     * Never fails. A small bitcoind loads its mempool for an hour after a start, and an HTLC may be due before: then
-     * the mempool counts as empty, and at worst a replacement is refused.
+     * Never fails. A small bitcoind loads its mempool for an hour after a start, and an HTLC may be due before. Then
+     * the mempool is presumed to have our recorded transactions: planned anew, they would later pass for rivals.
      */
-    public static CompletionStage<List<MempoolTx>> of(Chain chain, Set<OutPoint> outputs) {
+    public static CompletionStage<List<MempoolTx>> of(Chain chain, List<ChannelSweeps> channels,
+            List<FeeInput> wallet) {
+        return read(chain, SweepPlanner.watched(channels, wallet)).exceptionally(failure -> {
+            LOG.debug("claims are planned without the mempool: {}", failure.getMessage());
+            return channels.stream().flatMap(channel -> channel.presumedMempool().stream()).toList();
+        });
+    }
+
+    /** Fails if the chain does. */
+    public static CompletionStage<List<MempoolTx>> read(Chain chain, Set<OutPoint> outputs) {
         return chain.unconfirmedSpends(outputs).thenCompose(spends -> {
             List<CompletableFuture<Optional<MempoolTx>>> all =
                     spends.stream().map(spend -> weighed(chain, spend).toCompletableFuture()).toList();
             return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
                     .thenApply(_ -> all.stream().flatMap(each -> each.join().stream()).toList());
-        }).exceptionally(failure -> {
-            LOG.debug("claims are planned without the mempool: {}", failure.getMessage());
-            return List.of();
         });
     }
 

@@ -97,7 +97,7 @@ public final class Sweeper {
     private CompletionStage<List<SweepOrder>> round(List<ChannelSweeps> channels) {
         return wallet.feeUtxos().thenApply(all -> all.stream()
                         .sorted(Comparator.comparingLong(FeeInput::amountSat).reversed()).limit(MAX_UTXOS).toList())
-                .thenCompose(utxos -> MempoolConflicts.of(chain, SweepPlanner.watched(channels, utxos))
+                .thenCompose(utxos -> MempoolConflicts.of(chain, channels, utxos)
                         .thenComposeAsync(mempool -> plan(channels, utxos, mempool)));
     }
 

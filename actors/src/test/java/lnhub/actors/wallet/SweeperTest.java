@@ -225,8 +225,18 @@ class SweeperTest {
         assertThat(get(sweeper.sweep(list(1, SOON)))).hasSize(1);
     }
 
+    @ParameterizedTest(name = "it pays {0} sat/kW and has waited {1} blocks, bumped: {2}")
+    @CsvSource({"2500, 0, false", "5000, 0, false", "5000, 12, true"})
+    void aFailingMempoolIsPresumedToHaveOurClaims(long feeratePerKw, int waited, boolean bumped) throws Exception {
+        mempool = CompletableFuture.failedFuture(AWAY);
+        List<SweepOrder> orders = get(sweeper.sweep(list(1, LATE, new ChannelSweeps.Attempt(WAITING, List.of(htlc(1)),
+                List.of(utxo(1)), feeratePerKw, waited))));
+        assertThat(orders).hasSize(bumped ? 1 : 0).allMatch(order -> order.feeratePerKw() > feeratePerKw);
+        assertThat(kept).containsExactly(List.of(utxo(1)));
+    }
+
     @Test
-    void aFailingMempoolCountsAsEmpty() throws Exception {
+    void aFailingMempoolKeepsNoFirstClaimBack() throws Exception {
         mempool = CompletableFuture.failedFuture(AWAY);
         assertThat(get(sweeper.sweep(list(1, SOON)))).flatExtracting(SweepOrder::utxos).containsExactly(utxo(1));
         mempoolSpends(htlc(1), utxo(1));

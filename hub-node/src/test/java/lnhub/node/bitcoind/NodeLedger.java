@@ -149,7 +149,7 @@ abstract class NodeLedger implements TestLedger, AutoCloseable {
 
     @Override
     public List<MempoolTx> mempool(Set<OutPoint> outputs) {
-        return MempoolConflicts.of(chain, outputs).toCompletableFuture().join();
+        return MempoolConflicts.read(chain, outputs).toCompletableFuture().join();
     }
 
     @Override

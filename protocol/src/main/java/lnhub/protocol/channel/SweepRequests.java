@@ -95,7 +95,7 @@ final class SweepRequests {
     void request(DecisionDraft draft) {
         presigned.stream().filter(claim -> claim.isMature(context.blockHeight() + 1L)).forEach(claim -> publish(
                 (ClaimTransaction) ClaimTransaction.build(ClaimRequest.of(List.of(claim), script(), 0, Long.MAX_VALUE)),
-                List.of(), Optional.empty(), state.funded().commitments().feeratePerKw(), draft));
+                List.of(), Optional.empty(), state.funded().commitments().feeratePerKw(), Long.MAX_VALUE, draft));
         if (context.walletScript().isEmpty() && !entries.isEmpty()) {
             draft.effect(new Effect.FindWallet());
         }
@@ -137,16 +137,17 @@ final class SweepRequests {
                 taken.getFirst().request.parent().map(SweepRequest.Parent::bumpBudgetSat).orElse(0L));
         if (order.feeSat() <= budgetSat && ClaimTransaction.paying(taken.stream().map(Entry::claim).toList(),
                 order.utxos(), script(), order.feeSat(), order.changeOutputs()) instanceof ClaimTransaction built) {
-            publish(built, order.utxos(), taken.getFirst().parent, order.feeratePerKw(), draft);
+            publish(built, order.utxos(), taken.getFirst().parent, order.feeratePerKw(), budgetSat, draft);
         }
     }
 
-    /** A recorded transaction that does the same, and pays no less, is published again instead. */
+    /** A recorded transaction that does the same, and pays no less within the budget, is published again instead. */
     private void publish(ClaimTransaction built, List<FeeInput> utxos, Optional<Bytes> parent, long feeratePerKw,
-            DecisionDraft draft) {
+            long budgetSat, DecisionDraft draft) {
         List<OutPoint> outputs = built.claims().stream().map(Claim::outPoint).toList();
         Optional<PublishedClaim> same = state.claims().stream().filter(claim -> claim.outputs().equals(outputs)
-                && claim.coins().equals(utxos) && claim.feeSat() >= built.feeSat()).findFirst();
+                && claim.coins().equals(utxos) && claim.feeSat() >= built.feeSat() && claim.feeSat() <= budgetSat)
+                .findFirst();
         if (same.isPresent()) {
             draft.effect(new Effect.PublishClaimAgain(
                     new Publication(same.get().transaction(), parent, !utxos.isEmpty())));

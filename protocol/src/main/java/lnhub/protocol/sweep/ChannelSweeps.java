@@ -1,6 +1,10 @@
 package lnhub.protocol.sweep;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -31,5 +35,19 @@ public record ChannelSweeps(ChannelRef channel, int height, Estimates estimates,
     /** Those that the next block may contain. */
     public List<SweepRequest> mature() {
         return requests.stream().filter(request -> request.fromHeight() <= height + 1).toList();
+    }
+
+    /** The attempts that can still confirm, as a mempool would show them. Fees are reckoned from their feerates. */
+    public List<MempoolTx> presumedMempool() {
+        Map<OutPoint, SweepRequest> open = requests.stream()
+                .collect(Collectors.toMap(SweepRequest::output, request -> request));
+        return attempts.stream().filter(attempt -> open.keySet().containsAll(attempt.outputs)).map(attempt -> {
+            Batch batch = new Batch(this, attempt.outputs.stream().map(open::get).toList(), Optional.empty(), true);
+            long weight = Sweep.weight(batch, attempt.utxos, 1);
+            return new MempoolTx(attempt.txid, Stream.concat(attempt.outputs.stream(),
+                    attempt.utxos.stream().map(FeeInput::outPoint)).toList(),
+                    Math.ceilDiv(attempt.feeratePerKw * (weight + batch.parent().weight()), 1000)
+                            - batch.parent().feeSat(), weight);
+        }).toList();
     }
 }

@@ -108,7 +108,7 @@ final class Sweep {
     }
 
     /** Without its commitment. */
-    private static long weight(Batch part, List<FeeInput> utxos, int changeOutputs) {
+    static long weight(Batch part, List<FeeInput> utxos, int changeOutputs) {
         return Batch.FRAME_WEIGHT + part.sum(SweepRequest::weight) + utxos.stream().mapToLong(FeeInput::weight).sum()
                 + (long) changeOutputs * Batch.changeWeight(part.channel());
     }
