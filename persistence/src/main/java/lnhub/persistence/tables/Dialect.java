@@ -174,7 +174,9 @@ public enum Dialect {
         List<String> otherLogins(Connection connection) throws SQLException {
             return Sql.query(connection, "SELECT DISTINCT usename FROM pg_stat_activity "
                     + "WHERE datname = current_database() AND usename <> session_user "
-                    + "AND application_name = current_setting('application_name')", row -> row.getString(1));
+                    + "AND application_name = current_setting('application_name') "
+                    + "AND (SELECT count(*) FROM pg_user WHERE usesuper AND pg_user.usename "
+                    + "IN (pg_stat_activity.usename, session_user)) < 2", row -> row.getString(1));
         }
 
         /** The server looks by itself once a minute: the table then stays as large as what is written in that time. */

@@ -7,7 +7,8 @@ import javax.sql.DataSource;
 
 /**
  * Requires that all processes of a node use one login. PostgreSQL lets an ordinary role see and end only its own
- * sessions, and a process has to end the transaction of a frozen one before it can take over its channels.
+ * sessions, and a process has to end the transaction of a frozen one before it can take over its channels. Two
+ * superusers can do that to each other, and may differ.
  */
 public final class SameLogin {
     private SameLogin() {

@@ -15,11 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With ordinary roles: a superuser sees more of other sessions than the hub does. */
 @Tag("ci")
 class SameLoginTest {
     @Test
-    void aProcessWithAnotherLoginIsRefusedAlsoWithinOneRole(@TempDir Path folder) throws SQLException {
+    void anotherLoginIsRefusedUnlessBothAreSuperusers(@TempDir Path folder) throws SQLException {
         String url = TestDatabase.fresh(Dialect.POSTGRESQL, folder).config()
                 .getString("akka-persistence-jdbc.shared-databases.slick.db.url").split("[?]")[0];
         try (Connection operator = DriverManager.getConnection(url, "postgres", "");
@@ -31,6 +30,10 @@ class SameLoginTest {
                         .doesNotThrowAnyException();
                 try (HikariDataSource other = login(url, "hub_b")) {
                     assertThatThrownBy(() -> SameLogin.require(other)).hasMessageContaining("another login (hub_a)");
+                    statement.execute("ALTER ROLE hub_b SUPERUSER");
+                    assertThatThrownBy(() -> SameLogin.require(other)).hasMessageContaining("another login (hub_a)");
+                    statement.execute("ALTER ROLE hub_a SUPERUSER");
+                    assertThatCode(() -> SameLogin.require(other)).doesNotThrowAnyException();
                 }
             }
         }
