@@ -103,8 +103,8 @@ final class Sweep {
         long bidSat = Math.min(targetSat(part, weight, wantedPerKw), mostSat);
         long feeSat = Math.max(bidSat, leastSat(weight, evicted));
         return feeSat > mostSat ? Optional.empty() : Optional.of(new Priced(new SweepOrder(part.channel().channel(),
-                part.requests().stream().map(SweepRequest::output).toList(), utxos, feeSat, rate(feeSat, weight),
-                changeOutputs), part.sum(SweepRequest::valueSat), weight, rate(bidSat, weight)));
+                part.requests().stream().map(SweepRequest::output).toList(), utxos, feeSat,
+                orderedPerKw(feeSat, weight), changeOutputs), part.sum(SweepRequest::valueSat), weight, rate(bidSat, weight)));
     }
 
     /** Without its commitment. */
@@ -153,6 +153,11 @@ final class Sweep {
 
     private long rate(long feeSat, long weight) {
         return (feeSat + batch.parent().feeSat()) * 1000 / (weight + batch.parent().weight());
+    }
+
+    /** The inverse of {@link #feeSat}. Else a refused claim would be ordered a little dearer at every look. */
+    private long orderedPerKw(long feeSat, long weight) {
+        return rate(feeSat, weight + 3);
     }
 
     /** Mempools round a size up to whole virtual bytes. */
