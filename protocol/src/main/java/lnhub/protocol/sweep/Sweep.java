@@ -104,7 +104,8 @@ final class Sweep {
         long feeSat = Math.max(bidSat, leastSat(weight, evicted));
         return feeSat > mostSat ? Optional.empty() : Optional.of(new Priced(new SweepOrder(part.channel().channel(),
                 part.requests().stream().map(SweepRequest::output).toList(), utxos, feeSat,
-                orderedPerKw(feeSat, weight), changeOutputs), part.sum(SweepRequest::valueSat), weight, rate(bidSat, weight)));
+                orderedPerKw(feeSat, weight), changeOutputs), part.sum(SweepRequest::valueSat), weight,
+                rate(bidSat, weight)));
     }
 
     /** Without its commitment. */
