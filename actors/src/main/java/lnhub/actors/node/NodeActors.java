@@ -95,6 +95,7 @@ import lnhub.actors.wakeup.Awakening;
 import lnhub.actors.wakeup.MissingChannels;
 import lnhub.actors.wakeup.WakeUpCalls;
 import lnhub.actors.wallet.WalletShare;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.commitment.LocalSigner;
@@ -185,7 +186,7 @@ public final class NodeActors {
         directory.stateChanges().listen(ChannelLifeLog::log);
         this.tables = Tables.of(outside.database(), system.dispatchers().lookup(ASKING));
         tables.followPolicies(directory);
-        KryoCodec codec = new KryoCodec(NodeRegistry.create());
+        KryoCodec codec = new KryoCodec(AkkaKryoSerializer.registry(system));
         this.seal = new ChannelSeal(codec, seed.secret("backups of channels on " + settings.chainHash()));
         this.feeds = NodeFeeds.start(system, codec, outside.view(), directory, closingListeners,
                 tables.program().isThere());

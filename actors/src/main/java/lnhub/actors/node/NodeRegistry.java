@@ -12,6 +12,7 @@ import lnhub.actors.payment.PaymentRegistrations;
 import lnhub.actors.peer.PeerEvent;
 import lnhub.actors.peer.PeerState;
 import lnhub.actors.wallet.WalletRegistrations;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.persistence.kryo.Registrations;
 
@@ -25,7 +26,12 @@ public final class NodeRegistry {
     }
 
     public static KryoRegistry create() {
-        return KryoRegistry.builder().with(Registrations::protocol).with(NodeRegistry::peers)
+        return create(ClusterVersion.latest());
+    }
+
+    /** For a process that runs the node. */
+    public static KryoRegistry create(ClusterVersion clusterVersion) {
+        return KryoRegistry.builder(clusterVersion).with(Registrations::protocol).with(NodeRegistry::peers)
                 .with(PaymentRegistrations::register).with(MessageRegistrations::register)
                 .with(DirectoryRegistrations::register).with(WalletRegistrations::register)
                 .with(GossipRegistrations::register).with(NewsRegistrations::register)

@@ -4,8 +4,9 @@ import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
-import akka.serialization.SerializerDetails;
+import akka.serialization.SerializationExtension;
 import akka.serialization.SerializationSetup;
+import akka.serialization.SerializerDetails;
 import akka.serialization.SerializerWithStringManifest;
 import java.io.NotSerializableException;
 import java.util.List;
@@ -36,6 +37,12 @@ public final class AkkaKryoSerializer extends SerializerWithStringManifest {
                 SerializerDetails.create("hub-kryo", new AkkaKryoSerializer(system, registry), types)));
     }
 
+    /** The registry that a system was given by {@link #setup}. */
+    public static KryoRegistry registry(ActorSystem<?> system) {
+        return ((AkkaKryoSerializer) SerializationExtension.get(system).serializerByIdentity().apply(IDENTIFIER))
+                .codec.registry();
+    }
+
     @Override
     public int identifier() {
         return IDENTIFIER;
@@ -44,7 +51,7 @@ public final class AkkaKryoSerializer extends SerializerWithStringManifest {
     @Override
     public String manifest(Object value) {
         KryoRegistry.Entry entry = codec.registry().entry(value.getClass());
-        return entry.id() + "." + entry.version();
+        return entry.id() + "." + codec.registry().writtenVersion(entry);
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
@@ -15,12 +16,14 @@ final class EnumForm<E extends Enum<E>> extends Serializer<E> implements Form<E>
     private final Class<E> type;
     private final Map<E, Integer> numbers;
     private final Map<Integer, E> constants = new TreeMap<>();
+    private final Map<E, Since> added;
 
     EnumForm(int id, Class<E> type, ToIntFunction<E> number) {
         super(false, true);
         this.id = id;
         this.type = type;
         this.numbers = new EnumMap<>(type);
+        this.added = new EnumMap<>(type);
         for (E constant : type.getEnumConstants()) {
             int stored = number.applyAsInt(constant);
             E other = constants.put(stored, constant);
@@ -32,8 +35,24 @@ final class EnumForm<E extends Enum<E>> extends Serializer<E> implements Form<E>
         }
     }
 
+    void since(Since first, Enum<?> constant) {
+        added.put(type.cast(constant), first);
+    }
+
+    private Since since(E constant) {
+        return added.getOrDefault(constant, Since.ALWAYS);
+    }
+
+    /** The numbers that are written now. */
+    List<Integer> written() {
+        return constants.keySet().stream().filter(number -> since(constants.get(number)).isCommitted()).toList();
+    }
+
     @Override
     public void write(Kryo kryo, Output output, E value) {
+        if (!since(value).isCommitted()) {
+            throw since(value).refusal(type.getName() + "." + value);
+        }
         output.writeVarInt(numbers.get(value), true);
     }
 
@@ -45,6 +64,7 @@ final class EnumForm<E extends Enum<E>> extends Serializer<E> implements Form<E>
             throw new StoredFormatException(type.getName() + " has no constant with the stored number " + number
                     + ", known are " + constants);
         }
+        since(constant).wasRead();
         return constant;
     }
 

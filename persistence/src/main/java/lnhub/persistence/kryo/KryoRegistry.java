@@ -12,9 +12,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * Every class that may be stored or sent between cluster nodes, with its number for ever and its current version.
@@ -40,9 +42,11 @@ public final class KryoRegistry {
     private final Map<Class<?>, Entry> byType = new HashMap<>();
     private final Map<Integer, Entry> byId = new HashMap<>();
     private final Map<Class<?>, Form<?>> forms;
+    private final ClusterVersion clusterVersion;
 
     private KryoRegistry(Builder builder) {
         forms = Map.copyOf(builder.forms);
+        clusterVersion = builder.clusterVersion;
         builder.resolve();
         builder.ids.forEach((type, id) -> add(entry(id, type, forms.get(type))));
         entries.sort(Comparator.comparingInt(Entry::id));
@@ -62,8 +66,34 @@ public final class KryoRegistry {
         };
     }
 
+    /** Of a registry that writes everything in its latest version. */
     public static Builder builder() {
-        return new Builder();
+        return builder(ClusterVersion.latest());
+    }
+
+    /** Of one that writes only what a release of the committed version reads. */
+    public static Builder builder(ClusterVersion clusterVersion) {
+        return new Builder(clusterVersion);
+    }
+
+    public ClusterVersion clusterVersion() {
+        return clusterVersion;
+    }
+
+    /** The entry's version, or the one before while that is not committed. */
+    int writtenVersion(Entry entry) {
+        return forms.get(entry.type()) instanceof RecordForm<?> composed ? composed.written() : entry.version();
+    }
+
+    /** All that may be written now, a line for each class: its number, and its version or its constants' numbers. */
+    public List<String> written() {
+        return entries.stream().flatMap(entry -> switch (forms.get(entry.type())) {
+            case RecordForm<?> composed when composed.written() == 0 -> Stream.<String>empty();
+            case RecordForm<?> composed -> Stream.of(entry.id() + " v" + composed.written());
+            case EnumForm<?> numbered -> Stream.of(numbered.written()).filter(numbers -> !numbers.isEmpty())
+                    .map(numbers -> entry.id() + " " + numbers);
+            default -> Stream.of(entry.id() + " value");
+        }).toList();
     }
 
     /** All lines, by id. */
@@ -118,8 +148,10 @@ public final class KryoRegistry {
         private final Map<Class<?>, Integer> ids = new LinkedHashMap<>();
         private final Map<Integer, Class<?>> types = new HashMap<>();
         private final List<Consumer<Forms>> formers = new ArrayList<>();
+        private final ClusterVersion clusterVersion;
 
-        private Builder() {
+        private Builder(ClusterVersion clusterVersion) {
+            this.clusterVersion = clusterVersion;
         }
 
         /** Lets a module above add its part of the table: {@code builder.with(ClusterMessages::register)}. */
@@ -148,6 +180,40 @@ public final class KryoRegistry {
                 form.resolveFormer(version, shape, (Function<Object, Object>) (Function<?, ?>) upcast, known);
             });
             return this;
+        }
+
+        /** A registered record came with this cluster version. Until that is committed it is refused. */
+        public Builder since(int version, Class<? extends Record> type) {
+            recordForm(type).since(new Since(version, clusterVersion), Optional.empty());
+            return this;
+        }
+
+        /**
+         * The current version of a registered record came with this cluster version. Until that is committed the
+         * version before is written, and a value that does not fit into it is refused.
+         *
+         * @param downcast to the shape of that version
+         */
+        public <T extends Record> Builder since(int version, Class<T> type, Function<T, ? extends Record> downcast) {
+            recordForm(type).since(new Since(version, clusterVersion),
+                    Optional.of(value -> downcast.apply(type.cast(value))));
+            return this;
+        }
+
+        /** A constant of a registered enum came with this cluster version. Until that is committed it is refused. */
+        public Builder since(int version, Enum<?> constant) {
+            if (!(forms.get(constant.getDeclaringClass()) instanceof EnumForm<?> form)) {
+                throw new IllegalArgumentException(constant.getDeclaringClass().getName() + " is not registered yet");
+            }
+            form.since(new Since(version, clusterVersion), constant);
+            return this;
+        }
+
+        private RecordForm<?> recordForm(Class<?> type) {
+            if (!(forms.get(type) instanceof RecordForm<?> form)) {
+                throw new IllegalArgumentException(type.getName() + " is not registered yet");
+            }
+            return form;
         }
 
         /** An enum; let {@code number} be an exhaustive switch, so that a new constant does not compile without one. */

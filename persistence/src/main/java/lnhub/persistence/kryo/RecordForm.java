@@ -4,6 +4,7 @@ import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -19,6 +20,9 @@ final class RecordForm<T> extends Serializer<T> implements Form<T> {
     private final int version;
     private final Former[] formers;
     private RecordLayout layout;
+    private Since since = Since.ALWAYS;
+    /** To the shape of the version before; empty when the release before does not have the class. */
+    private Optional<Function<Object, ?>> downcast = Optional.empty();
 
     RecordForm(int id, Class<T> type, int version) {
         super(false, true);
@@ -55,10 +59,34 @@ final class RecordForm<T> extends Serializer<T> implements Form<T> {
         }
     }
 
+    void since(Since first, Optional<Function<Object, ?>> toFormer) {
+        if (toFormer.isPresent() && version == 1) {
+            throw new IllegalArgumentException(type.getName() + " has no version before 1 to be written in");
+        }
+        since = first;
+        downcast = toFormer;
+    }
+
     @Override
     public void write(Kryo kryo, Output output, T value) {
-        output.writeByte(version);
-        layout.write(kryo, output, value);
+        if (since.isCommitted()) {
+            output.writeByte(version);
+            layout.write(kryo, output, value);
+            return;
+        }
+        Object shaped = downcast.orElseThrow(() -> since.refusal(type.getName())).apply(value);
+        Former former = formers[version - 1];
+        // Else a state that is replayed, or a message that arrives, would differ from the one in memory.
+        if (!former.upcast.apply(shaped).equals(value)) {
+            throw since.refusal("what version " + version + " adds to " + type.getName());
+        }
+        output.writeByte(version - 1);
+        former.layout.write(kryo, output, shaped);
+    }
+
+    /** The version that is written now; 0 when none is. */
+    int written() {
+        return since.isCommitted() ? version : downcast.map(_ -> version - 1).orElse(0);
     }
 
     @Override
@@ -70,6 +98,7 @@ final class RecordForm<T> extends Serializer<T> implements Form<T> {
     public T read(Kryo kryo, Input input) {
         int stored = input.readByteUnsigned();
         if (stored == version) {
+            since.wasRead();
             return type.cast(layout.read(kryo, input));
         }
         if (stored > version) {

@@ -148,6 +148,12 @@ public enum Dialect {
             }
         }
 
+        /** Less than deadlock_timeout, after which the server might end a channel's transaction instead. */
+        @Override
+        void waitBrieflyForLocks(Connection connection) throws SQLException {
+            Sql.update(connection, "SET LOCAL lock_timeout = '300ms'");
+        }
+
         @Override
         String now() {
             return "statement_timestamp()";
@@ -239,6 +245,16 @@ public enum Dialect {
     /** Within a transaction: a process that is killed leaves all of these changes or none. */
     <T> T changeTables(Connection connection, Sql.Work<T> work) throws SQLException {
         return work.in(connection);
+    }
+
+    /** Until the transaction ends, a statement fails that waits for a lock for longer than payments should. */
+    void waitBrieflyForLocks(Connection connection) throws SQLException {
+        // Where only one process runs, nobody holds one.
+    }
+
+    /** Whether it has failed for {@link #waitBrieflyForLocks}: PostgreSQL's lock_not_available. */
+    static boolean isLockTimeout(SQLException failed) {
+        return "55P03".equals(failed.getSQLState());
     }
 
     /** When a statement began, perhaps long after its transaction, whose time CURRENT_TIMESTAMP is. */

@@ -46,9 +46,18 @@ public final class Processes {
     }
 
     private final DataSource dataSource;
+    private final Release release;
+    private final String build;
 
     public Processes(DataSource dataSource) {
+        this(dataSource, Release.OWN, "");
+    }
+
+    /** @param release of the process that starts. @param build its version and commit, for the operator */
+    public Processes(DataSource dataSource, Release release, String build) {
         this.dataSource = dataSource;
+        this.release = release;
+        this.build = build;
     }
 
     /**
@@ -57,13 +66,15 @@ public final class Processes {
      *
      * @param past the process that this one comes after, which has ended for certain; empty if there is none
      * @return all processes that are left, this one too, in the order in which they started
-     * @throws IllegalStateException when a newer build has changed the tables since this one looked at them
+     * @throws IllegalStateException when a newer release was committed since this one looked at the tables
      */
     public List<Row> start(String id, String past, String address, Duration silent) throws SQLException {
         return inTurn(connection -> {
-            Schema.current(connection);
+            ClusterVersions.admit(connection, Schema.current(connection), release);
             delete(connection, past);
             insert(connection, id, address);
+            Sql.update(connection, "UPDATE hub_process SET cluster_version = ?, build = ? WHERE id = ?",
+                    release.clusterVersion(), build, id);
             strikeOff(connection, id, silent, address.isEmpty() ? "" : " AND address = ''");
             return all(connection);
         });
@@ -142,8 +153,14 @@ public final class Processes {
         strikeOff(connection, "", silent, "");
         if (!Sql.query(connection, "SELECT 1 FROM hub_process", row -> true).isEmpty()) {
             throw new IllegalStateException("an older build runs this node, or did within the last " + DEAD.toSeconds()
-                    + " s, and could not go on with this one's tables: stop all its processes, then start this one");
+                    + " s, and cannot go on beside this one: stop all its processes, then start this one");
         }
+    }
+
+    /** Until the transaction ends no process starts. One that died before it became a member is struck off. */
+    static void holdStarts(Connection connection) throws SQLException {
+        Dialect.of(connection).takeTurn(connection, START_LOCK);
+        strikeOff(connection, "", DEAD, " AND stage = 'STARTING'");
     }
 
     /**
@@ -214,6 +231,10 @@ public final class Processes {
         try (Connection connection = dataSource.getConnection()) {
             return connection.getMetaData().getURL().split("[?;]", 2)[0];
         }
+    }
+
+    public ClusterVersions.Status versions() throws SQLException {
+        return new ClusterVersions(dataSource).status();
     }
 
     /** In the order in which they started. */

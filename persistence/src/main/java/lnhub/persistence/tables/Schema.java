@@ -5,11 +5,12 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -17,53 +18,100 @@ import javax.sql.DataSource;
  * {@code hub_schema}. A file that was released is never edited; the next change is the next file.
  */
 public final class Schema {
-    private static final List<String> MIGRATIONS = List.of("001-journal.sql", "002-hub.sql", "003-operator.sql",
-            "004-epoch.sql", "005-revoked.sql", "006-wallet.sql", "007-process.sql", "008-fence.sql",
-            "009-history.sql", "010-gap.sql", "011-macaroon.sql", "012-ledger.sql",
-            "013-wallet-transactions.sql", "014-success.sql", "015-learned.sql", "016-deaf.sql",
-            "017-inbound.sql", "018-program.sql", "019-snapshot.sql", "020-writer.sql", "021-deletion.sql",
-            "022-replacement.sql", "023-runs.sql", "024-accepted.sql", "025-backlog.sql");
-
     /** The version this build writes. */
-    public static final int VERSION = MIGRATIONS.size();
-
+    public static final int VERSION = Release.OWN.migrations().size();
     /** From this version on the processes that run are listed. */
-    private static final int WITH_PROCESSES = MIGRATIONS.indexOf("007-process.sql") + 1;
-
+    private static final int WITH_PROCESSES = Release.OWN.migrations().indexOf("007-process.sql") + 1;
+    private static final int TRIES_BESIDE_OTHERS = 20;
+    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
     /** Any number; two nodes that start at once take turns on it. */
     private static final long MIGRATION_LOCK = 0x6c6e687562L;
 
     private Schema() {
     }
 
+    /** @param committed the cluster version */
+    private record Found(int schema, int committed) {
+        /** Whether the processes that run may go on while that release migrates, and beside it. */
+        boolean suits(Release release) {
+            return committed >= release.oldestClusterVersion();
+        }
+    }
+
     /**
-     * Safe to call at every start and by several nodes at once.
+     * Safe to call at every start and by several nodes at once. The release before this one keeps running, since
+     * migrations only add. Any older one must have stopped, and cannot come back.
      *
-     * @throws IllegalStateException when a newer build has already changed the tables, or an older one runs on them
+     * @throws IllegalStateException when a newer release is committed, or a release runs that is too old for this one
      */
     public static void migrate(DataSource dataSource) throws SQLException {
-        migrate(dataSource, VERSION);
+        migrate(dataSource, Release.OWN);
     }
 
     /** To a certain version, so that tests can start from an older one. */
     static void migrate(DataSource dataSource, int version) throws SQLException {
-        int current = Sql.transaction(dataSource, Schema::takeTurn);
-        if (current >= version) {
-            return;
+        migrate(dataSource, new Release(ClusterVersions.NONE, Release.OWN.migrations().subList(0, version)));
+    }
+
+    static void migrate(DataSource dataSource, Release release) throws SQLException {
+        Found found = Sql.transaction(dataSource, connection -> takeTurn(connection, release));
+        if (!found.suits(release)) {
+            migrateAlone(dataSource, release,
+                    found.schema >= WITH_PROCESSES ? new Processes(dataSource).awaitSilent() : Processes.DEAD);
+        } else if (found.schema < release.migrations().size()) {
+            migrateBesideOthers(dataSource, release);
         }
-        Duration dead = concernsProcesses(current, version) ? new Processes(dataSource).awaitSilent() : Processes.DEAD;
-        Sql.transaction(dataSource, connection -> Dialect.of(connection).changeTables(connection, same -> {
-            migrate(same, version, dead);
+    }
+
+    private static void migrateAlone(DataSource dataSource, Release release, Duration dead) throws SQLException {
+        changeTables(dataSource, connection -> {
+            Found found = takeTurn(connection, release);
+            if (found.suits(release)) {
+                // Another process of this release was faster.
+                return apply(connection, found, release);
+            }
+            if (found.schema >= WITH_PROCESSES) {
+                Processes.requireNone(connection, dead);
+                // No heartbeat does it now, and a table cannot be changed under a frozen one's transaction.
+                Dialect.of(connection).endHalfSent(connection);
+            }
+            apply(connection, found, release);
+            if (release.clusterVersion() != ClusterVersions.NONE) {
+                ClusterVersions.raise(connection, release.clusterVersion());
+            }
             return null;
-        }));
+        });
     }
 
-    private static boolean concernsProcesses(int current, int version) {
-        return current >= WITH_PROCESSES && current < version;
+    /** While a migration waits for a table, all who want that table wait behind it. So it gives way and tries again. */
+    private static void migrateBesideOthers(DataSource dataSource, Release release) throws SQLException {
+        for (int tries = 1; true; tries++) {
+            try {
+                changeTables(dataSource, connection -> {
+                    Found found = takeTurn(connection, release);
+                    Dialect.of(connection).waitBrieflyForLocks(connection);
+                    return apply(connection, found, release);
+                });
+                return;
+            } catch (SQLException failed) {
+                if (!Dialect.isLockTimeout(failed)) {
+                    throw failed;
+                }
+                if (tries == TRIES_BESIDE_OTHERS) {
+                    throw new IllegalStateException("the tables cannot be migrated while a long transaction, such as a"
+                            + " dump, uses them; nothing was changed: start again when it has ended", failed);
+                }
+                LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+            }
+        }
     }
 
-    /** @return the version that the tables have, until the transaction ends */
-    private static int takeTurn(Connection connection) throws SQLException {
+    private static void changeTables(DataSource dataSource, Sql.Work<Void> work) throws SQLException {
+        Sql.transaction(dataSource, connection -> Dialect.of(connection).changeTables(connection, work));
+    }
+
+    /** @return what the database has, until the transaction ends */
+    private static Found takeTurn(Connection connection, Release release) throws SQLException {
         // A large table may take its time, and another process its turn.
         connection.setNetworkTimeout(Runnable::run, 0);
         Dialect.of(connection).takeTurn(connection, MIGRATION_LOCK);
@@ -72,29 +120,22 @@ public final class Schema {
                     + "name VARCHAR(100) NOT NULL, "
                     + "applied TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP NOT NULL)");
         }
-        return current(connection);
+        int schema = current(connection);
+        return new Found(schema, ClusterVersions.admit(connection, schema, release));
     }
 
-    private static void migrate(Connection connection, int version, Duration dead) throws SQLException {
-        int current = takeTurn(connection);
-        if (concernsProcesses(current, version)) {
-            Processes.requireNone(connection, dead);
-            // No heartbeat does it now, and a table cannot be changed under a frozen one's transaction.
-            Dialect.of(connection).endHalfSent(connection);
+    private static Void apply(Connection connection, Found found, Release release) throws SQLException {
+        for (int next = found.schema + 1; next <= release.migrations().size(); next++) {
+            apply(connection, Dialect.of(connection), next, release.migrations().get(next - 1));
         }
-        for (int next = current + 1; next <= version; next++) {
-            apply(connection, Dialect.of(connection), next);
-        }
+        return null;
     }
 
-    private static void apply(Connection connection, Dialect dialect, int version) throws SQLException {
-        String name = MIGRATIONS.get(version - 1);
+    private static void apply(Connection connection, Dialect dialect, int version, String name) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             // H2 commits after each DDL statement, so its files say IF NOT EXISTS and can be applied again.
-            for (String sql : read(dialect.folder() + "/" + name).split(";\\s*\\R")) {
-                if (!sql.isBlank()) {
-                    statement.execute(sql);
-                }
+            for (String sql : statements(dialect, name)) {
+                statement.execute(sql);
             }
         }
         try (PreparedStatement insert = connection.prepareStatement(
@@ -105,24 +146,21 @@ public final class Schema {
         }
     }
 
-    /** @throws IllegalStateException when it is a newer build's */
+    /** Higher than this build's while the next release is on trial. */
     static int current(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT COALESCE(MAX(version), 0) FROM hub_schema")) {
-            row.next();
-            int current = row.getInt(1);
-            if (current > VERSION) {
-                throw new IllegalStateException("the database has schema version " + current
-                        + ", this build knows up to " + VERSION + ": a newer build has used it; run that one");
-            }
-            return current;
-        }
+        return Sql.query(connection, "SELECT COALESCE(MAX(version), 0) FROM hub_schema", row -> row.getInt(1))
+                .getFirst();
     }
 
     /** When the first tables were made, in milliseconds since 1970: the same in all backups and standbys. */
     public static long madeAt(DataSource dataSource) throws SQLException {
         return Sql.query(dataSource, "SELECT applied FROM hub_schema WHERE version = 1",
                 row -> row.getTimestamp(1).getTime()).getFirst();
+    }
+
+    static List<String> statements(Dialect dialect, String name) {
+        return Stream.of(read(dialect.folder() + "/" + name).split(";\\s*\\R"))
+                .filter(sql -> !sql.isBlank()).toList();
     }
 
     private static String read(String file) {

@@ -67,17 +67,6 @@ class SchemaTest {
 
     @ParameterizedTest
     @EnumSource(Dialect.class)
-    void refusesANewerSchema(Dialect dialect) throws SQLException {
-        try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
-            Schema.migrate(tables);
-            execute(tables, "INSERT INTO hub_schema (version, name) VALUES (99, 'future')");
-            assertThatThrownBy(() -> Schema.migrate(tables)).isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("schema version 99");
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource(Dialect.class)
     void aDatabaseBelongsToOneNodeOnOneChain(Dialect dialect) throws SQLException {
         try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
             Identity.claim(tables, NODE, REGTEST);

@@ -23,10 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An older build could not start again on newer tables, nor read the channels that a newer one has written. */
+/** A build without a cluster version could not start again on newer tables, nor read what a newer one writes. */
 @Tag("proof")
 class UpdateBesideOlderBuildTest {
     private static final Duration DEAD = Duration.ofSeconds(10);
+    private static final int LAST_WITHOUT_CLUSTER_VERSION = 25;
     private static final int BEFORE_A_TRIGGER = 20;
     private static final String APPEND = "INSERT INTO event_journal (persistence_id, sequence_number, writer, "
             + "event_payload, event_ser_id, event_ser_manifest) VALUES ('channel', 1, 'frozen', '', 1, '')";
@@ -40,7 +41,7 @@ class UpdateBesideOlderBuildTest {
         try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
             Processes processes = olderBuild(tables);
             assertThatThrownBy(() -> Schema.migrate(tables)).hasMessageContaining("an older build runs this node");
-            assertThat(version(tables)).isEqualTo(Schema.VERSION - 1);
+            assertThat(version(tables)).isEqualTo(LAST_WITHOUT_CLUSTER_VERSION);
             assertThat(processes.heard("older", Stage.MEMBER)).as("whether it goes on").isTrue();
             processes.gone("older");
             Schema.migrate(tables);
@@ -66,7 +67,7 @@ class UpdateBesideOlderBuildTest {
         try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource();
                 ExecutorService newer = Executors.newSingleThreadExecutor()) {
             Schema.migrate(tables, BEFORE_A_TRIGGER);
-            new Processes(tables).start("older", "", "akka://hub@10.0.0.1:25520", DEAD);
+            list(tables);
             try (Socket _ = HalfSent.batch(tables, APPEND)) {
                 newer.submit(() -> {
                     execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '10' SECOND");
@@ -85,7 +86,7 @@ class UpdateBesideOlderBuildTest {
         try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource();
                 ExecutorService newer = Executors.newSingleThreadExecutor()) {
             Schema.migrate(tables, BEFORE_A_TRIGGER);
-            new Processes(tables).start("older", "", "akka://hub@10.0.0.1:25520", DEAD);
+            list(tables);
             try (HalfSentSnapshot _ = new HalfSentSnapshot(tables)) {
                 newer.submit(() -> {
                     execute(tables, "UPDATE hub_process SET heard_at = heard_at - INTERVAL '10' SECOND");
@@ -109,7 +110,7 @@ class UpdateBesideOlderBuildTest {
                     TimeUnit.SECONDS);
             assertThatThrownBy(() -> Schema.migrate(tables)).hasMessageContaining("an older build runs this node");
             assertThat(heartbeat.get()).as("whether it goes on").isTrue();
-            assertThat(version(tables)).isEqualTo(Schema.VERSION - 1);
+            assertThat(version(tables)).isEqualTo(LAST_WITHOUT_CLUSTER_VERSION);
         }
     }
 
@@ -146,18 +147,24 @@ class UpdateBesideOlderBuildTest {
     void oneThatWasStillStartingIsNotListed(Dialect dialect) throws SQLException {
         try (HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource()) {
             Schema.migrate(tables);
-            execute(tables, "INSERT INTO hub_schema (version, name) VALUES (99, 'future')");
+            execute(tables, "UPDATE hub_cluster SET version = 99");
             assertThatThrownBy(() -> new Processes(tables).start("older", "", "akka://hub@10.0.0.1:25520", DEAD))
-                    .hasMessageContaining("a newer build has used it");
+                    .hasMessageContaining("committed to cluster version 99");
         }
     }
 
     private static Processes olderBuild(HikariDataSource tables) throws SQLException {
-        Schema.migrate(tables, Schema.VERSION - 1);
+        Schema.migrate(tables, LAST_WITHOUT_CLUSTER_VERSION);
         Processes processes = new Processes(tables);
-        processes.start("older", "", "akka://hub@10.0.0.1:25520", DEAD);
+        list(tables);
         processes.heard("older", Stage.MEMBER);
         return processes;
+    }
+
+    /** As such a build does it. */
+    private static void list(HikariDataSource tables) throws SQLException {
+        execute(tables, "INSERT INTO hub_process (id, address, stage, started_at, heard_at) "
+                + "VALUES ('older', 'akka://hub@10.0.0.1:25520', 'STARTING', CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)");
     }
 
     private static int version(HikariDataSource tables) throws SQLException {

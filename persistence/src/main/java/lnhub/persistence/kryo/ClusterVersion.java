@@ -1,0 +1,32 @@
+package lnhub.persistence.kryo;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The committed cluster version, as far as this process knows it. It decides in which format records and messages are
+ * written, and it only rises.
+ */
+public final class ClusterVersion {
+    private final AtomicInteger committed;
+
+    public ClusterVersion(int committed) {
+        this.committed = new AtomicInteger(committed);
+    }
+
+    /** For whoever writes nothing that another release reads. */
+    public static ClusterVersion latest() {
+        return new ClusterVersion(Integer.MAX_VALUE);
+    }
+
+    /** Whether what came with that cluster version may be stored and sent. */
+    public boolean allows(int version) {
+        return committed.get() >= version;
+    }
+
+    /** The database says so, or something was read that only a process writes which knows of the commit. */
+    public void committed(int version) {
+        if (!allows(version)) {
+            committed.accumulateAndGet(version, Math::max);
+        }
+    }
+}
