@@ -8,6 +8,9 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>hub</name>
+  <licenses>
+    <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0</url></license>
+  </licenses>
 
   <modules>
     <module>protocol</module>
@@ -22,6 +25,8 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- The time of every entry in jars and archive, so that one commit always builds the same bytes. -->
+    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <scala>2.13</scala>
     <!-- Each version is free only from a date of its own on: ops/decisions/akka-version.md. -->
     <akka>2.8.5</akka>

@@ -14,32 +14,28 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import lnhub.node.seed.Passphrase;
+import lnhub.node.seed.SeedFile;
 import lnhub.ops.access.DataFiles;
 import lnhub.protocol.crypto.NodeSeed;
-import lnhub.protocol.units.Bytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's data folder, held by one process at a time, with the seed in it. The seed is the node: its mnemonic is kept
- * in {@code seed.txt}, readable by the owner alone, and every key derives from it. The day on which it was made may
- * stand below: no coin is older, so the chain need not be read from before it.
+ * A node's data folder, held by one process at a time, with the seed in it. The seed is the node: every key derives
+ * from it.
  */
-final class DataFolder implements AutoCloseable {
+public final class DataFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
     static final String JOURNAL = "hub.mv.db";
-    static final String SEED = "seed.txt";
+    static final String SEED = SeedFile.NAME;
     private static final String ID = "process-id";
     private static final String LOCK = "lock";
-    private static final int ENTROPY_BYTES = 32;
 
     private final Path path;
     private final FileChannel channel;
@@ -52,7 +48,7 @@ final class DataFolder implements AutoCloseable {
     }
 
     /** @throws IOException when another process, or this one, uses the folder already */
-    static DataFolder open(Path path) throws IOException {
+    public static DataFolder open(Path path) throws IOException {
         Files.createDirectories(path);
         FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
@@ -123,58 +119,40 @@ final class DataFolder implements AutoCloseable {
         return new ProcessId(id, last.size() == 2 && last.getLast().equals(held) ? last.getFirst() : "");
     }
 
-    /** The seed; a new one at the first start. A file that cannot be read is an error, never a reason for a new one. */
-    NodeSeed seed(SecureRandom random) throws IOException {
-        Path file = path.resolve(SEED);
-        // Nor is one that a disk with errors, or one that is not mounted, does not show.
-        if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-            return read(file);
-        }
-        if (!Files.notExists(path.resolve(JOURNAL))) {
-            throw new IOException(file
+    /** Whether there is one, or may be: a disk with errors, or one that is not mounted, does not show it. */
+    public static boolean hasSeed(Path folder) {
+        return !Files.notExists(folder.resolve(SEED), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** @throws IOException when a node has run here, whose seed a new one must not take the place of */
+    public static void requireNoJournal(Path folder) throws IOException {
+        if (!Files.notExists(folder.resolve(JOURNAL))) {
+            throw new IOException(folder.resolve(SEED)
                     + " is missing, but the folder has a journal: restore the mnemonic of that node");
         }
-        byte[] entropy = new byte[ENTROPY_BYTES];
-        random.nextBytes(entropy);
-        NodeSeed seed = NodeSeed.of(Bytes.wrap(entropy));
-        String text = String.join(" ", seed.toMnemonic()) + "\n" + LocalDate.now(ZoneOffset.UTC) + "\n";
-        // A crash leaves either no seed or a whole one.
-        DataFiles.write(file, text.getBytes(StandardCharsets.UTF_8), true);
-        return seed;
+    }
+
+    /** The seed; a new one at the first start. A file that cannot be read is an error, never a reason for a new one. */
+    NodeSeed seed(SecureRandom random, Passphrase passphrase) throws IOException {
+        Path file = path.resolve(SEED);
+        if (!hasSeed(path)) {
+            requireNoJournal(path);
+            if (passphrase.isGiven()) {
+                throw new IOException(file + " is missing, and a passphrase is given for it: put the node's seed"
+                        + " there, or make one with \"hub init\"");
+            }
+            SeedFile.generate(random).write(file);
+        }
+        SeedFile seed = SeedFile.read(file);
+        if (passphrase.isGiven() && !seed.isEncrypted()) {
+            LOG.warn("a passphrase is given, but {} is not encrypted: run \"hub seed encrypt\"", file);
+        }
+        return seed.open(passphrase);
     }
 
     /** When the seed was made, if its file says so. */
     Optional<Instant> seedMade() throws IOException {
-        String last = lines(path.resolve(SEED)).getLast();
-        try {
-            return isDate(last) ? Optional.of(LocalDate.parse(last).atStartOfDay().toInstant(ZoneOffset.UTC))
-                    : Optional.empty();
-        } catch (DateTimeParseException invalid) {
-            throw new IOException(path.resolve(SEED) + " ends with " + last + ", which is no date like 2026-12-31");
-        }
-    }
-
-    private static boolean isDate(String line) {
-        return Character.isDigit(line.charAt(0));
-    }
-
-    private static List<String> lines(Path file) throws IOException {
-        List<String> lines = Files.readString(file, StandardCharsets.UTF_8).lines().map(String::strip)
-                .filter(line -> !line.isEmpty()).toList();
-        if (lines.isEmpty()) {
-            throw new IOException(file + " is empty; it should hold the mnemonic of 24 words");
-        }
-        return lines;
-    }
-
-    private static NodeSeed read(Path file) throws IOException {
-        List<String> words = lines(file).stream().filter(line -> !isDate(line))
-                .flatMap(line -> Arrays.stream(line.split("\\s+"))).toList();
-        try {
-            return NodeSeed.fromMnemonic(words);
-        } catch (IllegalArgumentException invalid) {
-            throw new IOException(file + " does not hold a mnemonic of 24 words: " + invalid.getMessage());
-        }
+        return SeedFile.read(path.resolve(SEED)).made().map(day -> day.atStartOfDay().toInstant(ZoneOffset.UTC));
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.chain.Chain;
@@ -48,6 +49,8 @@ import lnhub.node.membership.ChainLag;
 import lnhub.node.membership.ClusterTransport;
 import lnhub.node.membership.DatabaseEpoch;
 import lnhub.node.membership.Membership;
+import lnhub.node.membership.VersionWatch;
+import lnhub.node.seed.Passphrase;
 import lnhub.node.transport.Knock;
 import lnhub.node.transport.LightningTransport;
 import lnhub.node.transport.TransportSettings;
@@ -57,6 +60,7 @@ import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
 import lnhub.ops.api.ProcessControl;
 import lnhub.ops.page.DatabaseCheck;
+import lnhub.ops.rest.HealthServer;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.journal.JournalTrial;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
@@ -64,6 +68,7 @@ import lnhub.persistence.tables.Compaction;
 import lnhub.persistence.tables.DurabilityMonitor;
 import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Processes;
+import lnhub.persistence.tables.Release;
 import lnhub.persistence.tables.SameLogin;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.crypto.NodeSeed;
@@ -104,7 +109,9 @@ public final class HubNode implements RunningNode {
     private ActorSystem system;
     private ChainLag lag;
     private Supplier<List<DatabaseCheck>> databaseChecks;
+    private VersionWatch versions;
     private volatile NodeAssembly assembly;
+    private volatile BooleanSupplier ready = () -> false;
 
     private HubNode() {
     }
@@ -133,10 +140,13 @@ public final class HubNode implements RunningNode {
 
     private void run(NodeConfig config, Config raw) throws Exception {
         Config journal = ClusterTransport.akka(config.cluster()).withFallback(journal(config, raw)).resolve();
+        if (config.health().isPresent()) {
+            own(HealthServer.start(config.health().get(), () -> !lifetime.isStopping() && ready.getAsBoolean()));
+        }
         FirstStart.check(config, journal, DATABASE_WITHIN);
         SecureRandom random = new SecureRandom();
         DataFolder folder = own(DataFolder.open(config.dataFolder()));
-        NodeSeed seed = folder.seed(random);
+        NodeSeed seed = folder.seed(random, Passphrase.of(config.passphraseFile()));
         nodeId = seed.nodeKey().publicKey();
         Networks network = Networks.of(config.network());
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
@@ -148,6 +158,7 @@ public final class HubNode implements RunningNode {
         DatabaseEpoch epoch = own(DatabaseEpoch.open(folder.path(), tables, config.journal().olderDatabase(),
                 this::stop));
         membership.vouchBy(epoch);
+        membership.watch(versions);
 
         LastFeeRates feeRates = new LastFeeRates(folder.path());
         Chain chain = own(new BitcoindChain(network.chainConfig(config.chain()), feeRates::keep));
@@ -171,6 +182,25 @@ public final class HubNode implements RunningNode {
         membership.join(system);
         listen(config, seed, tables);
         settle(chain, view, pool, random);
+        if (!config.cluster().enabled()) {
+            // Last, so that the release before can still be started when this one does not.
+            versions.commitNow();
+        }
+        ready = this::takesPeers;
+    }
+
+    /**
+     * Once it takes channels. The database and the chain do not count: when they are away for all, a balancer would cut
+     * off every peer, and a process that alone lacks them ends.
+     */
+    private boolean takesPeers() {
+        return isOldest()
+                || Settled.in(Adapter.toTyped(system)).addresses().contains(Cluster.get(system).selfAddress());
+    }
+
+    private boolean isOldest() {
+        Cluster cluster = Cluster.get(system);
+        return !cluster.state().members().exists(other -> other.isOlderThan(cluster.selfMember()));
     }
 
     /** Not only once they have: Akka's own end has no limit, and one actor or connection can hold it up. */
@@ -198,15 +228,14 @@ public final class HubNode implements RunningNode {
         String name = "hub-" + node.network() + "-" + nodeId.toHex().substring(0, NAME_DIGITS);
         Config config = journal.withValue(Survivors.PROCESS_ID, ConfigValueFactory.fromAnyRef(process.id()));
         return ActorSystem.create(name, ActorSystemSetup.create(BootstrapSetup.create(config),
-                AkkaKryoSerializer.setup(NodeRegistry.create()), epoch.latest(process.id()),
+                AkkaKryoSerializer.setup(NodeRegistry.create(versions.version())), epoch.latest(process.id()),
                 ClusterTransport.tls(node.cluster(), seed::secret)));
     }
 
     /** Only from other processes channels will move here. Who is the first has them all now, and no time to lose. */
     private void settle(Chain chain, ChainView view, JournalTrial pool, SecureRandom random) {
-        Cluster cluster = Cluster.get(system);
         Settled settled = Settled.in(Adapter.toTyped(system));
-        if (!cluster.state().members().exists(other -> other.isOlderThan(cluster.selfMember()))) {
+        if (isOldest()) {
             settled.after(SETTLING, () -> true); // until then nothing moves away from it either
             return;
         }
@@ -238,7 +267,8 @@ public final class HubNode implements RunningNode {
     private Membership membership(NodeConfig config, DataFolder.ProcessId process, Config journal) throws Exception {
         // Who is not heard of there is given up: that must wait for nobody's query. One connection only: while its own
         // heartbeat hangs, a process that starts cannot look, and take the others' hanging ones for silence.
-        Processes processes = new Processes(own(DatabaseStartup.open(journal, 1, DATABASE_WITHIN)));
+        Processes processes = new Processes(own(DatabaseStartup.open(journal, 1, DATABASE_WITHIN)), Release.OWN,
+                Build.text());
         Membership membership = own(new Membership(processes, process.id(), process.past(),
                 () -> stop(config.cluster().enabled() ? CUT_OFF : REPLACED)));
         if (!config.cluster().enabled()) {
@@ -259,7 +289,7 @@ public final class HubNode implements RunningNode {
         NodeApi node = assembly.api(lightning, new KeptBackup(backups), this::stopAsTold);
         own(BackupFile.keep(backups, node.channelBackups()));
         api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access,
-                new ProcessControl(config.misread(), databaseChecks, new LogLevels())));
+                new ProcessControl(config.misread(), databaseChecks, new LogLevels(), versions)));
     }
 
     private ServerAccess access(NodeConfig config, NodeSeed seed, HikariDataSource tables) throws IOException {
@@ -282,6 +312,7 @@ public final class HubNode implements RunningNode {
     private void prepareTables(HikariDataSource tables, Networks network) throws SQLException {
         SameLogin.require(tables);
         Identity.claim(tables, nodeId, network.chainHash());
+        versions = new VersionWatch(tables);
         DurabilityMonitor durability = own(DurabilityMonitor.start(tables));
         databaseChecks = () -> DatabaseChecks.of(durability.risks(), network.isMainnet());
         own(Compaction.start(tables));

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Optional;
+import lnhub.node.seed.Passphrase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +47,8 @@ class DataFolderTest {
         for (Path target : new Path[] {folder.resolve("away"), seed}) {
             Files.createSymbolicLink(seed, target);
             try (DataFolder data = DataFolder.open(folder)) {
-                assertThatThrownBy(() -> data.seed(new SecureRandom())).isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> data.seed(new SecureRandom(), Passphrase.of(Optional.empty())))
+                        .isInstanceOf(IOException.class);
             }
             assertThat(seed).isSymbolicLink();
             Files.delete(seed);

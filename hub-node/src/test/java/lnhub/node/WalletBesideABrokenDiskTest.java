@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import lnhub.actors.chain.Chain;
@@ -19,6 +20,7 @@ import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.chain.RegtestServer;
+import lnhub.node.seed.Passphrase;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -51,7 +53,8 @@ class WalletBesideABrokenDiskTest {
         seed = data.path().resolve("seed.txt");
         NodeConfig config = NodeConfig.of(NodeConfig.read(
                 Files.writeString(folder.resolve("node.conf"), "hub.chain { user = u, password = p }")));
-        opener = new NodeWallet(config, data, data.seed(new SecureRandom()), chain, tables, () -> true, _ -> { })
+        opener = new NodeWallet(config, data, data.seed(new SecureRandom(), Passphrase.of(Optional.empty())),
+                chain, tables, () -> true, _ -> { })
                 .setup(_ -> { }).opener();
     }
 

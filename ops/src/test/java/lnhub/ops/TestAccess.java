@@ -51,7 +51,7 @@ public final class TestAccess {
             }
             return "api=debug, peer=debug";
         }
-    });
+    }, new FakeUpgrades());
 
     /** Little, so that one who does not read is soon somebody who cannot be told more. */
     private static final int MOST_UNREAD_BYTES = 1 << 16;

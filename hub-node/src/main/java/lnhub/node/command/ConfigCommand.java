@@ -48,6 +48,8 @@ final class ConfigCommand implements Runnable {
             config.chain().cookieFile().filter(cookie -> !Files.isReadable(cookie)).ifPresent(cookie -> faults.add(
                     "hub.chain.cookie-file " + cookie + " is missing or cannot be read: bitcoind writes it while it"
                             + " runs, in the folder of its network"));
+            config.passphraseFile().filter(secret -> !Files.isReadable(secret)).ifPresent(secret -> faults.add(
+                    "hub.seed.passphrase-file " + secret + " is missing or cannot be read"));
             if (!faults.isEmpty()) {
                 throw new IllegalArgumentException(String.join("\n", faults));
             }

@@ -2,10 +2,12 @@ package lnhub.node.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import lnhub.node.Build;
 import lnhub.node.RunningNode;
 import lnhub.node.sandbox.demo.DemoChain;
 import lnhub.ops.command.Arguments;
 import lnhub.ops.command.Verbs;
+import lnhub.persistence.tables.Release;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -24,6 +26,9 @@ public final class HubCommand implements Runnable {
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
     private boolean help;
 
+    @Option(names = {"-V", "--version"}, description = "show the version and commit of this program")
+    private boolean version;
+
     private HubCommand() {
     }
 
@@ -36,10 +41,13 @@ public final class HubCommand implements Runnable {
     /** @param chains for the demonstration. @param bitcoinds for the demonstration on a real bitcoind */
     public static CommandLine commandLine(
             RunningNode.Starter nodes, DemoChain.Starter chains, DemoChain.Starter bitcoinds) {
+        CommandLine cluster = new CommandLine(new ClusterCommand(nodes, chains));
+        Verbs.cluster().forEach(cluster::addSubcommand);
         CommandLine hub = toStart(nodes)
+                .addSubcommand(new InitCommand())
+                .addSubcommand(new CommandLine(new SeedCommand()).addSubcommand(new SeedCommand.Encrypt()))
                 .addSubcommand(new DemoCommand(nodes, chains, bitcoinds))
-                .addSubcommand(new CommandLine(new ClusterCommand(nodes, chains))
-                        .addSubcommand(Verbs.clusterStatus()))
+                .addSubcommand(cluster)
                 .addSubcommand(new LabCommand())
                 .addSubcommand(new CommandLine(new ConfigCommand()).addSubcommand(new ConfigCommand.Check()))
                 .addSubcommand(new MineCommand())
@@ -62,6 +70,11 @@ public final class HubCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a command is missing");
+        if (!version) {
+            throw new ParameterException(spec.commandLine(), "a command is missing");
+        }
+        spec.commandLine().getOut().println("hub " + Build.text() + ", cluster version "
+                + Release.OWN.clusterVersion());
+        spec.commandLine().getOut().flush();
     }
 }

@@ -3,6 +3,8 @@ package lnhub.node.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import lnhub.node.sandbox.processes.Folders;
 import lnhub.protocol.crypto.Secp256k1;
 
 /**
@@ -12,6 +14,8 @@ import lnhub.protocol.crypto.Secp256k1;
 final class NativeLibrary {
 
     private static final String FOLDER = "fr.acinq.secp256k1.tmpdir";
+
+    private static volatile Optional<Path> unpacked = Optional.empty();
 
     private NativeLibrary() {
     }
@@ -25,9 +29,21 @@ final class NativeLibrary {
             Path folder = Files.createTempDirectory("hub-native");
             // After the loader's own files, which are registered later.
             folder.toFile().deleteOnExit();
+            unpacked = Optional.of(folder);
             System.setProperty(FOLDER, folder.toString());
         } catch (IOException noRoom) {
             System.err.println("libsecp256k1 has no folder to be unpacked in; see to java.io.tmpdir: " + noRoom);
+        }
+    }
+
+    /** For a JVM that is halted, which deletes nothing by itself. */
+    static void delete() {
+        try {
+            if (unpacked.isPresent()) {
+                Folders.delete(unpacked.get());
+            }
+        } catch (IOException stays) {
+            System.err.println("a temporary folder is left behind: " + stays);
         }
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -58,8 +59,14 @@ final class StartCommand implements Callable<Integer> {
         var signal = new CompletableFuture<Void>();
         var exit = new CompletableFuture<Integer>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            stopOnSignal(signal, exit);
+            Optional<String> sent = signalName();
+            boolean stopped = stopOnSignal(sent, signal, exit);
             ImpatientConsole.awaitLastLine();
+            if (stopped && sent.equals(Optional.of("SIGTERM"))) {
+                // Java's own status would be 143, which supervisors take for a failure.
+                NativeLibrary.delete();
+                Runtime.getRuntime().halt(exit.join());
+            }
         }, "stop"));
         try {
             exit.complete(run(nodes.start(config, signal).toCompletableFuture().get(), folder));
@@ -68,7 +75,7 @@ final class StartCommand implements Callable<Integer> {
                 LOG.error("The node did not start: {}", Reason.of(e.getCause()));
             }
             LOG.debug("The node did not start", e.getCause());
-            exit.complete(ExitCode.SOFTWARE);
+            exit.complete(signal.isDone() ? ExitCode.OK : ExitCode.SOFTWARE);
         }
         return exit.join();
     }
@@ -117,19 +124,19 @@ final class StartCommand implements Callable<Integer> {
     }
 
     /** Java tells of a signal only by the name of its thread. Akka ends Java too, on a fatal error. */
-    private static String whyJavaEnds() {
+    private static Optional<String> signalName() {
         return Thread.getAllStackTraces().keySet().stream().map(Thread::getName)
-                .filter(name -> name.matches("SIG[A-Z]+ handler")).findFirst()
-                .map(name -> "it was sent " + name.split(" ")[0] + ": start it again when you like")
-                .orElse("something in it has failed; the lines above say what: start it again");
+                .filter(name -> name.matches("SIG[A-Z]+ handler")).findFirst().map(name -> name.split(" ")[0]);
     }
 
-    /** Keeps the JVM, which is going down, alive until the node has stopped in order. */
-    private static void stopOnSignal(CompletableFuture<Void> signal, CompletableFuture<Integer> exit) {
+    /** Keeps the JVM, which is going down, alive until the node has stopped in order. @return whether it has so */
+    private static boolean stopOnSignal(Optional<String> sent, CompletableFuture<Void> signal,
+            CompletableFuture<Integer> exit) {
         if (exit.isDone()) {
-            return;
+            return false;
         }
-        LOG.warn("the process ends: {}", whyJavaEnds());
+        LOG.warn("the process ends: {}", sent.map(name -> "it was sent " + name + ": start it again when you like")
+                .orElse("something in it has failed; the lines above say what: start it again"));
         signal.complete(null);
         try {
             exit.get(STOP_SECONDS, TimeUnit.SECONDS);
@@ -140,5 +147,6 @@ final class StartCommand implements Callable<Integer> {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return exit.isDone();
     }
 }

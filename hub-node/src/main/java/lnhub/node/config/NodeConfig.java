@@ -25,6 +25,7 @@ import lnhub.ops.access.HomePaths;
  * The settings of a node, read and checked. What each means, its unit and its default are in reference.conf.
  *
  * @param rgbColor 0xRRGGBB
+ * @param health   where probes are answered, if they are
  * @param misread  a message for each setting that is not read as it was meant. "hub config check" and a first start
  *                 refuse these; a node that has run before starts with them, so that no upgrade keeps it down
  * @param warnings what the operator should know, and need not change
@@ -34,9 +35,11 @@ public record NodeConfig(
         String alias,
         int rgbColor,
         Path dataFolder,
+        Optional<Path> passphraseFile,
         InetSocketAddress listen,
         List<String> announceAddresses,
         Api api,
+        Optional<InetSocketAddress> health,
         Members cluster,
         Chain chain,
         Journal journal,
@@ -181,15 +184,19 @@ public record NodeConfig(
         InetSocketAddress listen = address(hub.section("listen"));
         Api api = api(hub);
         Members cluster = cluster(hub.section("cluster"), hub.section("journal"));
-        checkPorts(hub, listen, api, cluster);
+        Optional<InetSocketAddress> health = Optional.of(hub.section("health"))
+                .filter(section -> section.flag("enabled")).map(NodeConfig::address);
+        checkPorts(hub, listen, api, health, cluster);
         return new NodeConfig(
                 network,
                 hub.parsed("alias", "1 to " + MAX_ALIAS_BYTES + " bytes of UTF-8", NodeConfig::alias),
                 hub.parsed("color", "#rrggbb in hexadecimal", NodeConfig::color),
                 dataFolder(hub, warnings),
+                file(hub.section("seed"), "passphrase-file"),
                 listen,
                 hub.texts("announce-addresses"),
                 api,
+                health,
                 cluster,
                 chain(hub.section("chain"), network),
                 journal(hub.section("journal"), network),
@@ -219,11 +226,13 @@ public record NodeConfig(
         return literal;
     }
 
-    private static void checkPorts(Settings hub, InetSocketAddress listen, Api api, Members cluster) {
+    private static void checkPorts(Settings hub, InetSocketAddress listen, Api api,
+            Optional<InetSocketAddress> health, Members cluster) {
         Map<String, InetSocketAddress> bound = new LinkedHashMap<>();
         bound.put("listen", listen);
         bound.put("rpc", api.rpc());
         bound.put("rest", api.rest());
+        health.ifPresent(address -> bound.put("health", address));
         if (cluster.enabled()) {
             bound.put("cluster", cluster.listen().orElse(cluster.address()));
         }
@@ -241,8 +250,7 @@ public record NodeConfig(
         String standard = "http://127.0.0.1:" + BITCOIN_RPC_PORTS.get(network);
         URI url = chain.parsed("rpc-url", "empty or like " + standard,
                 text -> text.isEmpty() ? URI.create(standard) : http(text));
-        Optional<Path> cookie = chain.parsed("cookie-file", "empty or a file",
-                text -> text.isEmpty() ? Optional.empty() : Optional.of(path(text)));
+        Optional<Path> cookie = file(chain, "cookie-file");
         String user = chain.text("user");
         if (cookie.isPresent() != user.isEmpty()) {
             throw chain.wrong("user", cookie.isPresent() ? "empty when hub.chain.cookie-file is given"
@@ -259,6 +267,11 @@ public record NodeConfig(
                 chain.integer("fee-reserve-least-sat", 0, MAX_SAT),
                 chain.integer("fee-reserve-per-channel-sat", 0, MAX_FEE_RESERVE_PER_CHANNEL_SAT),
                 chain.integer("fee-reserve-most-sat", 0, MAX_SAT));
+    }
+
+    private static Optional<Path> file(Settings section, String name) {
+        return section.parsed(name, "empty or a file",
+                text -> text.isEmpty() ? Optional.empty() : Optional.of(path(text)));
     }
 
     private static Optional<URI> zmq(Settings chain, String name) {

@@ -71,6 +71,7 @@ public final class Membership implements AutoCloseable {
     private final Map<Map.Entry<String, Instant>, Integer> looks = new HashMap<>();
     private Supplier<Duration> chainSilent = () -> Duration.ZERO;
     private volatile Optional<DatabaseEpoch> epoch = Optional.empty();
+    private Optional<VersionWatch> versions = Optional.empty();
     private Runnable outdone = () -> { };
     private int besideHearing;
     private boolean hasHeard;
@@ -91,6 +92,11 @@ public final class Membership implements AutoCloseable {
     /** From now on it is heard of in no older database: whoever starts there would take it for the latest. */
     public synchronized void vouchBy(DatabaseEpoch epoch) {
         this.epoch = Optional.of(epoch);
+    }
+
+    /** From now on each heartbeat looks at the cluster version. */
+    public synchronized void watch(VersionWatch versions) {
+        this.versions = Optional.of(versions);
     }
 
     /**
@@ -309,6 +315,9 @@ public final class Membership implements AutoCloseable {
                 LOG.warn("the database answers again");
             }
             away = false;
+            if (versions.isPresent()) {
+                versions.get().look(processes);
+            }
             if (joined.isPresent()) {
                 List<Row> rows = processes.all();
                 absentees.look(joined.get(), rows);

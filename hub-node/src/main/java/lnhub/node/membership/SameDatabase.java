@@ -89,8 +89,8 @@ final class SameDatabase {
             return ", since one that started earlier is no member yet: look at that one's log";
         }
         return others.stream().anyMatch(answers::containsKey) ? ": start it again"
-                : ", and none has answered: all must reach each other at hub.cluster.host and port, run the same "
-                        + "build, and have hub.cluster.tls alike; see whether their certificates have expired";
+                : ", and none has answered: all must reach each other at hub.cluster.host and port, and have "
+                        + "hub.cluster.tls alike; see whether their certificates have expired";
     }
 
     /** Who is dead does not answer, and would take nobody in either. */

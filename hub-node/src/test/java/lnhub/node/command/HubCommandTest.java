@@ -160,6 +160,13 @@ class HubCommandTest {
     }
 
     @Test
+    void theVersionNamesTheCommit() {
+        assertThat(run(null, "--version")).isZero();
+        assertThat(out.toString())
+                .matches("hub [0-9]\\S+ \\((\\S*[0-9a-f]{8}\\S*|commit unknown)\\), cluster version \\d+\\s*");
+    }
+
+    @Test
     void shellsLearnAllCommands() {
         assertThat(run(null, "completion")).isZero();
         assertThat(out.toString()).contains("openchannel", "--max_parts", "complete -F");

@@ -17,6 +17,7 @@ class LauncherTest {
     void itRunsWithoutHome() throws Exception {
         Path launcher = Files.copy(Path.of("../ops/bin/run-java"),
                 Files.createDirectories(root.resolve("ops/bin")).resolve("run-java"));
+        Files.copy(Path.of("../ops/bin/find-jdk"), launcher.resolveSibling("find-jdk"));
         Files.createFile(Files.createDirectories(root.resolve("hub-node/target")).resolve("built"));
         ProcessBuilder command = new ProcessBuilder("bash", launcher.toString(), "hub", "hub-node", "Main", "-version",
                 "--").redirectErrorStream(true);

@@ -23,7 +23,6 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Epoch;
 import lnhub.persistence.tables.Identity;
 import lnhub.persistence.tables.Processes;
-import lnhub.persistence.tables.Schema;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -107,7 +106,7 @@ class JoinedWhileCommitsWaitTest {
 
     @Test
     void norDoesANewerBuild() throws Exception {
-        execute("DELETE FROM hub_schema WHERE version = " + Schema.VERSION);
+        execute("DELETE FROM hub_schema WHERE name >= '026-cluster-version.sql'");
         assertThat(besideASilentMember(() -> claim(newcomer))).hasMessageContaining("an older build runs this node");
     }
 

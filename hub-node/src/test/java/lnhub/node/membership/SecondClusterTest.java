@@ -201,7 +201,7 @@ class SecondClusterTest {
     @Test
     void aNewerBuildStrikesNobodyOffThatItHasNotWaitedFor() throws Exception {
         member(processes, "running", running);
-        execute(tables, "DELETE FROM hub_schema WHERE version = " + Schema.VERSION);
+        execute(tables, "DELETE FROM hub_schema WHERE name >= '026-cluster-version.sql'");
         DataSource stalling = before("transaction", before("areAllSilent", tables, looks::incrementAndGet), () -> {
             if (looks.get() > 0) {
                 silenceAll(tables);

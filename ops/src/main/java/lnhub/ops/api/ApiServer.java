@@ -110,7 +110,7 @@ public final class ApiServer implements AutoCloseable {
                 new RouterService(node, streams), new ChainNotifierService(node, streams),
                 // Some tools follow every open invoice by a stream, and begin them anew whenever they are looked at.
                 new InvoicesService(node, new OpenStreams()), new VersionService(node), new WalletKitService(node),
-                new PeersService(node), new SignerService(node), new HubService(node, metrics),
+                new PeersService(node), new SignerService(node), new HubService(node, metrics, process.upgrades()),
                 new PageService(node, process));
     }
 

@@ -6,6 +6,8 @@ import java.util.function.Function;
 import lnhub.actors.api.NodeApi;
 import lnhub.ops.hubrpc.ChannelBalancesMsatRequest;
 import lnhub.ops.hubrpc.ChannelBalancesMsatResponse;
+import lnhub.ops.hubrpc.CommitVersionRequest;
+import lnhub.ops.hubrpc.CommitVersionResponse;
 import lnhub.ops.hubrpc.HubGrpc;
 import lnhub.ops.hubrpc.MembersRequest;
 import lnhub.ops.hubrpc.MembersResponse;
@@ -25,10 +27,12 @@ import lnhub.ops.metrics.HubMetrics;
 final class HubService extends HubGrpc.HubImplBase {
     private final NodeApi node;
     private final HubMetrics metrics;
+    private final Upgrades upgrades;
 
-    HubService(NodeApi node, HubMetrics metrics) {
+    HubService(NodeApi node, HubMetrics metrics, Upgrades upgrades) {
         this.node = node;
         this.metrics = metrics;
+        this.upgrades = upgrades;
     }
 
     @Override
@@ -38,7 +42,13 @@ final class HubService extends HubGrpc.HubImplBase {
 
     @Override
     public void members(MembersRequest request, StreamObserver<MembersResponse> caller) {
-        Answers.one(caller, node::members, MemberMessages::all);
+        Answers.one(caller, node::members, members -> MemberMessages.all(members, upgrades));
+    }
+
+    @Override
+    public void commitVersion(CommitVersionRequest request, StreamObserver<CommitVersionResponse> caller) {
+        Answers.one(caller, upgrades::commit, commit -> CommitVersionResponse.newBuilder()
+                .setClusterVersion(commit.clusterVersion()).setPreviousVersion(commit.previousVersion()).build());
     }
 
     @Override

@@ -12,11 +12,18 @@ final class MemberMessages {
     private MemberMessages() {
     }
 
-    static MembersResponse all(List<NodeMember> members) {
-        return MembersResponse.newBuilder().addAllMembers(members.stream().map(MemberMessages::one).toList()).build();
+    static MembersResponse all(List<NodeMember> members, Upgrades upgrades) {
+        return MembersResponse.newBuilder().setClusterVersion(upgrades.committed())
+                .addAllMembers(members.stream().map(member -> withBuild(member, upgrades)).toList()).build();
     }
 
-    private static Member one(NodeMember member) {
+    private static Member withBuild(NodeMember member, Upgrades upgrades) {
+        Member message = one(member);
+        return upgrades.running(member).map(running -> message.toBuilder().setBuild(running.build())
+                .setClusterVersion(running.clusterVersion()).build()).orElse(message);
+    }
+
+    static Member one(NodeMember member) {
         Member.Builder message = Member.newBuilder().setAddress(member.address())
                 .setState(Member.State.valueOf(member.state().name())).setAnswers(member.answers());
         member.hosted().ifPresent(hosted -> message.setHosted(MemberShards.newBuilder().setShards(hosted.shards())

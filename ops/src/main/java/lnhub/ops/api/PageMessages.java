@@ -65,7 +65,7 @@ final class PageMessages {
                 .addAllDays(days(earned, flow -> true)).setAll(sums(all))
                 .addAllChannels(shown.stream().map(channel -> channel(channel, earned, names)).toList())
                 .addAllRefusals(reasons.stream().map(reason -> refusals(reason, names)).toList())
-                .addAllMembers(MemberMessages.all(facts.members()).getMembersList());
+                .addAllMembers(facts.members().stream().map(MemberMessages::one).toList());
         int height = facts.info().map(info -> {
             message.setAlias(info.alias()).setNetwork(info.network()).setBlockHeight(info.blockHeight());
             return info.blockHeight();

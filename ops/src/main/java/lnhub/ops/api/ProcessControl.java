@@ -10,7 +10,8 @@ import lnhub.ops.page.DatabaseCheck;
  * @param misreadSettings a message for each setting that the process runs with although it is wrong
  * @param databaseChecks never blocks
  */
-public record ProcessControl(List<String> misreadSettings, Supplier<List<DatabaseCheck>> databaseChecks, Log log) {
+public record ProcessControl(List<String> misreadSettings, Supplier<List<DatabaseCheck>> databaseChecks, Log log,
+        Upgrades upgrades) {
     /** The levels of the process's log. */
     public interface Log {
         List<String> subsystems();

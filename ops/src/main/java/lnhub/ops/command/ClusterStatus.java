@@ -1,5 +1,6 @@
 package lnhub.ops.command;
 
+import java.util.List;
 import java.util.Locale;
 import lnhub.ops.hubrpc.Member;
 import lnhub.ops.hubrpc.MemberLoad;
@@ -26,16 +27,25 @@ final class ClusterStatus extends Verb {
             return print(answer);
         }
         int width = answer.getMembersList().stream().mapToInt(member -> member.getAddress().length()).max().orElse(0);
-        line("%-" + (width + 1) + "s %-11s  shards  moving  channels  peers  processors  heap MB   journal",
+        line("%-" + (width + 1) + "s %-11s  shards  moving  channels  peers  processors  heap MB   journal  build",
                 "process", "state");
         for (Member member : answer.getMembersList()) {
-            line("%-" + (width + 1) + "s %-11s  %s  %s",
+            line("%s", String.format("%-" + (width + 1) + "s %-11s  %s  %-36s  %s",
                     member.getAddress() + (member.getAnswers() ? "*" : ""), member.getState(),
                     member.hasHosted() ? text(member.getHosted()) : String.format("%6s  %6s  %8s", "?", "?", "?"),
-                    member.hasLoad() ? text(member.getLoad()) : "it does not answer");
+                    member.hasLoad() ? text(member.getLoad()) : "it does not answer", member.getBuild())
+                    .stripTrailing());
         }
         line("* answers");
+        line("cluster version %d%s", answer.getClusterVersion(), upgrade(answer));
         return ExitCode.OK;
+    }
+
+    private static String upgrade(MembersResponse answer) {
+        List<Member> newer = answer.getMembersList().stream()
+                .filter(member -> member.getClusterVersion() > answer.getClusterVersion()).toList();
+        return newer.isEmpty() ? "" : String.format(Locale.ROOT, "; %d of %d processes have %d, which is not committed",
+                newer.size(), answer.getMembersCount(), newer.getFirst().getClusterVersion());
     }
 
     private static String text(MemberShards hosted) {

@@ -7,9 +7,9 @@ public final class Verbs {
     private Verbs() {
     }
 
-    /** For the command that runs a cluster: a new instance. */
-    public static Object clusterStatus() {
-        return new ClusterStatus();
+    /** For the command that runs a cluster: new instances. */
+    public static List<Object> cluster() {
+        return List.of(new ClusterStatus(), new CommitVersion());
     }
 
     /** New instances, each a picocli command, in the order in which help should show them. */

@@ -54,7 +54,7 @@ abstract class VerbsFixture {
         err.getBuffer().setLength(0);
         CommandLine hub = new CommandLine(new Root());
         Verbs.all().forEach(hub::addSubcommand);
-        hub.addSubcommand(Verbs.clusterStatus());
+        Verbs.cluster().forEach(hub::addSubcommand);
         return Arguments.readAsTyped(hub).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true))
                 .execute(arguments);
     }

@@ -76,14 +76,22 @@ class VerbsTest extends VerbsFixture {
     void showsTheProcessesOfTheNode() throws Exception {
         assertThat(run("status")).as(err.toString()).isZero();
         assertThat(out.toString()).isEqualTo("""
-                process         state        shards  moving  channels  peers  processors  heap MB   journal
-                10.0.0.1:25520* UP               40       8      1200    300        1.25  300/1024  3 ms
-                10.0.0.2:25520  UNREACHABLE       ?       ?         ?  it does not answer
+                process         state        shards  moving  channels  peers  processors  heap MB   journal  build
+                10.0.0.1:25520* UP               40       8      1200    300        1.25  300/1024  3 ms     0.3.0 (b)
+                10.0.0.2:25520  UNREACHABLE       ?       ?         ?  it does not answer                    0.2.0 (a)
                 * answers
+                cluster version 1; 1 of 2 processes have 2, which is not committed
                 """);
         JsonNode members = json("status", "--json").path("members");
         assertThat(members.get(0).path("load").path("journal_lag_ms").asText()).isEqualTo("3");
         assertThat(members.get(1).path("state").asText()).isEqualTo("UNREACHABLE");
+        assertThat(members.get(1).path("cluster_version").asInt()).isEqualTo(1);
+    }
+
+    @Test
+    void aCommitThatIsRefusedSaysWhy() throws Exception {
+        assertThat(run("commit-version")).isEqualTo(1);
+        assertThat(err.toString()).contains("the node refused: an older release runs");
     }
 
     @Test

@@ -68,9 +68,13 @@ public final class HubProcess implements AutoCloseable {
      * @param options of its JVM
      */
     public static HubProcess start(Class<?> main, Path config, Path folder, List<String> options) throws IOException {
+        return start(command(main, config, options), folder);
+    }
+
+    /** @param command that runs {@code hub start}. @param folder its data folder, where its log goes too */
+    public static HubProcess start(List<String> command, Path folder) throws IOException {
         // What a killed process left would be taken for an answer of this one.
         NodeFile.delete(folder);
-        List<String> command = command(main, config, options);
         Process process = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("hub.log").toFile())).start();
         process.getOutputStream().close();
@@ -85,6 +89,11 @@ public final class HubProcess implements AutoCloseable {
      * @param options of its JVM
      */
     public static List<String> command(Class<?> main, Path config, List<String> options) {
+        return command(main, config, options, Program.own());
+    }
+
+    /** The same with another build. */
+    public static List<String> command(Class<?> main, Path config, List<String> options, Program program) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         if (Files.isDirectory(Path.of("/sys/kernel/mm/transparent_hugepage"))) {
@@ -92,11 +101,11 @@ public final class HubProcess implements AutoCloseable {
         }
         command.addAll(LATE_COMPILER);
         command.addAll(options);
-        classArchive().ifPresent(archive -> command.addAll(List.of(
+        program.classArchive().ifPresent(archive -> command.addAll(List.of(
                 "-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive, "-Xlog:disable",
                 "-Dhub.class-archive=" + archive)));
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-cp",
-                classPath(), main.getName(), "start", "--config", config.toString()));
+                program.classPath(), main.getName(), "start", "--config", config.toString()));
         return command;
     }
 
@@ -113,8 +122,12 @@ public final class HubProcess implements AutoCloseable {
         return classArchive().filter(Files::notExists).isPresent();
     }
 
-    private static String classPath() {
-        return System.getProperty("hub.class-path", System.getProperty("java.class.path"));
+    /** A build of the hub. @param classArchive see {@link HubProcess#classArchive} */
+    public record Program(String classPath, Optional<Path> classArchive) {
+        public static Program own() {
+            return new Program(System.getProperty("hub.class-path", System.getProperty("java.class.path")),
+                    HubProcess.classArchive());
+        }
     }
 
     /** Waits until it has written where it listens. */

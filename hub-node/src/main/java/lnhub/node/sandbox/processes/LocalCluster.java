@@ -41,6 +41,7 @@ public final class LocalCluster implements AutoCloseable {
     private static final class Process {
         private final Path folder;
         private final Optional<Wire> wire;
+        private volatile HubProcess.Program program;
         private volatile HubProcess running;
         private volatile Optional<NodeFile> file = Optional.empty();
         private boolean frozen;
@@ -149,6 +150,7 @@ public final class LocalCluster implements AutoCloseable {
                 + settings.hub() + "\n" + process.wire.map(Wire::settings).orElse(""));
         Files.writeString(file, settings.others() + "\n" + process.wire.map(Wire::others).orElse("") + "\n",
                 StandardOpenOption.APPEND);
+        process.program = processes.isEmpty() ? HubProcess.Program.own() : processes.getFirst().program;
         processes.add(process);
     }
 
@@ -184,8 +186,13 @@ public final class LocalCluster implements AutoCloseable {
     /** Starts a process, for the first time or again. */
     public void start(int index) throws IOException {
         Process process = processes.get(index);
-        process.running = HubProcess.start(main, process.folder.resolve("node.conf"), process.folder,
-                settings.options());
+        process.running = HubProcess.start(HubProcess.command(main, process.folder.resolve("node.conf"),
+                settings.options(), process.program), process.folder);
+    }
+
+    /** From its next start on. A process that is added runs what the first one does. */
+    public void install(int index, HubProcess.Program program) {
+        processes.get(index).program = program;
     }
 
     /** Until it runs, and peers are led to it too. */

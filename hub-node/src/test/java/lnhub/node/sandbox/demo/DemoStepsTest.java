@@ -74,7 +74,7 @@ class DemoStepsTest {
                 ApiServer server = ApiServer.start(anyPort, anyPort, new SimulatedNode(simulated, alias, id),
                         ServerAccess.open(data, "regtest", ServerNames.of(List.of(), false),
                                 purpose -> Hashes.sha256(id.toArray()), new NoKeyIds()),
-                        new ProcessControl(List.of(), List::of, new LogLevels()));
+                        new ProcessControl(List.of(), List::of, new LogLevels(), null));
                 servers.add(server);
                 nodes.add(new DemoNode(alias, id, new InetSocketAddress("127.0.0.1", 9_735), server.address(), data,
                         NodeClient.of(server.address(), data)));

@@ -1,0 +1,142 @@
+package lnhub.node.command;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import lnhub.node.init.FirstSettings;
+import lnhub.node.init.NewFolders;
+import lnhub.node.init.ProcessAddress;
+import lnhub.node.seed.Passphrase;
+import lnhub.node.seed.SeedFile;
+import lnhub.node.seed.Terminal;
+import lnhub.node.seed.TypedSeed;
+import lnhub.protocol.crypto.NodeSeed;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Makes a new node, or the folders for an old one's seed. */
+@Command(name = "init", description = "Make a data folder with commented settings and a seed, and show the seed's words"
+        + " once. At a terminal it offers to encrypt the seed. It never overwrites one.")
+final class InitCommand implements Callable<Integer> {
+    private static final int WORDS_IN_A_ROW = 4;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private SeedOptions options;
+
+    @Option(names = {"-n", "--network"}, defaultValue = "regtest", paramLabel = "NAME",
+            description = "mainnet, testnet, signet or regtest (default: ${DEFAULT-VALUE})")
+    private String network;
+
+    @Option(names = "--alias", defaultValue = "hub", paramLabel = "NAME",
+            description = "the node's name in gossip (default: ${DEFAULT-VALUE})")
+    private String alias;
+
+    @Option(names = "--jdbc", paramLabel = "URL", description = "its PostgreSQL, jdbc:postgresql://host:port/name"
+            + " (default: on this machine for mainnet or a cluster, else H2)")
+    private Optional<String> database;
+
+    @Option(names = "--cookie-file", paramLabel = "FILE", description = "bitcoind's (default: in ~/.bitcoin)")
+    private Optional<Path> cookieFile;
+
+    @Option(names = "--restore", description = "take the words of an old seed from the terminal or standard input;"
+            + " a whole seed.txt will do")
+    private boolean restore;
+
+    @Option(names = "--seed-date", paramLabel = "DATE", description = "with --restore: when that seed was made, like"
+            + " 2026-12-31; the wallet reads the chain from then on")
+    private Optional<LocalDate> seedDate;
+
+    @Option(names = "--cluster", arity = "0..1", fallbackValue = "3", paramLabel = "HOSTS", description = "make an"
+            + " authority, and a folder with a certificate for each process: the machines' addresses with commas"
+            + " between them, or a number of processes on this machine (default: 3)")
+    private Optional<String> cluster;
+
+    @Override
+    public Integer call() throws IOException, GeneralSecurityException {
+        NewFolders folders = folders();
+        folders.check(restore);
+        Passphrase passphrase = options.passphrase();
+        SecureRandom random = new SecureRandom();
+        SeedFile plain = restore ? TypedSeed.parse(words(), seedDate, passphrase) : SeedFile.generate(random);
+        Optional<String> secret = passphrase.toEncrypt();
+        List<Path> kept = folders.write(secret.isPresent() ? plain.encrypted(secret.get(), random) : plain);
+
+        PrintWriter out = spec.commandLine().getOut();
+        NodeSeed seed = plain.open(passphrase);
+        out.println("Node " + seed.nodeKey().publicKey());
+        out.println();
+        if (restore) {
+            explainRestore(out, plain);
+        } else {
+            show(out, seed.toMnemonic(), plain.made().orElseThrow());
+        }
+        out.println(secret.isPresent() ? "The seed is encrypted: every start needs the passphrase."
+                : "The seed is not encrypted; \"hub seed encrypt\" does that.");
+        kept.forEach(file -> out.println(file + " was there, and is unchanged."));
+        explainNext(out, folders);
+        out.flush();
+        return ExitCode.OK;
+    }
+
+    private NewFolders folders() {
+        if (seedDate.isPresent() && !restore) {
+            throw new ParameterException(spec.commandLine(), "--seed-date goes with --restore");
+        }
+        try {
+            return new NewFolders(options.folder(), new FirstSettings(network, alias, database,
+                    cookieFile.map(Path::toAbsolutePath), options.lastingPassphraseFile()),
+                    cluster.map(ProcessAddress::parse).orElse(List.of()));
+        } catch (IllegalArgumentException wrong) {
+            throw new ParameterException(spec.commandLine(), wrong.getMessage());
+        }
+    }
+
+    private static String words() throws IOException {
+        Optional<Terminal> person = Terminal.ofProcess();
+        return person.isPresent() ? TypedSeed.ask(person.get()) : TypedSeed.read(System.in);
+    }
+
+    private static void show(PrintWriter out, List<String> words, LocalDate made) {
+        out.println("Write down these words and the date. They are not shown again, and whoever has them has the");
+        out.println("node's funds.");
+        out.println();
+        for (int i = 0; i < words.size(); i++) {
+            String word = String.format(Locale.ROOT, "%4d. %-9s", i + 1, words.get(i));
+            out.print((i + 1) % WORDS_IN_A_ROW == 0 ? word.stripTrailing() + System.lineSeparator() : word);
+        }
+        out.println();
+        out.println("  " + made);
+        out.println();
+    }
+
+    private static void explainRestore(PrintWriter out, SeedFile seed) {
+        out.println(seed.made().map(day -> "Without its database, the wallet reads the chain from " + day + " on.")
+                .orElse("The seed has no date: without its database, the wallet reads the whole chain."));
+        out.println("Unless you have the node's latest database, follow ops/guide/backup.md before you start.");
+    }
+
+    private void explainNext(PrintWriter out, NewFolders folders) {
+        out.println();
+        if (cluster.isPresent()) {
+            out.println("Keep " + folders.authorityKey() + " offline: only new certificates need it.");
+        }
+        out.println(cluster.isPresent() ? "Look through the settings, and start each process on its machine:"
+                : "Look through the settings, and start the node:");
+        folders.folders().forEach(folder -> out.println("  hub start --config " + folder.resolve(NewFolders.SETTINGS)));
+    }
+}

@@ -1,0 +1,123 @@
+package lnhub.node.init;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import lnhub.node.DataFolder;
+import lnhub.node.seed.SeedFile;
+import lnhub.ops.access.ClusterAuthority;
+import lnhub.ops.access.DataFiles;
+
+/** The data folders of a new node: one, or one for each process of a cluster. No seed and no settings are replaced. */
+public final class NewFolders {
+    public static final String SETTINGS = "node.conf";
+    static final String CERTIFICATE = "cluster.crt";
+    static final String KEY = "cluster.key";
+    static final String AUTHORITY = "authority.crt";
+
+    private final Path root;
+    private final FirstSettings settings;
+    private final List<ProcessAddress> processes;
+
+    /** @param processes of a cluster, whose folders lie in {@code root}; none: that is the data folder itself */
+    public NewFolders(Path root, FirstSettings settings, List<ProcessAddress> processes) {
+        this.root = root.toAbsolutePath().normalize();
+        this.settings = settings;
+        this.processes = List.copyOf(processes);
+    }
+
+    public List<Path> folders() {
+        return processes.isEmpty() ? List.of(root)
+                : IntStream.rangeClosed(1, processes.size()).mapToObj(number -> root.resolve("hub" + number)).toList();
+    }
+
+    /** Whoever has it can make a process that controls the node's funds. */
+    public Path authorityKey() {
+        return root.resolve("authority.key");
+    }
+
+    /**
+     * Before anybody types words or a passphrase in vain.
+     *
+     * @param restores whether the seed is an old one, whose journal may be there
+     */
+    public void check(boolean restores) throws IOException {
+        settings.check(root);
+        if (Files.exists(root) && !Files.isDirectory(root)) {
+            throw new IOException(root + " is no folder");
+        }
+        requireNoSeed(root);
+        for (Path folder : folders()) {
+            requireNoSeed(folder);
+            if (!restores) {
+                DataFolder.requireNoJournal(folder);
+            }
+        }
+        if (!processes.isEmpty() && Files.exists(authorityKey())) {
+            throw new IOException(authorityKey() + " exists, and is not overwritten: choose another --data-folder");
+        }
+    }
+
+    private static void requireNoSeed(Path folder) throws IOException {
+        if (DataFolder.hasSeed(folder)) {
+            throw new IOException(folder.resolve(SeedFile.NAME)
+                    + " exists, and a seed is never overwritten: choose another --data-folder");
+        }
+    }
+
+    /**
+     * The seeds come last: where something else fails, the same command can be given again.
+     *
+     * @return the files of settings that were there, and have stayed
+     */
+    public List<Path> write(SeedFile seed) throws IOException, GeneralSecurityException {
+        List<Path> kept = new ArrayList<>();
+        List<Path> folders = folders();
+        for (int i = 0; i < folders.size(); i++) {
+            Path file = Files.createDirectories(folders.get(i),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")))
+                    .resolve(SETTINGS);
+            if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                kept.add(file);
+            } else {
+                write(file, processes.isEmpty() ? settings.alone(root)
+                        : settings.member(folders.get(i), processes.get(i)), true);
+            }
+        }
+        if (!processes.isEmpty()) {
+            writeCertificates(folders);
+        }
+        for (Path folder : folders) {
+            // A first start there would make a seed too.
+            try (DataFolder _ = DataFolder.open(folder)) {
+                requireNoSeed(folder);
+                seed.write(folder.resolve(SeedFile.NAME));
+            }
+        }
+        return kept;
+    }
+
+    private void writeCertificates(List<Path> folders) throws IOException, GeneralSecurityException {
+        ClusterAuthority authority = new ClusterAuthority(Instant.now());
+        for (int i = 0; i < folders.size(); i++) {
+            ClusterAuthority.Issued issued = authority.process(i + 1);
+            write(folders.get(i).resolve(CERTIFICATE), issued.certificate(), false);
+            write(folders.get(i).resolve(KEY), issued.key(), true);
+            write(folders.get(i).resolve(AUTHORITY), authority.own().certificate(), false);
+        }
+        write(root.resolve(AUTHORITY), authority.own().certificate(), false);
+        write(authorityKey(), authority.own().key(), true);
+    }
+
+    private static void write(Path file, String text, boolean secret) throws IOException {
+        DataFiles.write(file, text.getBytes(StandardCharsets.UTF_8), secret);
+    }
+}

@@ -1,0 +1,24 @@
+package lnhub.ops.api;
+
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.api.NodeMember;
+
+/** Which releases run the node, and the commit that ends an upgrade. */
+public interface Upgrades {
+    /** @param build its version and commit */
+    record Running(String build, int clusterVersion) {
+    }
+
+    record Commit(int previousVersion, int clusterVersion) {
+    }
+
+    /** The cluster version that is committed. Never blocks. */
+    int committed();
+
+    /** Of the process with that address among the node's members, if it is known by now. Never blocks. */
+    Optional<Running> running(NodeMember member);
+
+    /** Fails with {@link lnhub.actors.api.NodeApi.Refused} while processes of two releases run. */
+    CompletionStage<Commit> commit();
+}
