@@ -45,6 +45,7 @@
             <!-- Hubs in processes of their own run as bin/hub runs them. -->
             <hub.class-path>${project.basedir}/../hub-node/target/lib/*</hub.class-path>
             <hub.class-archive>${project.basedir}/../hub-node/target/hub.jsa</hub.class-archive>
+            <hub.checkout>${project.basedir}/..</hub.checkout>
           </systemPropertyVariables>
         </configuration>
       </plugin>

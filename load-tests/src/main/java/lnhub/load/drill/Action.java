@@ -62,7 +62,7 @@ public enum Action {
             stage.cluster().mend();
         }
     },
-    /** Each process is stopped in order and started again, as for a new version. */
+    /** Each process is stopped in order and started again. */
     ROLLING {
         @Override
         void happen(Stage stage) throws IOException, InterruptedException {
@@ -130,6 +130,13 @@ public enum Action {
             }
         }
     },
+    /** Last of the usual ones, since the hub stays on the next release. */
+    UPGRADE {
+        @Override
+        void happen(Stage stage) throws IOException, InterruptedException {
+            new Upgrade(stage, stage.nextRelease()).run();
+        }
+    },
     /** For comparison: what gaps there are then come from the load and the machine alone. */
     NONE {
         @Override
@@ -150,7 +157,7 @@ public enum Action {
 
     /** Whether the hub is told before, and can hand over. */
     boolean isPlanned() {
-        return this == ROLLING || this == SCALE;
+        return this == ROLLING || this == SCALE || this == UPGRADE;
     }
 
     /** All but what needs a system that this is not. */

@@ -5,12 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import lnhub.load.flood.Flood;
 import lnhub.load.flood.FloodedHub;
 import lnhub.load.flood.Surroundings;
@@ -44,12 +46,14 @@ public final class Drill {
         Path folder = Files.createTempDirectory("drill-");
         progress.accept("a hub on " + settings.nodes() + " processes; seed " + settings.seed());
         boolean held = false;
-        try (flood; FloodedHub hub = FloodedHub.open(settings.flood(), folder, flood)) {
+        try (flood; NextRelease next = settings.actions().contains(Action.UPGRADE)
+                        ? new NextRelease(folder.resolve("next-release")) : null;
+                FloodedHub hub = FloodedHub.open(settings.flood(), folder, flood)) {
             progress.accept("warming up");
             flood.warmUp();
             hub.settleIn();
-            Stage stage = new Stage(hub, gaps, flood.measurements(), settings, progress);
-            Reckoning reckoning = new Reckoning(hub, flood);
+            Stage stage = new Stage(hub, gaps, flood.measurements(), settings, Optional.ofNullable(next), progress);
+            Reckoning reckoning = new Reckoning(hub, flood, next == null ? UnaryOperator.identity() : next::downcast);
             DrillReport report = reckoning.report(settings, perform(hub, stage), stage);
             held = report.held();
             return report;

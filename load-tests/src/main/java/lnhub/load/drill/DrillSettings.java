@@ -1,5 +1,6 @@
 package lnhub.load.drill;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import lnhub.load.flood.FloodSettings;
@@ -39,6 +40,9 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
         }
         if (actions.isEmpty()) {
             throw new IllegalArgumentException("nothing is to happen");
+        }
+        if (Collections.frequency(actions, Action.UPGRADE) > 1) {
+            throw new IllegalArgumentException("there is only one release to upgrade to");
         }
         if (!Action.possible().containsAll(actions)) {
             throw new IllegalArgumentException("here only these are possible: " + Action.possible());

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.function.UnaryOperator;
 import lnhub.load.flood.Flood;
 import lnhub.load.flood.FloodedHub;
 import lnhub.load.peer.Closures;
@@ -21,12 +22,14 @@ final class Reckoning {
     private final FloodedHub hub;
     private final Flood flood;
     private final JournalRows journal;
+    private final UnaryOperator<byte[]> readable;
     private final int height;
     /** The last answer counts: one more question might get none. */
     private Accounts accounts;
 
-    /** Before anything happens. */
-    Reckoning(FloodedHub hub, Flood flood) throws InterruptedException {
+    /** Before anything happens. @param readable see {@link JournalRows#channels(UnaryOperator)} */
+    Reckoning(FloodedHub hub, Flood flood, UnaryOperator<byte[]> readable) throws InterruptedException {
+        this.readable = readable;
         this.hub = hub;
         this.flood = flood;
         this.journal = new JournalRows(hub.hub().cluster().orElseThrow().database());
@@ -49,7 +52,8 @@ final class Reckoning {
         List<SyntheticChannel> channels = hub.crowd().peers().stream().flatMap(peer -> peer.channels().stream())
                 .toList();
         try {
-            return new Accounts(channels, hub.conservation(), said(), Journaled.of(journal.channels(), channels));
+            return new Accounts(channels, hub.conservation(), said(),
+                    Journaled.of(journal.channels(readable), channels));
         } catch (SQLException refused) {
             throw new IOException("the hub's journal cannot be read", refused);
         }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +25,7 @@ import lnhub.load.report.DrillReport;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.Member;
 import lnhub.ops.lnrpc.GetInfoRequest;
 import lnhub.ops.lnrpc.GetInfoResponse;
@@ -44,14 +46,18 @@ final class Stage {
     private final Measurements payments;
     private final SplittableRandom chance;
     private final Timeline timeline;
+    private final Optional<NextRelease> next;
     private final List<String> wrong = new ArrayList<>();
     private Disturbance disturbance;
 
     /**
      * @param gaps are told of payments
+     * @param next if there is to be an upgrade
      * @param progress is told what happens, a line at a time
      */
-    Stage(FloodedHub hub, Gaps gaps, Measurements payments, DrillSettings settings, Consumer<String> progress) {
+    Stage(FloodedHub hub, Gaps gaps, Measurements payments, DrillSettings settings, Optional<NextRelease> next,
+            Consumer<String> progress) {
+        this.next = next;
         this.hub = hub.hub();
         this.cluster = this.hub.cluster().orElseThrow();
         this.members = this.hub::members;
@@ -96,6 +102,22 @@ final class Stage {
 
     LocalCluster cluster() {
         return cluster;
+    }
+
+    NodeClient client() {
+        return hub.client();
+    }
+
+    NextRelease nextRelease() {
+        return next.orElseThrow();
+    }
+
+    /** When it does not hold, that is wrong, and the drill goes on. */
+    void expect(String what, boolean holds) {
+        if (!holds) {
+            wrong.add("it is not so that " + what);
+            note(wrong.getLast());
+        }
     }
 
     int anyProcess() {

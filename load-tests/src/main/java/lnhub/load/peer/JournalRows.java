@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
@@ -51,6 +52,11 @@ public final class JournalRows {
      * @throws lnhub.persistence.kryo.StoredFormatException when a row is damaged
      */
     public List<ChannelState> channels() throws SQLException {
+        return channels(UnaryOperator.identity());
+    }
+
+    /** @param readable makes each row's bytes those of this build */
+    public List<ChannelState> channels(UnaryOperator<byte[]> readable) throws SQLException {
         Map<String, ChannelState> states = new HashMap<>();
         Map<String, Long> numbers = new HashMap<>();
         try (Connection connection = connect(); PreparedStatement select = connection.prepareStatement(CHANNELS);
@@ -59,11 +65,11 @@ public final class JournalRows {
                 String id = rows.getString(1);
                 long number = rows.getLong(2);
                 if (rows.getBoolean(3)) {
-                    states.put(id, codec.decode(rows.getBytes(4), ChannelState.class));
+                    states.put(id, codec.decode(readable.apply(rows.getBytes(4)), ChannelState.class));
                     numbers.put(id, number);
                 } else if (number == numbers.getOrDefault(id, 0L) + 1) {
                     states.put(id, states.getOrDefault(id, ChannelState.NEW)
-                            .apply(codec.decode(rows.getBytes(4), Event.Recorded.class)));
+                            .apply(codec.decode(readable.apply(rows.getBytes(4)), Event.Recorded.class)));
                     numbers.put(id, number);
                 } else {
                     states.remove(id);

@@ -3,6 +3,7 @@ package lnhub.load.drill;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,5 +15,11 @@ class DrillSettingsTest {
     void idlePeersThatCannotBeAreRefused(int idlePeers) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new DrillSettings(3, idlePeers, 40, 300, List.of(Action.KILL), 1));
+    }
+
+    @Test
+    void aSecondUpgradeIsRefused() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new DrillSettings(3, 0, 40, 300, List.of(Action.UPGRADE, Action.UPGRADE), 1));
     }
 }
