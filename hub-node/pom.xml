@@ -79,6 +79,21 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- One of the proofs runs the archive. It is skipped on a platform that has none: the script's status 3. -->
+      <id>proofs</id>
+      <build>
+        <plugins>
+          <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
+          <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId></plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <configuration><successCodes><code>0</code><code>3</code></successCodes></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
   <build>

@@ -46,6 +46,7 @@
             <hub.class-path>${project.basedir}/../hub-node/target/lib/*</hub.class-path>
             <hub.class-archive>${project.basedir}/../hub-node/target/hub.jsa</hub.class-archive>
             <hub.checkout>${project.basedir}/..</hub.checkout>
+            <hub.archive>${project.basedir}/../hub-node/target/hub-${project.version}-linux-x64.tar.gz</hub.archive>
           </systemPropertyVariables>
         </configuration>
       </plugin>
