@@ -182,7 +182,7 @@ public final class HubNode implements RunningNode {
         membership.join(system);
         listen(config, seed, tables);
         settle(chain, view, pool, random);
-        if (!config.cluster().enabled()) {
+        if (!config.cluster().enabled() && versions.committed() < Release.OWN.clusterVersion()) {
             // Last, so that the release before can still be started when this one does not.
             versions.commitNow();
         }

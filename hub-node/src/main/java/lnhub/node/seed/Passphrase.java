@@ -40,8 +40,9 @@ public final class Passphrase {
     String toUnlock(String seed) throws IOException {
         if (stored().isEmpty()) {
             known = Optional.of(typed(terminal.get().orElseThrow(() -> new IOException(seed + " is encrypted, and"
-                    + " there is no terminal to ask for its passphrase: set hub.seed.passphrase-file, or pass the"
-                    + " systemd credential " + CREDENTIAL)), "Passphrase of " + seed + ": "));
+                    + " there is no terminal to ask for its passphrase: name a file with it (hub.seed.passphrase-file,"
+                    + " or --passphrase-file for hub init), or pass the systemd credential " + CREDENTIAL)),
+                    "Passphrase of " + seed + ": "));
         }
         return known.orElseThrow();
     }
