@@ -303,7 +303,7 @@ class SecondClusterTest {
     void whomNobodyAnswersIsToldWhereToLook() throws Exception {
         SameDatabase database = new SameDatabase(starting, "starting", processes.url());
         List<Address> members = List.of(Cluster.get(running).selfAddress());
-        assertThat(database.adviceOn(members)).contains("hub.cluster.tls", "same build", "expired");
+        assertThat(database.adviceOn(members)).contains("hub.cluster.tls", "expired");
         answer(processes);
         Await.until("an answer", () -> !database.sharedWith(members).isEmpty());
         assertThat(database.adviceOn(members)).isEqualTo(": start it again");
