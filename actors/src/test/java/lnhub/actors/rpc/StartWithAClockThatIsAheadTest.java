@@ -2,10 +2,15 @@ package lnhub.actors.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
+import com.typesafe.config.Config;
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -21,8 +26,10 @@ import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.node.NodeActors;
+import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.node.NodeSettings;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.NodeSeed;
@@ -55,12 +62,14 @@ class StartWithAClockThatIsAheadTest {
     @ValueSource(ints = {0, 8})
     void channelsLearnWhatTheWalletHasForClaims(int hoursAhead) throws Exception {
         ChainView view = new ChainView(FakeChain.tipAt(FakeChain.HEIGHT), FakeChain.RATES, clock, Duration.ofHours(1));
-        ActorTestKit kit = ActorTestKit.create("started", ManualTime.config().withFallback(TestClusters.config("""
+        Config config = ManualTime.config().withFallback(TestClusters.config("""
                 akka.loglevel = ERROR
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.persistence.journal.plugin = "akka.persistence.journal.inmem"
                 akka.coordinated-shutdown.run-by-actor-system-terminate = off
-                """)));
+                """));
+        ActorTestKit kit = ActorTestKit.create(ActorSystem.create(Behaviors.empty(), "started", ActorSystemSetup.create(
+                BootstrapSetup.create(config), AkkaKryoSerializer.setup(NodeRegistry.create()))));
         try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
             Schema.migrate(database);
             Cluster cluster = Cluster.get(kit.system());
