@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import lnhub.load.flood.FloodRun;
 import lnhub.load.flood.FloodSettings;
+import lnhub.load.flood.Scene;
 import lnhub.load.report.FloodReport;
 import lnhub.load.report.ReportPage;
 import picocli.CommandLine;
@@ -20,6 +21,10 @@ import picocli.CommandLine.Option;
 public final class FloodCommand implements Callable<Integer> {
     @Mixin
     private Terminal terminal;
+    @Option(names = "--scene", paramLabel = "NAME",
+            description = "begin with the settings of one of the manual's loads: ${COMPLETION-CANDIDATES}")
+    private Scene scene;
+
     @Option(names = "--config", paramLabel = "FILE",
             description = "settings; load-tests/src/main/resources/flood.conf has them all, with their defaults")
     private Path config;
@@ -39,7 +44,8 @@ public final class FloodCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        FloodSettings settings = terminal.settings(() -> FloodSettings.read(Optional.ofNullable(config), single));
+        FloodSettings settings = terminal.settings(() ->
+                FloodSettings.read(Optional.ofNullable(scene), Optional.ofNullable(config), single));
         FloodRun run = new FloodRun(settings, terminal::tell);
         return LastWords.of(run::stop, () -> {
             FloodReport report = run.run();

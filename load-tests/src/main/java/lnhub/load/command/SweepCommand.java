@@ -5,9 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import lnhub.load.flood.FloodSettings;
+import lnhub.load.flood.Scene;
 import lnhub.load.sweep.OtherBuild;
 import lnhub.load.sweep.Sweep;
 import lnhub.load.sweep.SweepPage;
@@ -29,6 +33,17 @@ public final class SweepCommand implements Callable<Integer> {
     private int payments;
     @Option(names = "--only", paramLabel = "GROUP", description = "only these: in flight, channels, amount, journal")
     private String only;
+    @Option(names = "--scene", split = ",", paramLabel = "NAME",
+            description = "these loads of the manual instead of the table: ${COMPLETION-CANDIDATES}")
+    private List<Scene> scenes = List.of();
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "a setting of every flood")
+    private List<String> single = List.of();
+
+    @Option(names = "--rounds", defaultValue = "1", paramLabel = "N",
+            description = "run each flood so often, and tell the medians (default: ${DEFAULT-VALUE})")
+    private int rounds;
+
     @Option(names = "--against", paramLabel = "COMMIT",
             description = "build this version too, and run each flood against both in turn")
     private String against;
@@ -52,25 +67,43 @@ public final class SweepCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<Sweep.Row> rows = Sweep.table(payments).stream()
-                .filter(row -> only == null || row.group().equals(only)).toList();
-        if (rows.isEmpty()) {
-            throw terminal.wrong("--only must be one of in flight, channels, amount, journal, is " + only);
+        if (rounds < 1) {
+            throw terminal.wrong("--rounds must be 1 or more, is " + rounds);
         }
-        Optional<String> other = Optional.empty();
+        List<Sweep.Row> rows = rows();
+        Path module = Path.of(System.getProperty("load-tests", "load-tests"));
+        Path checkout = module.resolve("..");
+        Map<String, Path> builds = new LinkedHashMap<>();
+        builds.put(HERE, checkout.resolve(OtherBuild.LAUNCHER));
         if (against != null) {
-            Path module = Path.of(System.getProperty("load-tests", "load-tests"));
-            other = Optional.of(OtherBuild.of(against, module.resolve(".."), module.resolve("target/against")));
+            builds.put(against, OtherBuild.of(against, checkout, module.resolve("target/against")));
         }
         Sweep sweep = new Sweep(FloodCommand.class, terminal::tell);
         List<Sweep.Result> results = new ArrayList<>();
         for (Sweep.Row row : rows) {
-            add(results, sweep.run(row, HERE, Optional.empty()));
-            if (other.isPresent()) {
-                add(results, sweep.run(row, against, other));
+            for (int round = 0; round < rounds; round++) {
+                for (Map.Entry<String, Path> build : builds.entrySet()) {
+                    add(results, sweep.run(row, build.getKey(), build.getValue()));
+                }
+            }
+            if (rounds > 1) {
+                SweepPage.medians(row, results).forEach(terminal::tell);
             }
         }
         return results.stream().allMatch(result -> result.report().held()) ? 0 : 1;
+    }
+
+    private List<Sweep.Row> rows() {
+        if (only != null && !scenes.isEmpty()) {
+            throw terminal.wrong("--only chooses from the table, which --scene replaces: give one of them");
+        }
+        List<Sweep.Row> rows = (scenes.isEmpty() ? Sweep.table(payments).stream() : scenes.stream().map(Sweep.Row::of))
+                .filter(row -> only == null || row.group().equals(only)).map(row -> row.with(single)).toList();
+        if (rows.isEmpty()) {
+            throw terminal.wrong("--only must be one of in flight, channels, amount, journal, is " + only);
+        }
+        rows.forEach(row -> terminal.settings(() -> FloodSettings.read(Optional.empty(), row.settings())));
+        return rows;
     }
 
     /** The page is there from the first flood on: a sweep takes long. */

@@ -17,11 +17,13 @@ final class ByMinute implements AutoCloseable {
     private final List<FloodReport.Minute> minutes = new ArrayList<>();
     private final HubUnderTest hub;
     private final Measurements measurements;
+    private final CryptoFloor floor;
     private long settled;
     private double cpuMs;
 
     /** From now on. */
-    ByMinute(HubUnderTest hub, Measurements measurements) {
+    ByMinute(HubUnderTest hub, Measurements measurements, CryptoFloor floor) {
+        this.floor = floor;
         this.hub = hub;
         this.measurements = measurements;
         this.cpuMs = hub.spent().getCpuMs();
@@ -33,7 +35,7 @@ final class ByMinute implements AutoCloseable {
             long settledNow = measurements.count(Outcome.SETTLED);
             double cpuNow = hub.spent().getCpuMs();
             FloodReport.Memory memory = hub.memory();
-            minutes.add(new FloodReport.Minute(settledNow - settled, cpuNow - cpuMs, CryptoFloor.measureMs(),
+            minutes.add(new FloodReport.Minute(settledNow - settled, cpuNow - cpuMs, floor.msOfLast(60),
                     memory.heapBytes(), memory.diskBytes()));
             settled = settledNow;
             cpuMs = cpuNow;

@@ -2,8 +2,12 @@ package lnhub.load.flood;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
@@ -17,12 +21,12 @@ import lnhub.protocol.units.ShortChannelId;
 
 /**
  * What no hub can do without for a forward that is not dust: one onion peeled, two HTLC signatures made and two
- * verified. Measured on the machine as it is now, it makes figures of different days and machines comparable.
+ * verified. The machine's speed changes within minutes, so it is sampled all through a flood.
  */
-final class CryptoFloor {
+final class CryptoFloor implements AutoCloseable {
     private static final int WARM_UP = 2_000;
-    private static final int ROUNDS = 7;
-    private static final int FORWARDS = 200;
+    /** In each second: a hundredth of a core. */
+    private static final int FORWARDS = 30;
 
     private final ThreadMXBean cpu = ManagementFactory.getThreadMXBean();
     private final PrivateKey key = PrivateKey.wrap(Hashes.sha256(new byte[] {1}).toArray());
@@ -33,20 +37,43 @@ final class CryptoFloor {
                     new HopPayload.Final(1, 1, Optional.empty(), 1, Optional.empty(), Optional.empty()).encode()),
             hash).onion();
 
-    private CryptoFloor() {
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final List<Double> samplesMs = new ArrayList<>();
+
+    /** Has its code compiled, which takes a second. */
+    CryptoFloor() {
+        forwards(WARM_UP);
     }
 
-    /** Milliseconds of CPU for each forward: of several rounds the one that was least disturbed. */
-    static double measureMs() {
-        CryptoFloor floor = new CryptoFloor();
-        floor.forwards(WARM_UP);
-        long best = Long.MAX_VALUE;
-        for (int round = 0; round < ROUNDS; round++) {
-            long before = floor.cpu.getCurrentThreadCpuTime();
-            floor.forwards(FORWARDS);
-            best = Math.min(best, floor.cpu.getCurrentThreadCpuTime() - before);
-        }
-        return best / 1e6 / FORWARDS;
+    void begin() {
+        sample();
+        timer.scheduleAtFixedRate(this::sample, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private synchronized void sample() {
+        long before = cpu.getCurrentThreadCpuTime();
+        forwards(FORWARDS);
+        samplesMs.add((cpu.getCurrentThreadCpuTime() - before) / 1e6 / FORWARDS);
+    }
+
+    /** Milliseconds of CPU for each forward: the median of all samples. */
+    double ms() {
+        return msOfLast(Integer.MAX_VALUE);
+    }
+
+    synchronized double msOfLast(int seconds) {
+        List<Double> sorted = samplesMs.reversed().stream().limit(seconds).sorted().toList();
+        return sorted.get(sorted.size() / 2);
+    }
+
+    /** What the sampling itself has cost. */
+    synchronized double spentMs() {
+        return samplesMs.stream().mapToDouble(ms -> ms * FORWARDS).sum();
+    }
+
+    @Override
+    public void close() {
+        timer.close();
     }
 
     private void forwards(int count) {

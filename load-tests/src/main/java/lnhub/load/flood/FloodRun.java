@@ -61,15 +61,17 @@ public final class FloodRun {
 
     private FloodReport flood(FloodedHub flooded) throws IOException, InterruptedException {
         HubUnderTest hub = flooded.hub();
+        CryptoFloor floor = new CryptoFloor();
         progress.accept("warming up with " + settings.length().warmUp() + " payments");
         flood.warmUp();
         progress.accept("measuring");
         Spent spent = new Spent(hub, flooded.crowd());
-        ByMinute byMinute = new ByMinute(hub, flood.measurements());
+        floor.begin();
+        ByMinute byMinute = new ByMinute(hub, flood.measurements(), floor);
         Answers answers = new Answers(hub, flood.measurements());
         Surroundings surroundings = flooded.surroundings(flood.measurements());
         endSurroundings = surroundings::close;
-        try (byMinute; answers; surroundings;
+        try (floor; byMinute; answers; surroundings;
                 Progress _ = new Progress(flood.measurements(), settings.length(), progress)) {
             flood.run();
         }
@@ -81,7 +83,7 @@ public final class FloodRun {
         if (settings.hub().running().isPresent()) {
             faults.addAll(close(flooded));
         }
-        return report(hub, spent, byMinute.minutes(), answers.mostMs(), lost.isEmpty(), faults);
+        return report(hub, spent, floor, byMinute.minutes(), answers.mostMs(), lost.isEmpty(), faults);
     }
 
     /** A hub that stays is to keep no channel. @return what is wrong if it does: the report must not be lost for it */
@@ -101,7 +103,7 @@ public final class FloodRun {
         List<String> lost = new ArrayList<>();
         new Await(REST_SECONDS).holds("the channels to come to rest", () -> {
             lost.clear();
-            lost.addAll(conservation.faults(hub.channels()));
+            lost.addAll(hub.faults(conservation));
             return conservation.isAtRest() && lost.isEmpty();
         });
         if (lost.isEmpty() && !conservation.isAtRest()) {
@@ -110,8 +112,8 @@ public final class FloodRun {
         return lost;
     }
 
-    private FloodReport report(HubUnderTest hub, Spent spent, List<FloodReport.Minute> minutes, double answerMs,
-            boolean conserved, List<String> wrong) throws IOException {
+    private FloodReport report(HubUnderTest hub, Spent spent, CryptoFloor floor, List<FloodReport.Minute> minutes,
+            double answerMs, boolean conserved, List<String> wrong) throws IOException {
         Measurements m = flood.measurements();
         Histogram latency = m.latency();
         long settled = m.count(Outcome.SETTLED);
@@ -121,10 +123,10 @@ public final class FloodRun {
         return new FloodReport(settled, m.failed(), m.count(Outcome.FAILED_AS_EXPECTED), m.count(Outcome.REFUSED),
                 m.count(Outcome.UNSENT), m.elapsedSeconds(), settled / Math.max(1e-3, m.elapsedSeconds()),
                 ms(latency, 50), ms(latency, 90), ms(latency, 99), latency.getMaxValue() / NANOS_PER_MS,
-                spent.hubMs() / each, split, spent.peersMs() / each, CryptoFloor.measureMs(),
-                spent.htlcSignatures() / (double) Math.max(1, spent.commitments()), spent.commitments() / each,
-                spent.journalFor(each), hub.memory(), answerMs, conserved, wrong, m.seconds(), minutes,
-                latencies(latency), settings.byName());
+                spent.hubMs() / each, split, spent.databaseMs() / each, (spent.peersMs() - floor.spentMs()) / each,
+                floor.ms(), spent.htlcSignatures() / (double) Math.max(1, spent.commitments()),
+                spent.commitments() / each, spent.journalFor(each), hub.memory(), answerMs, conserved, wrong,
+                m.seconds(), minutes, latencies(latency), settings.byName());
     }
 
     private static List<FloodReport.Latency> latencies(Histogram histogram) {

@@ -6,12 +6,14 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -70,7 +72,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
 
     /** The hub that is started for the flood, unless there is one that runs. */
     public record Hub(Journal journal, int processes, boolean wired, List<String> jvm, Chain chain,
-            Optional<Running> running) {
+            Optional<Path> launcher, Optional<Running> running) {
     }
 
     /**
@@ -78,9 +80,10 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
      *
      * @param folder     its data folder, where its certificate and macaroons are
      * @param cookieFile of its bitcoind
+     * @param pid        of a node that has only lnd's API, and so does not say what it spends
      */
     public record Running(PublicKey nodeId, InetSocketAddress lightning, InetSocketAddress rpc, Path folder, URI chain,
-            Path cookieFile) {
+            Path cookieFile, OptionalLong pid) {
     }
 
     /** Where it keeps its events. */
@@ -95,12 +98,20 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
      * @throws IllegalArgumentException that says what is wrong, and what is allowed
      */
     public static FloodSettings read(Optional<Path> file, List<String> single) {
+        return read(Optional.empty(), file, single);
+    }
+
+    /** @param scene counts less than the file */
+    public static FloodSettings read(Optional<Scene> scene, Optional<Path> file, List<String> single) {
         Config defaults = ConfigFactory.parseResources(FloodSettings.class.getClassLoader(), "flood.conf");
         try {
             Config given = file.map(path -> ConfigFactory.parseFile(path.toFile(),
                     ConfigParseOptions.defaults().setAllowMissing(false))).orElse(ConfigFactory.empty());
             for (String setting : single) {
                 given = setting(setting).withFallback(given);
+            }
+            for (String setting : scene.map(Scene::settings).orElse(List.of())) {
+                given = given.withFallback(setting(setting));
             }
             given = given.resolve();
             Set<String> unknown = new TreeSet<>();
@@ -121,7 +132,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
     FloodSettings recorded() {
         List<String> jvm = Stream.concat(hub.jvm.stream(), CpuSplit.RECORDING.stream()).toList();
         return new FloodSettings(length, arrival, crowd, amounts, failures, surroundings, seed,
-                new Hub(hub.journal, hub.processes, hub.wired, jvm, hub.chain, hub.running), byName);
+                new Hub(hub.journal, hub.processes, hub.wired, jvm, hub.chain, hub.launcher, hub.running), byName);
     }
 
     /** KEY=VALUE. What would want quotes in a file, such as an address, is taken as it is. */
@@ -185,12 +196,22 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
     private static Hub hub(Config c) {
         List<String> jvm = Arrays.stream(c.getString("hub.jvm").split(" ")).filter(word -> !word.isBlank()).toList();
         return new Hub(choice(c, "hub.journal", Journal.class), whole(c, "hub.processes", 1, 9),
-                c.getBoolean("hub.wired"), jvm, choice(c, "hub.chain", Chain.class), running(c));
+                c.getBoolean("hub.wired"), jvm, choice(c, "hub.chain", Chain.class), launcher(c), running(c));
+    }
+
+    private static Optional<Path> launcher(Config config) {
+        Optional<Path> launcher = Optional.of(config.getString("hub.launcher")).filter(name -> !name.isEmpty())
+                .map(Path::of);
+        launcher.ifPresent(file -> refuse(!Files.isRegularFile(file) || !Files.isExecutable(file),
+                "hub.launcher must be the bin/hub of a checkout or a distribution, is " + file));
+        return launcher;
     }
 
     private static Optional<Running> running(Config config) {
         String address = config.getString("hub.address");
+        long pid = range(config, "hub.pid", 0, Integer.MAX_VALUE);
         if (address.isEmpty()) {
+            refuse(pid > 0, "hub.pid is that of a node that runs, and needs hub.address");
             return Optional.empty();
         }
         int at = address.indexOf('@');
@@ -199,10 +220,11 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
         }
         refuse(config.getString("hub.chain-url").isEmpty() || config.getString("hub.cookie-file").isEmpty(),
                 "hub.address needs hub.chain-url and hub.cookie-file too: where its bitcoind is");
+        refuse(pid > 0 && ProcessHandle.of(pid).isEmpty(), "hub.pid: there is no process " + pid);
         return Optional.of(new Running(PublicKey.fromHex(address.substring(0, at)),
                 socket("hub.address", address.substring(at + 1)), socket("hub.rpc", config.getString("hub.rpc")),
                 Path.of(config.getString("hub.data-folder")), URI.create(config.getString("hub.chain-url")),
-                Path.of(config.getString("hub.cookie-file"))));
+                Path.of(config.getString("hub.cookie-file")), pid > 0 ? OptionalLong.of(pid) : OptionalLong.empty()));
     }
 
     private static InetSocketAddress socket(String name, String address) {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import lnhub.load.peer.Coins;
@@ -40,6 +41,7 @@ import lnhub.ops.hubrpc.MembersRequest;
 import lnhub.ops.hubrpc.StatsRequest;
 import lnhub.ops.hubrpc.StatsResponse;
 import lnhub.ops.lnrpc.GetInfoRequest;
+import lnhub.ops.lnrpc.ListChannelsRequest;
 import lnhub.protocol.crypto.PublicKey;
 
 /** The hub that a flood loads: one that runs, or one in processes of its own, with its chain. */
@@ -52,6 +54,8 @@ public final class HubUnderTest implements AutoCloseable {
     private Supplier<List<Api>> apis = List::of;
     private Optional<LocalCluster> cluster = Optional.empty();
     private List<Long> pids = List.of();
+    /** Of a node that has only lnd's API. */
+    private OptionalLong foreignPid = OptionalLong.empty();
     private Coins coins;
     private PublicKey nodeId;
     private InetSocketAddress address;
@@ -71,6 +75,7 @@ public final class HubUnderTest implements AutoCloseable {
         try {
             if (settings.running().isPresent()) {
                 FloodSettings.Running running = settings.running().get();
+                hub.foreignPid = running.pid();
                 hub.mine(running.chain(), running.cookieFile(), neededSat);
                 hub.runs(running.nodeId(), running.lightning(), () ->
                         List.of(new Api(running.rpc(), running.folder())));
@@ -113,14 +118,16 @@ public final class HubUnderTest implements AutoCloseable {
         InetSocketAddress reached;
         // The hub's wallet is empty, and on regtest it counts as having this. With less it refuses large HTLCs.
         String hub = chain.settings() + "\nchain.fee-reserve-least-sat = 5000000";
+        HubProcess.Program program = settings.launcher().map(HubProcess.Program::launchedBy)
+                .orElseGet(HubProcess.Program::own);
         if (settings.journal() == FloodSettings.Journal.H2) {
             Path data = folder.resolve("hub");
-            HubProcess process = own(HubProcess.start(Hub.class,
-                    HubProcess.configure("hub", data, hub), data, settings.jvm()));
+            HubProcess process = own(HubProcess.start(HubProcess.command(Hub.class,
+                    HubProcess.configure("hub", data, hub), settings.jvm(), program), data));
             processes = List.of(process.await());
             reached = processes.getFirst().lightning();
         } else {
-            LocalCluster.Settings each = new LocalCluster.Settings(hub, "", settings.jvm(), settings.wired());
+            LocalCluster.Settings each = new LocalCluster.Settings(hub, "", settings.jvm(), settings.wired(), program);
             LocalCluster started = own(LocalCluster.start(Hub.class, settings.processes(), folder, each,
                     Optional.empty()));
             cluster = Optional.of(started);
@@ -185,6 +192,10 @@ public final class HubUnderTest implements AutoCloseable {
     }
 
     private List<StatsResponse> stats() {
+        if (foreignPid.isPresent()) {
+            return List.of(StatsResponse.newBuilder().setCpuMs(ProcessUsage.cpuMs(foreignPid.getAsLong()))
+                    .setRssBytes(ProcessUsage.rssBytes(foreignPid.getAsLong())).build());
+        }
         return clients().stream().map(client -> client.hub().stats(StatsRequest.getDefaultInstance())).toList();
     }
 
@@ -200,6 +211,11 @@ public final class HubUnderTest implements AutoCloseable {
     /** What its processes have used since they began. */
     public long cpuMs() {
         return spent().getCpuMs();
+    }
+
+    /** What its PostgreSQL has used, where this has started one. */
+    long databaseCpuMs() {
+        return cluster.flatMap(LocalCluster::postgres).map(server -> ProcessUsage.cpuMs(server.pid())).orElse(0L);
     }
 
     /** On their heaps, once they have collected garbage. */
@@ -245,6 +261,14 @@ public final class HubUnderTest implements AutoCloseable {
         clients().getFirst().hub().channelBalancesMsat(ChannelBalancesMsatRequest.getDefaultInstance())
                 .getChannelsList().forEach(channel -> channels.put(channel.getChannelPoint(), channel));
         return channels;
+    }
+
+    /** What is wrong with the balances that it shows. */
+    List<String> faults(Conservation conservation) {
+        return foreignPid.isPresent()
+                ? conservation.faultsInSatoshis(client().lightning()
+                        .listChannels(ListChannelsRequest.getDefaultInstance()).getChannelsList())
+                : conservation.faults(channels());
     }
 
     private long diskBytes() throws IOException {

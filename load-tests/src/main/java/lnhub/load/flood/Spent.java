@@ -24,6 +24,7 @@ final class Spent {
     private StatsResponse before;
     private StatsResponse after;
     private double peersMs;
+    private long databaseMs;
     private long commitments;
     private long htlcSignatures;
 
@@ -41,6 +42,7 @@ final class Spent {
     private void count(int sign) {
         peersMs += sign * ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime()
                 / NANOS_PER_MS;
+        databaseMs += sign * hub.databaseCpuMs();
         commitments += sign * heard.commitments().sum();
         htlcSignatures += sign * heard.htlcSignatures().sum();
     }
@@ -66,6 +68,10 @@ final class Spent {
 
     Map<Part, Double> hubMsBy() {
         return hubMsBy;
+    }
+
+    double databaseMs() {
+        return databaseMs;
     }
 
     double peersMs() {

@@ -12,7 +12,8 @@ import java.util.OptionalDouble;
  * @param unsent for which the payer had no room
  * @param hubCpuMsPerForward of all that the hub's processes did while these payments were under way, by settled payment
  * @param hubCpuMsPerForwardBy the same by what it was spent on; empty where the system does not tell
- * @param cryptoFloorMs CPU of what no hub can do without for a forward, measured in the same run
+ * @param databaseCpuMsPerForward of a PostgreSQL that was started for the flood; else 0
+ * @param cryptoFloorMs CPU of what no hub can do without for a forward, the median of a sample in each second
  * @param htlcsPerCommitment signatures of HTLCs in each commitment_signed of the hub's
  * @param commitmentsPerForward commitment_signed of the hub's for each settled payment
  * @param journal what the hub wrote to it for each settled payment
@@ -23,10 +24,10 @@ import java.util.OptionalDouble;
  */
 public record FloodReport(long settled, long failed, long failedAsExpected, long refused, long unsent,
         double elapsedSeconds, double forwardsPerSecond, double p50Ms, double p90Ms, double p99Ms, double maxMs,
-        double hubCpuMsPerForward, Map<String, Double> hubCpuMsPerForwardBy, double peersCpuMsPerForward,
-        double cryptoFloorMs, double htlcsPerCommitment, double commitmentsPerForward, Journal journal,
-        Memory memory, double getInfoMaxMs, boolean conserved, List<String> wrong, List<Second> seconds,
-        List<Minute> minutes, List<Latency> latencies, Map<String, Object> settings) {
+        double hubCpuMsPerForward, Map<String, Double> hubCpuMsPerForwardBy, double databaseCpuMsPerForward,
+        double peersCpuMsPerForward, double cryptoFloorMs, double htlcsPerCommitment, double commitmentsPerForward,
+        Journal journal, Memory memory, double getInfoMaxMs, boolean conserved, List<String> wrong,
+        List<Second> seconds, List<Minute> minutes, List<Latency> latencies, Map<String, Object> settings) {
     /** Enough for chance not to matter. */
     private static final int MANY = 100_000;
     private static final int PERCENT = 100;
@@ -47,7 +48,7 @@ public record FloodReport(long settled, long failed, long failedAsExpected, long
      * One full minute of it.
      *
      * @param hubCpuMs of the hub's processes, for all that settled
-     * @param cryptoFloorMs for one forward, measured at its end
+     * @param cryptoFloorMs for one forward, measured meanwhile
      */
     public record Minute(long settled, double hubCpuMs, double cryptoFloorMs, long heapBytes, long diskBytes) {
         /** The hub's CPU for each payment, as a multiple of what no hub can do without. */
@@ -103,6 +104,8 @@ public record FloodReport(long settled, long failed, long failedAsExpected, long
                 """, settled, elapsedSeconds, forwardsPerSecond, failed, failedAsExpected, refused, unsent, p50Ms,
                 p90Ms, p99Ms, maxMs, hubCpuMsPerForward, cryptoFloorMs, peersCpuMsPerForward)
                 + split()
+                + (databaseCpuMsPerForward == 0 ? ""
+                        : String.format(Locale.ROOT, "PostgreSQL    %.2f ms of CPU each%n", databaseCpuMsPerForward))
                 + String.format(Locale.ROOT, """
                 signing       %.1f HTLCs in each commitment_signed, %.2f of them for each payment
                 journal       %.2f events with %.0f bytes in %.2f transactions for each payment

@@ -99,6 +99,9 @@ public final class ReportPage {
         figure("journal bytes each", report.journal().bytes());
         figure("journal transactions each", report.journal().transactions());
         figure("HTLCs in each commitment_signed", report.htlcsPerCommitment());
+        if (report.databaseCpuMsPerForward() > 0) {
+            figure("ms of PostgreSQL's CPU each", report.databaseCpuMsPerForward());
+        }
         figure("ms of the peers' CPU each", report.peersCpuMsPerForward());
         figure("ms for GetInfo at most", report.getInfoMaxMs());
         figure("MB of heap", report.memory().heapBytes() >> 20);

@@ -9,6 +9,9 @@ import lnhub.node.sandbox.processes.Folders;
 
 /** Another version of the project, built beside this one. */
 public final class OtherBuild {
+    /** In a checkout. It builds on first use. */
+    public static final String LAUNCHER = "hub-node/bin/hub";
+
     private OtherBuild() {
     }
 
@@ -17,13 +20,14 @@ public final class OtherBuild {
      *
      * @param repository a folder of this project's clone
      * @param folder for all such builds
-     * @return the class path of its hub
+     * @return its bin/hub
      * @throws IOException when there is no such commit, or it does not build
      */
-    public static String of(String commit, Path repository, Path folder) throws IOException, InterruptedException {
+    public static Path of(String commit, Path repository, Path folder) throws IOException, InterruptedException {
         String exact = exact(commit, repository);
         Path source = folder.toAbsolutePath().resolve(exact);
         Path done = source.resolve("built");
+        Path launcher = source.resolve(LAUNCHER);
         if (!Files.exists(done)) {
             if (Files.exists(source)) {
                 // Of a build that failed, or was ended.
@@ -33,10 +37,10 @@ public final class OtherBuild {
             run(repository, "git", "clone", "-q", "--no-checkout", repository.toAbsolutePath().toString(),
                     source.toString());
             run(source, "git", "checkout", "-q", "--detach", exact);
-            run(source, "mvn", "-q", "-B", "-Dmaven.test.skip=true", "-pl", "hub-node", "-am", "package");
+            run(source, launcher.toString(), "--help");
             Files.createFile(done);
         }
-        return source.resolve("hub-node/target/lib/*").toString();
+        return launcher;
     }
 
     /** What HEAD~1 is today is something else tomorrow. */
@@ -51,7 +55,8 @@ public final class OtherBuild {
     }
 
     private static void run(Path folder, String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).directory(folder.toFile()).inheritIO().start();
+        Process process = new ProcessBuilder(command).directory(folder.toFile()).inheritIO()
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         int status = process.waitFor();
         if (status != 0) {
             throw new IOException(String.join(" ", List.of(command)) + " ended with status " + status);

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import lnhub.load.flood.Scene;
 import lnhub.load.report.FloodReport;
+import lnhub.node.sandbox.processes.HubProcess;
 
 /** Runs floods, each in a process of its own: none inherits what an earlier one has warmed up or left behind. */
 public final class Sweep {
@@ -19,6 +21,14 @@ public final class Sweep {
 
     /** One flood of the table. @param settings as KEY=VALUE */
     public record Row(String group, String name, List<String> settings) {
+        public static Row of(Scene scene) {
+            return new Row("scene", scene.toString(), scene.settings());
+        }
+
+        /** @param more count more than its own */
+        public Row with(List<String> more) {
+            return new Row(group, name, Stream.concat(settings.stream(), more.stream()).toList());
+        }
     }
 
     /** What came of it. @param build whose hub it was */
@@ -58,15 +68,15 @@ public final class Sweep {
         rows.add(new Row(group, name, all));
     }
 
-    /** @param classPath of another build's hub; empty for this one */
-    public Result run(Row row, String build, Optional<String> classPath) throws IOException, InterruptedException {
+    /** @param launcher the build's bin/hub: JVM options are part of what is compared */
+    public Result run(Row row, String build, Path launcher) throws IOException, InterruptedException {
         progress.accept(row.group + ": " + row.name + " (" + build + ")");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-cp",
                 System.getProperty("java.class.path")));
-        String hub = classPath.orElse(System.getProperty("hub.class-path", System.getProperty("java.class.path")));
-        command.addAll(List.of("-Dhub.class-path=" + hub, flood.getName(), "--json"));
+        command.addAll(List.of(flood.getName(), "--json", "--set",
+                "hub.launcher=" + HubProcess.quoted(launcher)));
         row.settings.forEach(setting -> command.addAll(List.of("--set", setting)));
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         process.getOutputStream().close();

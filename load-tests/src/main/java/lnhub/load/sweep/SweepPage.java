@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import lnhub.load.report.Chart;
 import lnhub.load.report.FloodReport;
 import lnhub.load.report.ReportPage;
@@ -77,6 +78,24 @@ public final class SweepPage {
             page.element("td", report.held() ? "yes" : report.verdict()).raw("</tr>");
         }
         page.raw("</table></div>");
+    }
+
+    /** For a terminal: a line for each build that has run this row. */
+    public static List<String> medians(Sweep.Row row, List<Sweep.Result> results) {
+        Map<String, List<FloodReport>> builds = results.stream().filter(result -> result.row().equals(row))
+                .collect(Collectors.groupingBy(Sweep.Result::build, LinkedHashMap::new,
+                        Collectors.mapping(Sweep.Result::report, Collectors.toList())));
+        return builds.entrySet().stream().map(build -> String.format(Locale.ROOT,
+                "medians of %s: %.0f a second, p50 %.0f ms, %.2f ms of the hub's CPU each, %.2f of PostgreSQL's"
+                        + " (floor %.2f)", build.getKey(), median(build.getValue(), FloodReport::forwardsPerSecond),
+                median(build.getValue(), FloodReport::p50Ms), median(build.getValue(), FloodReport::hubCpuMsPerForward),
+                median(build.getValue(), FloodReport::databaseCpuMsPerForward),
+                median(build.getValue(), FloodReport::cryptoFloorMs))).toList();
+    }
+
+    private static double median(List<FloodReport> reports, ToDoubleFunction<FloodReport> figure) {
+        double[] sorted = reports.stream().mapToDouble(figure).sorted().toArray();
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
     /** For a terminal. */

@@ -29,6 +29,15 @@ class FloodSettingsTest {
     }
 
     @Test
+    void aSceneCountsLessThanTheFile() throws IOException {
+        Path file = Files.writeString(folder.resolve("my.conf"), "senders = 7");
+        FloodSettings settings = FloodSettings.read(Optional.of(Scene.WIDE), Optional.of(file), List.of());
+        assertThat(settings.crowd().senders()).isEqualTo(7);
+        assertThat(settings.crowd().receivers()).isEqualTo(100);
+        assertThat(settings.hub().journal()).isEqualTo(FloodSettings.Journal.POSTGRES);
+    }
+
+    @Test
     void anAddressNeedsNoQuotes() {
         String nodeId = "02eec7245d6b7d2ccb30380bfbe2a3648cd7a942653f5aa340edcea1f283686619";
         FloodSettings settings = FloodSettings.read(Optional.empty(), List.of(
@@ -49,6 +58,8 @@ class FloodSettingsTest {
             amount-sat=2000001 | amount-sat must be at most a fiftieth of capacity-sat
             jammers=5          | jammers are some of the senders: at most 4, not 5
             hub.processes=3    | hub.processes above 1 needs hub.journal=postgres
+            hub.pid=1          | hub.pid is that of a node that runs, and needs hub.address
+            hub.launcher=none  | hub.launcher must be the bin/hub of a checkout or a distribution, is none
             """)
     void whatIsWrongIsSaid(String setting, String message) {
         assertThatIllegalArgumentException().isThrownBy(() -> FloodSettings.read(Optional.empty(), List.of(setting)))

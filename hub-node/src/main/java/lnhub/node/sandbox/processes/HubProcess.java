@@ -94,6 +94,10 @@ public final class HubProcess implements AutoCloseable {
 
     /** The same with another build. */
     public static List<String> command(Class<?> main, Path config, List<String> options, Program program) {
+        if (program.launcher().isPresent()) {
+            return List.of("env", "HUB_JAVA_OPTS=" + String.join(" ", options),
+                    program.launcher().get().toAbsolutePath().toString(), "start", "--config", config.toString());
+        }
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         if (Files.isDirectory(Path.of("/sys/kernel/mm/transparent_hugepage"))) {
@@ -122,8 +126,21 @@ public final class HubProcess implements AutoCloseable {
         return classArchive().filter(Files::notExists).isPresent();
     }
 
-    /** A build of the hub. @param classArchive see {@link HubProcess#classArchive} */
-    public record Program(String classPath, Optional<Path> classArchive) {
+    /**
+     * A build of the hub.
+     *
+     * @param classArchive see {@link HubProcess#classArchive}
+     * @param launcher     its {@code bin/hub}, which then chooses Java, the class path and the JVM's options
+     */
+    public record Program(String classPath, Optional<Path> classArchive, Optional<Path> launcher) {
+        public Program(String classPath, Optional<Path> classArchive) {
+            this(classPath, classArchive, Optional.empty());
+        }
+
+        public static Program launchedBy(Path launcher) {
+            return new Program("", Optional.empty(), Optional.of(launcher));
+        }
+
         public static Program own() {
             return new Program(System.getProperty("hub.class-path", System.getProperty("java.class.path")),
                     HubProcess.classArchive());

@@ -59,8 +59,10 @@ public final class LocalCluster implements AutoCloseable {
      * @param others  settings of the libraries, each line whole
      * @param options of the JVM
      * @param wired   whether a process can be cut off from the others; only on Linux
+     * @param program what the first one runs
      */
-    public record Settings(String hub, String others, List<String> options, boolean wired) {
+    public record Settings(String hub, String others, List<String> options, boolean wired,
+            HubProcess.Program program) {
         /** All share one machine: a process that waits for its turn is not to be taken for dead. */
         public static final String PATIENT = "akka.cluster.failure-detector.acceptable-heartbeat-pause = 8 s";
 
@@ -69,7 +71,7 @@ public final class LocalCluster implements AutoCloseable {
         }
 
         public Settings(String hub, String others, List<String> options) {
-            this(hub, others, options, false);
+            this(hub, others, options, false, HubProcess.Program.own());
         }
     }
 
@@ -150,7 +152,7 @@ public final class LocalCluster implements AutoCloseable {
                 + settings.hub() + "\n" + process.wire.map(Wire::settings).orElse(""));
         Files.writeString(file, settings.others() + "\n" + process.wire.map(Wire::others).orElse("") + "\n",
                 StandardOpenOption.APPEND);
-        process.program = processes.isEmpty() ? HubProcess.Program.own() : processes.getFirst().program;
+        process.program = processes.isEmpty() ? settings.program() : processes.getFirst().program;
         processes.add(process);
     }
 

@@ -86,6 +86,11 @@ public final class LocalPostgres implements AutoCloseable {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
     }
 
+    /** Of the process whose children serve the connections. */
+    public long pid() {
+        return server.postmaster.pid();
+    }
+
     /** SIGSTOP to all of it: each connection has a process of its own. */
     public void freeze() throws IOException, InterruptedException {
         // The first one starts no others any more.
