@@ -93,7 +93,7 @@ final class BouncyCastleCurve implements Curve {
 
     @Override
     public byte[] ecdh(byte[] secret, byte[] point) {
-        return Hashes.sha256(multiplyPoint(point, secret)).unsafeArray();
+        return Hashes.sha256(point(point).multiply(nonZero(secret)).getEncoded(true)).unsafeArray();
     }
 
     @Override
@@ -133,7 +133,7 @@ final class BouncyCastleCurve implements Curve {
         if (point.isInfinity()) {
             throw new IllegalArgumentException("the point at infinity");
         }
-        return point.getEncoded(true);
+        return point.getEncoded(false);
     }
 
     private static byte[] scalar(BigInteger value) {

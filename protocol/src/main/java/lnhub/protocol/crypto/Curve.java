@@ -1,7 +1,8 @@
 package lnhub.protocol.crypto;
 
 /**
- * The operations of {@link Secp256k1} on plain bytes: points compressed (33), scalars and hashes 32, signatures 64.
+ * The operations of {@link Secp256k1} on plain bytes: scalars and hashes 32, signatures 64. Points are taken
+ * compressed (33) or expanded (65) and returned expanded, since expanding one costs a square root.
  * What is invalid (not on the curve, out of range, a result at infinity) throws some {@link RuntimeException}.
  */
 interface Curve {
@@ -13,7 +14,6 @@ interface Curve {
 
     byte[] sign(byte[] hash, byte[] secret);
 
-    /** The form of a point that {@link #verify} is fastest with: it need not be decompressed again and again. */
     byte[] expand(byte[] point);
 
     /** A high s, as everything else that is wrong with the signature, is false or throws. */

@@ -1,9 +1,12 @@
 package lnhub.protocol.crypto;
 
 import fr.acinq.secp256k1.Secp256k1;
+import java.util.Arrays;
 
 /** libsecp256k1: constant-time, and two to three times faster than the fallback. */
 final class NativeCurve implements Curve {
+    private static final byte[] ZERO = new byte[32];
+
     private final Secp256k1 library;
 
     /** @throws LinkageError or RuntimeException where the library has no binary for this platform */
@@ -28,7 +31,7 @@ final class NativeCurve implements Curve {
 
     @Override
     public byte[] publicKey(byte[] secret) {
-        return library.pubKeyCompress(library.pubkeyCreate(secret));
+        return library.pubkeyCreate(secret);
     }
 
     @Override
@@ -48,7 +51,7 @@ final class NativeCurve implements Curve {
 
     @Override
     public byte[] recover(byte[] hash, byte[] signature, int recoveryId) {
-        return library.pubKeyCompress(library.ecdsaRecover(signature, hash, recoveryId));
+        return library.ecdsaRecover(signature, hash, recoveryId);
     }
 
     @Override
@@ -56,21 +59,22 @@ final class NativeCurve implements Curve {
         return library.ecdh(secret, point);
     }
 
-    // The library tweaks in place, so it is handed copies.
-
+    /** The library's own tweak does not use its table of the generator's multiples, and takes half as long again. */
     @Override
     public byte[] addToPoint(byte[] point, byte[] tweak) {
-        return library.pubKeyCompress(library.pubKeyTweakAdd(point.clone(), tweak));
+        return Arrays.equals(tweak, ZERO) ? expand(point) : addPoints(point, publicKey(tweak));
     }
 
     @Override
     public byte[] addPoints(byte[] a, byte[] b) {
-        return library.pubKeyCompress(library.pubKeyCombine(new byte[][] {a, b}));
+        return library.pubKeyCombine(new byte[][] {a, b});
     }
+
+    // The library tweaks in place, so it is handed copies.
 
     @Override
     public byte[] multiplyPoint(byte[] point, byte[] tweak) {
-        return library.pubKeyCompress(library.pubKeyTweakMul(point.clone(), tweak));
+        return library.pubKeyTweakMul(point.clone(), tweak);
     }
 
     @Override

@@ -11,6 +11,8 @@ public final class PublicKey implements Comparable<PublicKey> {
     public static final int SIZE = 33;
 
     private final byte[] value;
+    /** With both coordinates; null until the key was computed with. */
+    private volatile byte[] expanded;
 
     private PublicKey(byte[] value) {
         if (value.length != SIZE || (value[0] != 2 && value[0] != 3)) {
@@ -22,6 +24,25 @@ public final class PublicKey implements Comparable<PublicKey> {
     /** Takes ownership: the caller must not write to {@code value} afterwards. */
     public static PublicKey wrap(byte[] value) {
         return new PublicKey(value);
+    }
+
+    /** Takes ownership of 65 bytes, as {@link Curve} returns them. */
+    static PublicKey ofExpanded(byte[] expanded) {
+        byte[] value = Arrays.copyOf(expanded, SIZE);
+        value[0] = (byte) (2 | expanded[expanded.length - 1] & 1);
+        PublicKey key = new PublicKey(value);
+        key.expanded = expanded;
+        return key;
+    }
+
+    /** Kept from then on: a channel's basepoints are used for each of its commitments. */
+    byte[] expanded(Curve curve) {
+        byte[] point = expanded;
+        if (point == null) {
+            point = curve.expand(value);
+            expanded = point;
+        }
+        return point;
     }
 
     public static PublicKey fromHex(String hex) {

@@ -58,12 +58,13 @@ public final class Secp256k1 {
     }
 
     /**
-     * The index of the first of many signatures by one key that does not hold, or -1; see {@link #verify}.
+     * The index of the first of many signatures by one key that does not hold, or -1; see {@link #verify}. The key
+     * stays expanded, which that one spares the many keys of the graph.
      *
      * @param hashes as many as signatures
      */
     public static int firstInvalid(List<Bytes32> hashes, List<Signature> signatures, PublicKey key) {
-        byte[] point = checked(() -> curve.expand(key.unsafeArray()));
+        byte[] point = checked(() -> key.expanded(curve));
         for (int i = 0; i < hashes.size(); i++) {
             if (!verify(hashes.get(i), signatures.get(i), point)) {
                 return i;
@@ -105,22 +106,22 @@ public final class Secp256k1 {
 
     /** SHA-256 of the compressed product of secret and point: the ECDH of BOLT 4 and BOLT 8. */
     public static Bytes32 ecdh(PrivateKey secret, PublicKey point) {
-        return Bytes32.wrap(checked(() -> curve.ecdh(secret.unsafeArray(), point.unsafeArray())));
+        return Bytes32.wrap(checked(() -> curve.ecdh(secret.unsafeArray(), point.expanded(curve))));
     }
 
     /** point + tweak * G */
     public static PublicKey add(PublicKey point, Bytes32 tweak) {
-        return point(() -> curve.addToPoint(point.unsafeArray(), tweak.unsafeArray()));
+        return point(() -> curve.addToPoint(point.expanded(curve), tweak.unsafeArray()));
     }
 
     /** a + b */
     public static PublicKey add(PublicKey a, PublicKey b) {
-        return point(() -> curve.addPoints(a.unsafeArray(), b.unsafeArray()));
+        return point(() -> curve.addPoints(a.expanded(curve), b.expanded(curve)));
     }
 
     /** tweak * point */
     public static PublicKey multiply(PublicKey point, Bytes32 tweak) {
-        return point(() -> curve.multiplyPoint(point.unsafeArray(), tweak.unsafeArray()));
+        return point(() -> curve.multiplyPoint(point.expanded(curve), tweak.unsafeArray()));
     }
 
     /** secret + tweak */
@@ -138,7 +139,7 @@ public final class Secp256k1 {
     }
 
     private static PublicKey point(Computation computation) {
-        return PublicKey.wrap(checked(computation));
+        return PublicKey.ofExpanded(checked(computation));
     }
 
     /** The cause is dropped on purpose: a library's text might quote its input. */

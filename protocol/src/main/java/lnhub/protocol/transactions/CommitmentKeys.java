@@ -1,5 +1,6 @@
 package lnhub.protocol.transactions;
 
+import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 
 /**
@@ -16,12 +17,12 @@ public final class CommitmentKeys {
     private PublicKey holderHtlcKey;
     private PublicKey otherHtlcKey;
 
-    private CommitmentKeys(PublicKey perCommitmentPoint, Basepoints holder, Basepoints other) {
+    private CommitmentKeys(PublicKey perCommitmentPoint, Basepoints holder, Basepoints other, PublicKey revocationKey) {
         this.perCommitmentPoint = perCommitmentPoint;
         this.holder = holder;
         this.other = other;
         this.holderDelayedKey = KeyDerivation.derivePublicKey(holder.delayedPayment(), perCommitmentPoint);
-        this.revocationKey = KeyDerivation.revocationPublicKey(other.revocation(), perCommitmentPoint);
+        this.revocationKey = revocationKey;
     }
 
     /**
@@ -29,7 +30,21 @@ public final class CommitmentKeys {
      * @throws IllegalArgumentException when a point is not on the curve
      */
     public static CommitmentKeys derive(PublicKey perCommitmentPoint, Basepoints holder, Basepoints other) {
-        return new CommitmentKeys(perCommitmentPoint, holder, other);
+        return new CommitmentKeys(perCommitmentPoint, holder, other,
+                KeyDerivation.revocationPublicKey(other.revocation(), perCommitmentPoint));
+    }
+
+    /** The same keys, derived faster by the holder. */
+    public static CommitmentKeys byHolder(PrivateKey perCommitmentSecret, Basepoints holder, Basepoints other) {
+        return new CommitmentKeys(perCommitmentSecret.publicKey(), holder, other,
+                KeyDerivation.revocationPublicKey(other.revocation(), perCommitmentSecret));
+    }
+
+    /** The same keys, derived faster by the other side. */
+    public static CommitmentKeys byOther(PublicKey perCommitmentPoint, Basepoints holder, Basepoints other,
+            PrivateKey revocationBasepointSecret) {
+        return new CommitmentKeys(perCommitmentPoint, holder, other,
+                KeyDerivation.revocationPublicKey(revocationBasepointSecret, perCommitmentPoint));
     }
 
     public PublicKey perCommitmentPoint() {

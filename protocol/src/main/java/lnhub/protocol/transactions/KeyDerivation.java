@@ -36,6 +36,22 @@ public final class KeyDerivation {
                 Secp256k1.multiply(perCommitmentPoint, hash(perCommitmentPoint, revocationBasepoint)));
     }
 
+    /** The same for the side that may punish: a multiple of the generator costs half of one of another point. */
+    static PublicKey revocationPublicKey(PrivateKey revocationBasepointSecret, PublicKey perCommitmentPoint) {
+        return sum(revocationBasepointSecret, perCommitmentPoint);
+    }
+
+    /** The same for the side that holds the commitment. */
+    static PublicKey revocationPublicKey(PublicKey revocationBasepoint, PrivateKey perCommitmentSecret) {
+        return sum(perCommitmentSecret, revocationBasepoint);
+    }
+
+    /** The revocation key is symmetric in its two points. */
+    private static PublicKey sum(PrivateKey ours, PublicKey theirs) {
+        return Secp256k1.add(Secp256k1.multiply(ours, hash(ours.publicKey(), theirs)).publicKey(),
+                Secp256k1.multiply(theirs, hash(theirs, ours.publicKey())));
+    }
+
     /** The secret of {@link #revocationPublicKey}, once the holder has revealed its per-commitment secret. */
     public static PrivateKey revocationPrivateKey(PrivateKey revocationBasepointSecret, Bytes32 perCommitmentSecret) {
         PrivateKey secret = PrivateKey.wrap(perCommitmentSecret.toArray());

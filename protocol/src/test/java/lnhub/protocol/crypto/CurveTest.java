@@ -48,7 +48,8 @@ class CurveTest {
         if (!NATIVE.isSecret(secret)) {
             return;
         }
-        byte[] point = NATIVE.publicKey(secret);
+        byte[] point = PublicKey.ofExpanded(NATIVE.publicKey(secret)).toArray();
+        assertThat(NATIVE.expand(point)).isEqualTo(NATIVE.publicKey(secret));
         agree(curve -> curve.expand(point));
         agree(curve -> curve.addToPoint(point, other));
         agree(curve -> curve.multiplyPoint(point, other));

@@ -41,6 +41,9 @@ class KeyDerivationTest {
     void revocationKeys() {
         assertThat(KeyDerivation.revocationPublicKey(BASE_SECRET.publicKey(), POINT).toHex())
                 .isEqualTo(text("revocationpubkey"));
+        assertThat(KeyDerivation.revocationPublicKey(BASE_SECRET, POINT).toHex()).isEqualTo(text("revocationpubkey"));
+        assertThat(KeyDerivation.revocationPublicKey(BASE_SECRET.publicKey(),
+                PrivateKey.wrap(bytes("per_commitment_secret").toArray())).toHex()).isEqualTo(text("revocationpubkey"));
         assertThat(KeyDerivation.revocationPrivateKey(BASE_SECRET, bytes("per_commitment_secret")).unsafeArray())
                 .isEqualTo(bytes("revocationprivkey").toArray());
     }

@@ -24,8 +24,7 @@ public final class CommitmentTransactions {
 
     public static Commitment local(Commitments commitments, Signer signer, long number, View view) {
         ChannelParams params = commitments.params();
-        CommitmentKeys keys = CommitmentKeys.derive(signer.commitmentPoint(number), params.local().basepoints(),
-                params.remote().basepoints());
+        CommitmentKeys keys = signer.localKeys(number, params.local().basepoints(), params.remote().basepoints());
         return Commitment.build(params.localCommitment(), keys, number, commitments.spec(view));
     }
 
@@ -39,8 +38,11 @@ public final class CommitmentTransactions {
     /** Our signatures of the peer's next commitment, or of the one that still waits for its revocation. */
     public static CommitmentSigned sign(Commitments commitments, Signer signer, View view) {
         Commitments.Remote remote = commitments.remote();
-        Commitment commitment = remote(commitments, remote.nextPoint(), remote.number() + 1, view);
         ChannelParams params = commitments.params();
+        CommitmentKeys keys = signer.remoteKeys(remote.nextPoint(), params.local().basepoints(),
+                params.remote().basepoints());
+        Commitment commitment = Commitment.build(params.remoteCommitment(), keys, remote.number() + 1,
+                commitments.spec(view));
         return new CommitmentSigned(params.channelId(), signer.signFunding(commitment.sighash()),
                 signer.signHtlcs(hashes(commitment.htlcTransactions()), remote.nextPoint()),
                 TlvStream.of(FUNDING_TXID, params.funding().txid().toBytes()));
@@ -58,17 +60,18 @@ public final class CommitmentTransactions {
     public static Optional<String> faultIn(Commitments next, Signer signer, CommitmentSigned message) {
         long number = next.local().number() + 1;
         ChannelParams params = next.params();
-        CommitmentKeys keys = CommitmentKeys.derive(signer.commitmentPoint(number), params.local().basepoints(),
-                params.remote().basepoints());
+        CommitmentKeys keys = signer.localKeys(number, params.local().basepoints(), params.remote().basepoints());
         Commitment commitment = Commitment.build(params.localCommitment(), keys, number, next.spec(View.LOCAL_NEXT));
-        if (!Secp256k1.verify(commitment.sighash(), message.signature(), params.remote().basepoints().funding())) {
+        if (Secp256k1.firstInvalid(List.of(commitment.sighash()), List.of(message.signature()),
+                params.remote().basepoints().funding()) >= 0) {
             return Optional.of("invalid signature of commitment " + number);
         }
         List<HtlcTransaction> htlcs = commitment.htlcTransactions();
         if (htlcs.size() != message.htlcSignatures().size()) {
             return Optional.of("expected " + htlcs.size() + " HTLC signatures, got " + message.htlcSignatures().size());
         }
-        int invalid = Secp256k1.firstInvalid(hashes(htlcs), message.htlcSignatures(), keys.otherHtlcKey());
+        int invalid = htlcs.isEmpty() ? -1
+                : Secp256k1.firstInvalid(hashes(htlcs), message.htlcSignatures(), keys.otherHtlcKey());
         return invalid < 0 ? Optional.empty()
                 : Optional.of("invalid signature of HTLC output " + invalid + " of commitment " + number);
     }

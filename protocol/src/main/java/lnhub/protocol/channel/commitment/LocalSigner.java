@@ -10,6 +10,7 @@ import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ChannelKeys;
+import lnhub.protocol.transactions.CommitmentKeys;
 import lnhub.protocol.transactions.KeyDerivation;
 import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.units.Bytes32;
@@ -19,6 +20,11 @@ public final class LocalSigner implements Signer {
     private final ChannelKeys keys;
     /** Of the commitment that was asked for last; null before. Two threads may both derive it. */
     private PerCommitment.Branch branch;
+    /** The point that a revocation announces is needed again for the next commitment_signed. Null before the first. */
+    private Numbered latest;
+
+    private record Numbered(long number, PrivateKey secret) {
+    }
 
     public LocalSigner(ChannelKeys keys) {
         this.keys = keys;
@@ -32,7 +38,26 @@ public final class LocalSigner implements Signer {
 
     @Override
     public PublicKey commitmentPoint(long number) {
-        return PerCommitment.pointOf(commitmentSecret(number));
+        return commitmentKey(number).publicKey();
+    }
+
+    private PrivateKey commitmentKey(long number) {
+        Numbered known = latest;
+        if (known == null || known.number != number) {
+            known = new Numbered(number, PrivateKey.wrap(commitmentSecret(number).toArray()));
+            latest = known;
+        }
+        return known.secret;
+    }
+
+    @Override
+    public CommitmentKeys localKeys(long number, Basepoints ours, Basepoints theirs) {
+        return CommitmentKeys.byHolder(commitmentKey(number), ours, theirs);
+    }
+
+    @Override
+    public CommitmentKeys remoteKeys(PublicKey remotePerCommitmentPoint, Basepoints ours, Basepoints theirs) {
+        return CommitmentKeys.byOther(remotePerCommitmentPoint, theirs, ours, keys.revocationBase());
     }
 
     @Override
