@@ -56,14 +56,13 @@ final class CryptoFloor implements AutoCloseable {
         samplesMs.add((cpu.getCurrentThreadCpuTime() - before) / 1e6 / FORWARDS);
     }
 
-    /** Milliseconds of CPU for each forward: the median of all samples. */
+    /** Milliseconds of CPU for each forward: the mean of all samples, as the CPU time beside it is a mean. */
     double ms() {
         return msOfLast(Integer.MAX_VALUE);
     }
 
     synchronized double msOfLast(int seconds) {
-        List<Double> sorted = samplesMs.reversed().stream().limit(seconds).sorted().toList();
-        return sorted.get(sorted.size() / 2);
+        return samplesMs.reversed().stream().limit(seconds).mapToDouble(ms -> ms).average().orElseThrow();
     }
 
     /** What the sampling itself has cost. */

@@ -65,10 +65,10 @@ public final class FloodRun {
         progress.accept("warming up with " + settings.length().warmUp() + " payments");
         flood.warmUp();
         progress.accept("measuring");
+        Answers answers = new Answers(hub, flood.measurements());
         Spent spent = new Spent(hub, flooded.crowd());
         floor.begin();
         ByMinute byMinute = new ByMinute(hub, flood.measurements(), floor);
-        Answers answers = new Answers(hub, flood.measurements());
         Surroundings surroundings = flooded.surroundings(flood.measurements());
         endSurroundings = surroundings::close;
         try (floor; byMinute; answers; surroundings;
@@ -125,8 +125,8 @@ public final class FloodRun {
                 ms(latency, 50), ms(latency, 90), ms(latency, 99), latency.getMaxValue() / NANOS_PER_MS,
                 spent.hubMs() / each, split, spent.databaseMs() / each, (spent.peersMs() - floor.spentMs()) / each,
                 floor.ms(), spent.htlcSignatures() / (double) Math.max(1, spent.commitments()),
-                spent.commitments() / each, spent.journalFor(each), hub.memory(), answerMs, conserved, wrong,
-                m.seconds(), minutes, latencies(latency), settings.byName());
+                spent.commitments() / each, spent.peersHtlcSignatures() / each, spent.journalFor(each), hub.memory(),
+                answerMs, conserved, wrong, m.seconds(), minutes, latencies(latency), settings.byName());
     }
 
     private static List<FloodReport.Latency> latencies(Histogram histogram) {

@@ -27,6 +27,7 @@ final class Spent {
     private long databaseMs;
     private long commitments;
     private long htlcSignatures;
+    private long peersHtlcSignatures;
 
     /** From now on. */
     Spent(HubUnderTest hub, Crowd crowd) throws IOException {
@@ -45,6 +46,7 @@ final class Spent {
         databaseMs += sign * hub.databaseCpuMs();
         commitments += sign * heard.commitments().sum();
         htlcSignatures += sign * heard.htlcSignatures().sum();
+        peersHtlcSignatures += sign * heard.toVerify().sum();
     }
 
     /** Until now. */
@@ -80,6 +82,10 @@ final class Spent {
 
     long commitments() {
         return commitments;
+    }
+
+    long peersHtlcSignatures() {
+        return peersHtlcSignatures;
     }
 
     long htlcSignatures() {

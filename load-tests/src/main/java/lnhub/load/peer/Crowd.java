@@ -16,7 +16,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import lnhub.actors.channel.OnionKey;
 import lnhub.node.config.Networks;
@@ -87,7 +86,7 @@ public final class Crowd implements AutoCloseable {
         this.payments = payments;
         this.threads = Executors.newScheduledThreadPool(Runtime.getRuntime().availableProcessors());
         this.habits = new SyntheticChannel.Habits(threads, gatherMs, checkEvery,
-                new SyntheticChannel.Heard(new LongAdder(), new LongAdder()));
+                new SyntheticChannel.Heard());
         this.seed = NodeSeed.of(Hashes.sha256(Long.toString(seed).getBytes()).toBytes());
         this.onions = new OnionKey(key(0));
         this.transport = new LightningTransport(key(0), connection -> null, TransportSettings.DEFAULT,

@@ -78,8 +78,11 @@ public final class SyntheticChannel {
     public record Habits(ScheduledExecutorService threads, long gatherMs, int checkEvery, Heard heard) {
     }
 
-    /** How much the hub has signed for all of them. */
-    public record Heard(LongAdder commitments, LongAdder htlcSignatures) {
+    /** How much the hub has signed for all of them. @param toVerify HTLC signatures that it was sent */
+    public record Heard(LongAdder commitments, LongAdder htlcSignatures, LongAdder toVerify) {
+        Heard() {
+            this(new LongAdder(), new LongAdder(), new LongAdder());
+        }
     }
 
     /** @param connection sends to the hub, if it is there */
@@ -207,6 +210,7 @@ public final class SyntheticChannel {
         if (isSignatureDue()) {
             CommitmentSigned message = CommitmentTransactions.sign(commitments.proposing(proposed, List.of()), signer,
                     View.REMOTE_NEXT);
+            habits.heard.toVerify.add(message.htlcSignatures().size());
             commitments = commitments.commitmentSent(proposed);
             proposed = new ArrayList<>();
             send(message);

@@ -13,9 +13,10 @@ import java.util.OptionalDouble;
  * @param hubCpuMsPerForward of all that the hub's processes did while these payments were under way, by settled payment
  * @param hubCpuMsPerForwardBy the same by what it was spent on; empty where the system does not tell
  * @param databaseCpuMsPerForward of a PostgreSQL that was started for the flood; else 0
- * @param cryptoFloorMs CPU of what no hub can do without for a forward, the median of a sample in each second
+ * @param cryptoFloorMs CPU of what no hub can do without for a forward, the mean of a sample in each second
  * @param htlcsPerCommitment signatures of HTLCs in each commitment_signed of the hub's
  * @param commitmentsPerForward commitment_signed of the hub's for each settled payment
+ * @param verifiedPerForward signatures of HTLCs that the hub was sent for each settled payment
  * @param journal what the hub wrote to it for each settled payment
  * @param getInfoMaxMs the longest that the API took for GetInfo, asked each second
  * @param conserved whether every millisatoshi is where it should be
@@ -26,8 +27,9 @@ public record FloodReport(long settled, long failed, long failedAsExpected, long
         double elapsedSeconds, double forwardsPerSecond, double p50Ms, double p90Ms, double p99Ms, double maxMs,
         double hubCpuMsPerForward, Map<String, Double> hubCpuMsPerForwardBy, double databaseCpuMsPerForward,
         double peersCpuMsPerForward, double cryptoFloorMs, double htlcsPerCommitment, double commitmentsPerForward,
-        Journal journal, Memory memory, double getInfoMaxMs, boolean conserved, List<String> wrong,
-        List<Second> seconds, List<Minute> minutes, List<Latency> latencies, Map<String, Object> settings) {
+        double verifiedPerForward, Journal journal, Memory memory, double getInfoMaxMs, boolean conserved,
+        List<String> wrong, List<Second> seconds, List<Minute> minutes, List<Latency> latencies,
+        Map<String, Object> settings) {
     /** Enough for chance not to matter. */
     private static final int MANY = 100_000;
     private static final int PERCENT = 100;
@@ -108,10 +110,11 @@ public record FloodReport(long settled, long failed, long failedAsExpected, long
                         : String.format(Locale.ROOT, "PostgreSQL    %.2f ms of CPU each%n", databaseCpuMsPerForward))
                 + String.format(Locale.ROOT, """
                 signing       %.1f HTLCs in each commitment_signed, %.2f of them for each payment
+                verifying     %.1f signatures of HTLCs for each payment
                 journal       %.2f events with %.0f bytes in %.2f transactions for each payment
                 API           GetInfo took %.0f ms at most
                 memory        %d MB of heap, %d MB in all, %d ms in pauses for garbage; %d MB on disk
-                """, htlcsPerCommitment, commitmentsPerForward, journal.events,
+                """, htlcsPerCommitment, commitmentsPerForward, verifiedPerForward, journal.events,
                 journal.bytes, journal.transactions, getInfoMaxMs, memory.heapBytes >> 20, memory.rssBytes >> 20,
                 memory.gcMs, memory.diskBytes >> 20)
                 + (dearer().isEmpty() ? "" : String.format(Locale.ROOT,

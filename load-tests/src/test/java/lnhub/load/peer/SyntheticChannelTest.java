@@ -11,7 +11,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
@@ -58,7 +57,7 @@ class SyntheticChannelTest {
     private void open() {
         TwoEnds channel = TwoEnds.open();
         SyntheticChannel.Habits habits = new SyntheticChannel.Habits(thread, 0, 1,
-                new SyntheticChannel.Heard(new LongAdder(), new LongAdder()));
+                new SyntheticChannel.Heard());
         ShortChannelId place = ShortChannelId.of(1, 1, 0);
         ends[0] = new SyntheticChannel(channel.funder(), channel.funderKeys(), place, new Payee(), habits,
                 message -> send(1, message));
