@@ -2,6 +2,8 @@ package lnhub.actors.channel;
 
 import akka.actor.typed.ActorRef;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
@@ -34,6 +36,9 @@ final class PeerLink {
     /** Why the connection was told to end. That has no number, and may be lost like any message. */
     private Optional<String> hungUp = Optional.empty();
     private long sent;
+    private boolean gathering;
+    /** A revocation and the updates behind it: no more than the channel has slots. */
+    private final List<Message> held = new ArrayList<>();
     private long heardAtMs;
     private int ended;
 
@@ -50,6 +55,7 @@ final class PeerLink {
         gap = false;
         hungUp = Optional.empty();
         sent = 0;
+        held.clear();
         heard();
         to.tell(new ConnectionCommand.Speaks(ref, self));
     }
@@ -82,7 +88,32 @@ final class PeerLink {
         return connection.map(from::equals).orElse(false);
     }
 
+    /**
+     * While we gather updates for our next signature, our revocation waits for it. A peer cannot sign again without
+     * that, so it gathers as well, and we verify half as many HTLC signatures. To the peer it is a slow network.
+     */
+    void gathering(boolean now) {
+        gathering = now;
+        if (!now) {
+            release();
+        }
+    }
+
     void send(Message message) {
+        if (gathering && (message instanceof RevokeAndAck || message instanceof UpdateMessage && !held.isEmpty())) {
+            held.add(message);
+        } else {
+            release();
+            transmit(message);
+        }
+    }
+
+    private void release() {
+        held.forEach(this::transmit);
+        held.clear();
+    }
+
+    private void transmit(Message message) {
         connection.ifPresent(to -> to.tell(new ConnectionCommand.FromChannel(ref, ++sent, message)));
     }
 
@@ -131,6 +162,7 @@ final class PeerLink {
 
     /** The connection ends if it has not got all that was sent. */
     void tellCounts() {
+        release();
         tell(new ConnectionCommand.Counted(ref, sent, received));
     }
 
@@ -141,6 +173,7 @@ final class PeerLink {
     }
 
     void close(String why) {
+        release();
         hungUp = Optional.of(why);
         tell(new ConnectionCommand.Close(why));
     }

@@ -26,8 +26,8 @@ import lnhub.protocol.units.ChannelRef;
 final class Forwarding {
     static final FailureMessage BUSY = new FailureMessage.TemporaryChannelFailure(Bytes.EMPTY);
 
-    /** What an update is worth. An HTLC passes through four updates, so it is signed some eight times at most. */
-    private static final int SIGNATURES_PER_UPDATE = 2;
+    /** With fewer HTLCs, their signatures cost less than the rest of a commitment: nothing is gained by waiting. */
+    private static final int FEW_SIGNATURES = 8;
     /** For an answer through Tor, of a peer with a slow disk. */
     private static final int OBJECTION_MS = 10_000;
     /** The same where an HTLC waits for it. */
@@ -314,7 +314,7 @@ final class Forwarding {
             return;
         }
         int signatures = Tally.of(commitments, View.REMOTE_NEXT, link.proposed()).untrimmed();
-        if (updates * SIGNATURES_PER_UPDATE >= signatures) {
+        if (updates >= signatures || signatures < FEW_SIGNATURES) {
             draft.link(link.signing(Link.Signing.NOW));
             draft.effect(new Effect.RequestSign(0, 0));
         } else if (link.signing() == Link.Signing.NONE) {
