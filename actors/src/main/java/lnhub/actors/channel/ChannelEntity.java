@@ -41,6 +41,7 @@ import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.CommitmentSigned;
 
 /**
  * One channel. The journal's primary key makes it the only writer of its events: when an append fails the entity says
@@ -59,6 +60,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private final ChannelEffects effects;
     private Link link = Link.DOWN;
     private boolean hasWritten;
+    /** Decided and not yet written, see {@link Channel#mayWaitForSignature}. The next message has it written. */
+    private Optional<Steps> unwritten = Optional.empty();
     private final PeerLink peer;
     private final EndedAttempts attempts;
     /** Until the chain was searched for what happened while we were away nothing is said to the peer. */
@@ -133,10 +136,15 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     }
 
     private Effect<Event.Recorded, ChannelState> onMessage(ChannelState state, ChannelCommand message) {
+        Optional<Steps> revocation = unwritten;
+        unwritten = Optional.empty();
         if (state instanceof Live live && live.maySignLater() && services.tables().lost().test(ref)) {
             // Before anything else: nothing may be signed or published on what may be an old state.
             context.getSelf().tell(message);
             return decide(state, new Command.DeclareLost("the database was restored from an older backup"));
+        }
+        if (revocation.isPresent()) {
+            return writeBefore(state, revocation.get(), message);
         }
         return switch (message) {
             case ChannelCommand.Tell tell -> told(state, tell.command());
@@ -274,8 +282,9 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return switch (hasWritten ? decision : Barrier.afterRecovery(state, decision)) {
             case Decision.Recorded ours when Reflection.isAcceptedBy(ours, services) ->
                 decide(state, Reflection.REFUSAL);
-            case Decision.Recorded recorded -> write(state, new Steps(List.of(new ChannelRecords.Step(state, command,
-                    recorded, services.identity().nodeKey(), services.settings().clock().millis()))));
+            case Decision.Recorded recorded when Channel.mayWaitForSignature(state, command, recorded) ->
+                heard(() -> unwritten = Optional.of(new Steps(List.of(step(state, command, recorded)))));
+            case Decision.Recorded recorded -> write(state, new Steps(List.of(step(state, command, recorded))));
             case Decision.Unrecorded unrecorded -> {
                 boolean wasUsable = link.takesHtlcs();
                 linked(unrecorded.link(), state);
@@ -290,6 +299,28 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                 yield Effect().none();
             }
         };
+    }
+
+    private ChannelRecords.Step step(ChannelState before, Command cause, Decision.Recorded decision) {
+        return new ChannelRecords.Step(before, cause, decision, services.identity().nodeKey(),
+                services.settings().clock().millis());
+    }
+
+    /** The peer's signature joins the revocation that has waited for it. Any other message waits for that write. */
+    private Effect<Event.Recorded, ChannelState> writeBefore(ChannelState state, Steps revocation,
+            ChannelCommand message) {
+        if (message instanceof ChannelCommand.FromPeer from && from.message() instanceof CommitmentSigned
+                && peer.isCurrent(from.connection())) {
+            Decision revoked = revocation.together();
+            ChannelState after = revoked.appliedTo(state);
+            Command signed = new Command.FromPeer(from.message());
+            if (Channel.decide(after, signed, revoked.link(), world()) instanceof Decision.Recorded taken
+                    && peer.received(from)) {
+                return write(state, revocation.and(step(after, signed, taken)));
+            }
+        }
+        backlog.again(message);
+        return write(state, revocation);
     }
 
     /** What waits already is to be signed too. */
@@ -308,6 +339,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     private void linked(Link now, ChannelState state) {
         link = now;
+        peer.gathering(state instanceof Normal && now.signing() == Link.Signing.GATHERING);
         services.node().localEntities().htlcs().holds(ref, state, now);
     }
 

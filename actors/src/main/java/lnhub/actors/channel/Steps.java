@@ -1,6 +1,7 @@
 package lnhub.actors.channel;
 
 import java.util.List;
+import java.util.stream.Stream;
 import lnhub.actors.forward.ChannelRecords.Step;
 import lnhub.protocol.channel.Channel;
 import lnhub.protocol.channel.Command;
@@ -16,7 +17,11 @@ record Steps(List<Step> each) {
         return Channel.signatureBehind(last.before(), last.cause(), last.decision(), context)
                 .map(signed -> new Step(last.decision().appliedTo(last.before()), new Command.Sign(), signed,
                         last.nodeKey(), last.atMs()))
-                .map(signed -> new Steps(List.of(last, signed))).orElse(this);
+                .map(this::and).orElse(this);
+    }
+
+    Steps and(Step next) {
+        return new Steps(Stream.concat(each.stream(), Stream.of(next)).toList());
     }
 
     Decision together() {

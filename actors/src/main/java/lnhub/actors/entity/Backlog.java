@@ -101,6 +101,11 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
         return waiting.isEmpty();
     }
 
+    /** For the command that is being handled, by a handler that writes: it is handled again after that write. */
+    public void again(C command) {
+        waiting.addFirst(command);
+    }
+
     /** What the entity itself has kept until now comes before everything that waits, in order. */
     public void first(List<C> kept) {
         kept.reversed().forEach(waiting::addFirst);

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Short floods through hubs in processes of their own. */
 @Tag("proof")
@@ -44,8 +46,20 @@ class FloodIT {
         assertThat(report.hubCpuMsPerForward()).isGreaterThan(report.cryptoFloorMs());
     }
 
+    /** Ten steps of the commitment dance; a look at the channel may come between the two of a write. */
     @Test
-    void aHubThatRunsKeepsNoChannel() throws Exception {
+    void aForwardThatSharesNoCommitmentTakesEightWrites() throws Exception {
+        FloodReport report = new FloodRun(FloodSettings.read(Optional.of(Scene.CALM), Optional.empty(),
+                List.of("payments=20", "warm-up=0", "rate=2", "in-turn=true")), System.out::println).run();
+        assertThat(report.held()).isTrue();
+        assertThat(report.journal().events()).isLessThan(9);
+        assertThat(report.databaseCpuMsPerForward()).isPositive();
+    }
+
+    /** @param foreign whether it is asked only what lnd answers too */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHubThatRunsKeepsNoChannel(boolean foreign) throws Exception {
         Path cookie = folder.resolve(".cookie");
         try (RegtestServer server = RegtestServer.start(RegtestChain.inMemory(Clock.systemUTC()), 0, cookie);
                 RpcChain chain = new RpcChain(server.uri(), cookie, Optional.empty(), () -> { });
@@ -53,14 +67,16 @@ class FloodIT {
                         HubProcess.configure("hub", folder, chain.settings()), folder, List.of())) {
             NodeFile file = hub.await();
             FloodSettings settings = FloodSettings.read(Optional.empty(), List.of("payments=50", "warm-up=50",
-                    "senders=1", "receivers=1",
+                    "senders=1", "receivers=1", "hub.pid=" + (foreign ? file.pid() : 0),
                     // More are held than are in flight: the warm-up must send others for them.
                     "rate=50", "in-flight=5", "held=0.2", "held-seconds=1",
                     "hub.address=\"" + file.nodeId() + "@" + NodeFile.text(file.lightning()) + "\"",
                     "hub.rpc=\"" + NodeFile.text(file.grpc()) + "\"", "hub.data-folder=\"" + folder + "\"",
                     "hub.chain-url=\"" + server.uri() + "\"",
                     "hub.cookie-file=\"" + cookie + "\""));
-            assertThat(new FloodRun(settings, System.out::println).run().wrong()).isEmpty();
+            FloodReport report = new FloodRun(settings, System.out::println).run();
+            assertThat(report.wrong()).isEmpty();
+            assertThat(report.hubCpuMsPerForward()).isPositive();
             try (NodeClient client = file.client()) {
                 new Await(60).until("the channels to be gone", () -> client.lightning()
                         .listChannels(ListChannelsRequest.getDefaultInstance()).getChannelsCount() == 0);

@@ -13,6 +13,7 @@ import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.ErrorMessage;
+import lnhub.protocol.wire.RevokeAndAck;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.UpdateMessage;
 import lnhub.protocol.wire.Warning;
@@ -53,6 +54,16 @@ public final class Channel {
         return isDue && decide(decided.appliedTo(state), new Command.Sign(), decided.link(), context)
                 instanceof Decision.Recorded signed && signed.events().getFirst() instanceof Event.CommitmentSent
                 ? Optional.of(signed) : Optional.empty();
+    }
+
+    /**
+     * Whether this is a revocation from which nothing follows but the peer's commitment_signed: the two can share a
+     * write. A crash in between loses it as a broken connection would, and the peer sends it again (BOLT 2, "Message
+     * Retransmission").
+     */
+    public static boolean mayWaitForSignature(ChannelState state, Command command, Decision.Recorded decided) {
+        return command instanceof Command.FromPeer(RevokeAndAck _) && decided.effects().isEmpty()
+                && decided.appliedTo(state) instanceof Normal after && after.funded().commitments().awaitsSignature();
     }
 
     private static Decision answer(ChannelState state, Command command, Link before, Context context,

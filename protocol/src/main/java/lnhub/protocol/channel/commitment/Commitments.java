@@ -174,6 +174,13 @@ public record Commitments(ChannelParams params, Local local, Remote remote, long
         return unsigned;
     }
 
+    /** Whether the peer has acknowledged an HTLC of ours, or our removal of one, and is still to sign for it. */
+    public boolean awaitsSignature() {
+        return offered.htlcs().stream().anyMatch(htlc -> htlc.stage() == Stage.ACKED)
+                || received.htlcs().stream().flatMap(htlc -> htlc.removal().stream())
+                        .anyMatch(removal -> removal.stage() == Stage.ACKED);
+    }
+
     /**
      * Whether anything depends on an HTLC still. One that the peer has fulfilled is over when both sides have signed
      * commitments without it. One that it has failed is not: until it has revoked the one before, it may take it there.
