@@ -20,7 +20,8 @@ public final class HubProcess implements AutoCloseable {
     /** As bin/hub has it. */
     private static final List<String> LATE_COMPILER = List.of("-XX:Tier4InvocationThreshold=50000",
             "-XX:Tier4MinInvocationThreshold=6000", "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000");
+            "-XX:Tier4BackEdgeThreshold=400000", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=100",
+            "-XX:InlineSmallCode=800", "-XX:MetaspaceSize=256m", "-XX:SweeperThreshold=50");
     /** A start wants some twenty seconds of a slow CPU, which other processes may leave it a tenth of. */
     private static final long START_SECONDS = 300;
     private static final long STOP_SECONDS = 60;
