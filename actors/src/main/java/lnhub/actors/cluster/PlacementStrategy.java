@@ -43,6 +43,7 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
     private final Map<Integer, String> destinations = new HashMap<>();
     private final Map<ActorRef, Long> unsettledSince = new HashMap<>();
     private long letGoAt;
+    private Map<ActorRef, IndexedSeq<String>> lastSeenAlone = Map.of();
     private Set<ActorRef> known = Set.of();
     /** Akka offers no shards to a process that hands over its own, but asks where they belong as if it stayed. */
     private Set<ActorRef> handingOver = Set.of();
@@ -93,6 +94,12 @@ final class PlacementStrategy extends ShardCoordinator.AbstractShardAllocationSt
 
     @Override
     public Future<Set<String>> rebalance(Map<ActorRef, IndexedSeq<String>> current, Set<String> inProgress) {
+        // Akka asks five times a second for each kind, also where a single process has nowhere to move anything.
+        boolean alone = current.size() == 1 && inProgress.isEmpty() && destinations.isEmpty();
+        if (alone && current.equals(lastSeenAlone)) {
+            return Future.successful(Set.of());
+        }
+        lastSeenAlone = alone ? current : Map.of();
         known = Set.copyOf(current.keySet());
         Map<Integer, String> hosts = hosts(current);
         if (inProgress.isEmpty()) {

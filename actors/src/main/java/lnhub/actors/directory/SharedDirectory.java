@@ -38,6 +38,7 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
     static final ServiceKey<DirectoryMessage> KEY = ServiceKeys.named("channel-directory");
     private static final Logger LOG = LoggerFactory.getLogger(SharedDirectory.class);
 
+    private final TimerScheduler<DirectoryMessage> timers;
     private final NodeChannels channels;
     private final DirectoryTiming timing;
     private final AtomicLong sequence;
@@ -60,13 +61,13 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
     private SharedDirectory(ActorContext<DirectoryMessage> context, TimerScheduler<DirectoryMessage> timers,
             NodeChannels channels, DirectoryTiming timing, AtomicLong sequence) {
         super(context);
+        this.timers = timers;
         this.channels = channels;
         this.timing = timing;
         this.sequence = sequence;
         sequence.incrementAndGet();
         channels.share(false);
         channels.remote().clear();
-        timers.startTimerWithFixedDelay(new DirectoryMessage.Tell(), timing.interval());
         timers.startTimerWithFixedDelay(new DirectoryMessage.Check(), timing.check());
         ActorRef<Receptionist.Command> receptionist = context.getSystem().receptionist();
         ServiceKeys.register(context.getSystem(), KEY, context.getSelf());
@@ -111,6 +112,7 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
 
     private void asked(ActorRef<DirectoryMessage> by) {
         if (listeners.isEmpty()) {
+            timers.startTimerWithFixedDelay(new DirectoryMessage.Tell(), timing.interval());
             channels.share(true);
             channels.hosted().forEach(channel -> told.put(channel.ref(), channel));
         } else {
@@ -203,6 +205,7 @@ public final class SharedDirectory extends AbstractBehavior<DirectoryMessage> {
 
     private void forget(ActorRef<DirectoryMessage> listener) {
         if (listeners.remove(listener) != null && listeners.isEmpty()) {
+            timers.cancel(new DirectoryMessage.Tell());
             channels.share(false);
             told.clear();
         }
