@@ -13,11 +13,11 @@ class LowerRateBeforeADueSignatureTest {
     @Test
     void theSignatureThatUpdatesGatheredForCoversNoLowerRate() {
         pair.hold = true;
-        for (int payment = 1; payment <= 3; payment++) {
+        for (int payment = 1; payment <= 8; payment++) {
             pair.pay(pair.alice, payment, 20_000_000);
         }
         pair.exchange();
-        pair.pay(pair.alice, 4, 20_000_000);
+        pair.pay(pair.alice, 9, 20_000_000);
         assertThat(pair.alice.entity.link.signing()).isEqualTo(Link.Signing.GATHERING);
         pair.alice.sent.clear();
 
