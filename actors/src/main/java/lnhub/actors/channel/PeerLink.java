@@ -183,6 +183,7 @@ final class PeerLink {
      * more or less than the next one finds in the journal: a new connection lets both compare (channel_reestablish).
      */
     void drop() {
+        held.clear();
         close("a channel restarts");
         connection = Optional.empty();
     }

@@ -67,6 +67,13 @@ class PeerLinkTest {
         assertThat(sent()).isEmpty();
     }
 
+    @Test
+    void anEntityWhoseWriteHasFailedSendsNothingMore() {
+        link.send(REVOKE);
+        link.drop();
+        assertThat(sent()).isEmpty();
+    }
+
     private List<Message> sent() {
         return connection.getAllReceived().stream().filter(ConnectionCommand.FromChannel.class::isInstance)
                 .map(command -> ((ConnectionCommand.FromChannel) command).message()).toList();
