@@ -44,6 +44,13 @@ public final class CountedJournal extends DefaultJournalDao {
             INSERT INTO "event_journal" ("persistence_id", "sequence_number", "writer", "write_timestamp",
             "adapter_manifest", "event_ser_id", "event_ser_manifest", "event_payload")
             VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
+    private static final String MARK = """
+            UPDATE "event_journal" SET "deleted" = TRUE
+            WHERE "persistence_id" = ? AND "sequence_number" <= ? AND NOT "deleted\"""";
+    /** The last marked row stays: it keeps the entity's number. */
+    private static final String DELETE = """
+            DELETE FROM "event_journal" WHERE "persistence_id" = ? AND "sequence_number" <
+            (SELECT MAX("sequence_number") FROM "event_journal" WHERE "persistence_id" = ? AND "deleted")""";
     /** A late process and its successor write the same keys: in different orders each would wait for the other. */
     private static final Comparator<JournalTables.JournalAkkaSerializationRow> BY_KEY =
             Comparator.comparing(JournalTables.JournalAkkaSerializationRow::persistenceId)
@@ -162,6 +169,16 @@ public final class CountedJournal extends DefaultJournalDao {
             }
             return insert.executeBatch();
         }
+    }
+
+    /** What the library does, without Slick compiling the statements anew for each snapshot. */
+    @Override
+    public Future<BoxedUnit> delete(String id, long upTo) {
+        return JournalPool.ask(db(), connection -> Sql.transaction(connection, _ -> {
+            Sql.update(connection, MARK, id, upTo);
+            Sql.update(connection, DELETE, id, id);
+            return BoxedUnit.UNIT;
+        }));
     }
 
     /**
