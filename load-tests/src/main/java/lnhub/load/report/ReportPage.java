@@ -117,6 +117,10 @@ public final class ReportPage {
     }
 
     private void figure(String title, String caption, String drawing) {
+        figure(page, title, caption, drawing);
+    }
+
+    static void figure(Markup page, String title, String caption, String drawing) {
         page.raw("<figure>").element("h2", title).raw(drawing).element("figcaption", caption).raw("</figure>");
     }
 
@@ -139,7 +143,7 @@ public final class ReportPage {
         return Chart.lines("by minute", time(points.size(), " min"), List.of(new Chart.Line("line0", points)));
     }
 
-    private static Chart.Axis time(int points, String unit) {
+    static Chart.Axis time(int points, String unit) {
         int last = Math.max(1, points - 1);
         int step = (int) Math.max(1, Chart.roundUp(last / (double) TICKS));
         List<Chart.Tick> ticks = new ArrayList<>();

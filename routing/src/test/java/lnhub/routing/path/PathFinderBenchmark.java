@@ -3,11 +3,14 @@ package lnhub.routing.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.zip.GZIPInputStream;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.graph.Channel;
@@ -29,7 +32,7 @@ class PathFinderBenchmark {
     @Test
     void findsAPathInMilliseconds() throws IOException {
         String file = System.getProperty("gossip.store");
-        Graph graph = file == null ? RandomNetwork.of(1, 17_324, 50_808) : CompressedGossip.read(Path.of(file));
+        Graph graph = file == null ? RandomNetwork.of(1, 17_324, 50_808) : read(Path.of(file));
         List<PublicKey> ids = new ArrayList<>();
         for (Node node : graph.nodes()) {
             // Most nodes of the real network are leaves whose only channel is disabled.
@@ -52,6 +55,23 @@ class PathFinderBenchmark {
                 nanos[nanos.length * 9 / 10] / 1e6, nanos[nanos.length * 99 / 100] / 1e6,
                 nanos[nanos.length - 1] / 1e6);
         assertThat(nanos[nanos.length / 2]).isLessThan(20_000_000);
+    }
+
+    private static Graph read(Path file) throws IOException {
+        Graph graph = Graph.EMPTY;
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            for (CompressedGossip.Entry entry : CompressedGossip.decode(in.readAllBytes())) {
+                Channel channel = Channel.announced(RandomNetwork.announcement((graph.channelCount() + 1L) << 16,
+                        RandomNetwork.nodeId(entry.first().node()), RandomNetwork.nodeId(entry.second().node())),
+                        entry.capacitySat());
+                // Unlike the file's, the ends of an announcement are in the order of their ids.
+                int first = entry.first().node() < entry.second().node() ? 0 : 1;
+                channel = RandomNetwork.with(channel, first, entry.first().policy(), entry.first().enabled());
+                graph = graph.with(
+                        RandomNetwork.with(channel, 1 - first, entry.second().policy(), entry.second().enabled()));
+            }
+        }
+        return graph;
     }
 
     private static boolean isOpenBothWays(Channel channel) {
