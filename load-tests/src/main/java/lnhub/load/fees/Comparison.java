@@ -19,7 +19,8 @@ public final class Comparison {
     private static final int LEAST_CHANNELS = 100;
     private static final int MAX_DAYS = 365;
     private static final List<Integer> ONE_WAY_PERCENTS = List.of(0, 40);
-    private static final List<Contender> CONTENDERS = List.of();
+    private static final List<Contender> CONTENDERS = List.of(new Contender("engine", () -> new EngineStrategy(false)),
+            new Contender("engine, rebalancing", () -> new EngineStrategy(true)));
 
     private final World world;
     private final long seed;

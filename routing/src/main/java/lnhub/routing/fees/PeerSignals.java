@@ -1,0 +1,68 @@
+package lnhub.routing.fees;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.routing.forward.RelayPolicy;
+
+/**
+ * What a round sees of one peer. Its channels get one fee, since an HTLC may take any of them (BOLT 4, "Non-strict
+ * Forwarding").
+ *
+ * @param online whether any of its channels can be used now
+ * @param traffic since the last round
+ * @param othersPpm what other nodes ask towards it, see {@link #median}
+ * @param returnPpm what it asks towards us
+ * @param paidRefillPpm what a recent rebalancing towards it has cost
+ */
+public record PeerSignals(PublicKey peer, boolean online, List<Channel> channels, Traffic traffic, long othersPpm,
+        long returnPpm, OptionalLong paidRefillPpm) {
+
+    /** Who has set a channel's policy. */
+    public enum Control {
+        /** Nobody: it has the node's default. */
+        DEFAULT,
+        ENGINE,
+        /** The operator. The engine leaves it alone. */
+        PINNED
+    }
+
+    /**
+     * @param balanceMsat ours above the reserve, with the HTLCs that we have offered: holding those up costs nothing
+     * @param largestHtlcMsat that the channel can ever offer
+     */
+    public record Channel(ChannelRef ref, long capacityMsat, long balanceMsat, long largestHtlcMsat,
+            RelayPolicy policy, Control control) {
+    }
+
+    /** Another node's channel towards the peer. */
+    public record Offer(long ppm, long capacityMsat) {
+    }
+
+    /** The fee up to which half of the capacity is offered; 0 if there is none. */
+    public static long median(List<Offer> offers) {
+        double left = offers.stream().mapToDouble(Offer::capacityMsat).sum() / 2;
+        for (Offer offer : offers.stream().sorted(Comparator.comparingLong(Offer::ppm)).toList()) {
+            left -= offer.capacityMsat;
+            if (left <= 0) {
+                return offer.ppm;
+            }
+        }
+        return 0;
+    }
+
+    long capacityMsat() {
+        return channels.stream().mapToLong(Channel::capacityMsat).sum();
+    }
+
+    long balanceMsat() {
+        return channels.stream().mapToLong(Channel::balanceMsat).sum();
+    }
+
+    /** Whether the engine may change any of its channels now. */
+    boolean isManaged() {
+        return online && channels.stream().anyMatch(channel -> channel.control != Control.PINNED);
+    }
+}
