@@ -79,8 +79,10 @@ final class NodeAssembly {
     NodeApi api(InetSocketAddress lightning, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop) {
         PublicKey nodeId = actors.nodeId();
         List<String> hosts = settings.addresses().isEmpty() ? List.of(NodeFile.text(lightning)) : settings.addresses();
-        return actors.api(new NodeFacts(nodeId, VERSION, settings.network(),
+        NodeApi api = actors.api(new NodeFacts(nodeId, VERSION, settings.network(),
                 hosts.stream().map(host -> nodeId + "@" + host).toList(), InitMessages.OURS, settings.channels(),
                 settings.clock()), keptBackup, stop);
+        actors.startFeeEngine(api);
+        return api;
     }
 }

@@ -13,6 +13,7 @@ import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.EarningsApi;
 import lnhub.actors.api.ExperienceApi;
+import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.FundingApi;
 import lnhub.actors.api.HoldInvoiceApi;
 import lnhub.actors.api.LedgerApi;
@@ -71,7 +72,7 @@ public final class FakeNode implements NodeApi {
                 .orElseGet(() -> CompletableFuture.completedFuture(value));
     }
 
-    private synchronized <T> CompletionStage<T> answer(Object question, T value) {
+    synchronized <T> CompletionStage<T> answer(Object question, T value) {
         asked.add(question);
         return answer(value);
     }
@@ -117,6 +118,11 @@ public final class FakeNode implements NodeApi {
         return (from, to) -> answer(from + " to " + to, List.of(
                 new EarningsApi.Flow(ShortChannelId.of(104, 1, 0), true, 1, 1_001_100, 1_100),
                 new EarningsApi.Flow(SCID, false, 1, 1_000_000, 1_100)));
+    }
+
+    @Override
+    public FeeApi fees() {
+        return new FakeFees(this);
     }
 
     @Override

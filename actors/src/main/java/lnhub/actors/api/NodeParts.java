@@ -21,6 +21,8 @@ public interface NodeParts {
 
     EarningsApi earnings();
 
+    FeeApi fees();
+
     TransactionApi transactions();
     PluginApi plugins();
 

@@ -13,10 +13,15 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import lnhub.actors.Questions;
 import lnhub.actors.Questions.Question;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.forward.StoredPolicy;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.ChannelPolicies;
+import lnhub.persistence.tables.FeeHistory;
+import lnhub.persistence.tables.FeeRounds;
 import lnhub.persistence.tables.ForwardProgram;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.persistence.tables.TransactionLabels;
@@ -29,7 +34,7 @@ import lnhub.routing.forward.RelayPolicy;
 /** The tables that the API reads and writes. @param blocking runs what waits for the database */
 public record Tables(ForwardingHistory history, ChannelDirectory directory, ChannelClosings closings,
         ChannelPolicies policies, WalletTransactions transactions, TransactionLabels labels, ForwardProgram program,
-        Questions blocking) {
+        FeeRounds feeRounds, FeeHistory feeHistory, Questions blocking) {
     private static final int PAGE = 1_000;
     /** Forwards that tell which channels are busy. */
     private static final int LATELY = 20_000;
@@ -39,7 +44,7 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
         return new Tables(new ForwardingHistory(dataSource), new ChannelDirectory(dataSource),
                 new ChannelClosings(dataSource), new ChannelPolicies(dataSource),
                 new WalletTransactions(dataSource), new TransactionLabels(dataSource), new ForwardProgram(dataSource),
-                new Questions(blocking));
+                new FeeRounds(dataSource), new FeeHistory(dataSource), new Questions(blocking));
     }
 
     /**
@@ -49,10 +54,7 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
     public void loadPolicies(NodeChannels channels) throws SQLException {
         synchronized (policies) {
             for (ChannelPolicies.Policy row : all(policies::page, ChannelPolicies.Policy::entityId, MAX_POLICIES)) {
-                channels.setPolicy(new ChannelRef(Bytes32.fromHex(row.entityId())), new RelayPolicy(row.feeBaseMsat(),
-                        row.feeProportionalMillionths(), row.cltvExpiryDelta(), row.htlcMinimumMsat(),
-                        row.htlcMaximumMsat(),
-                        new InboundFee(row.inboundBaseMsat(), row.inboundProportionalMillionths())));
+                channels.setStored(new ChannelRef(Bytes32.fromHex(row.entityId())), policy(row));
             }
         }
     }
@@ -66,24 +68,61 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
         loadPolicies(channels);
     }
 
+    /** Stores policies that the operator has set, which pins them. Blocks. */
+    public void storePolicies(NodeChannels channels, Map<ChannelRef, RelayPolicy> changes) throws SQLException {
+        store(channels, changes.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> StoredPolicy.pinned(each.getValue()))));
+    }
+
+    /** Blocks. */
+    public void store(NodeChannels channels, Map<ChannelRef, StoredPolicy> changes) throws SQLException {
+        if (!changes.isEmpty()) {
+            store(channels, changes, rows -> {
+                policies.put(rows);
+                return true;
+            });
+        }
+    }
+
+    /** Stores rows of policies, perhaps with more. It answers false if it has stored nothing. */
+    public interface PolicyWrite {
+        boolean of(List<ChannelPolicies.Policy> rows) throws SQLException;
+    }
+
     /**
      * Stores policies and gives them to the channels, of this process and of others. Blocks. What is read meanwhile is
      * set before or read after, never in between: what is set last is what is stored.
      */
-    public void storePolicies(NodeChannels channels, Map<ChannelRef, RelayPolicy> changes) throws SQLException {
-        if (changes.isEmpty()) {
-            return;
-        }
+    public boolean store(NodeChannels channels, Map<ChannelRef, StoredPolicy> changes, PolicyWrite write)
+            throws SQLException {
         synchronized (policies) {
             try {
-                policies.put(changes.entrySet().stream().map(each -> row(each.getKey(), each.getValue())).toList());
+                if (!write.of(changes.entrySet().stream().map(each -> row(each.getKey(), each.getValue())).toList())) {
+                    return false;
+                }
             } catch (SQLException perhapsDone) {
                 channels.policiesInDoubt().set(true);
                 throw perhapsDone;
             }
-            changes.forEach(channels::setPolicy);
+            changes.forEach(channels::setStored);
         }
         channels.policiesStored();
+        return true;
+    }
+
+    /**
+     * Before the policies of all channels are changed: one that still woke up, here or in another process, would keep
+     * what it had, and nobody would hear of it. Blocks.
+     *
+     * @throws NodeApi.Refused if an open channel is not among these
+     */
+    public void requireAll(List<NodeChannel> channels) throws SQLException {
+        Set<ChannelRef> known = channels.stream().map(NodeChannel::ref).collect(Collectors.toSet());
+        long asleep = open().stream().filter(ref -> !known.contains(ref)).count();
+        if (asleep > 0) {
+            throw new NodeApi.Refused(NodeApi.Refused.Code.UNAVAILABLE, asleep + " channels still wake up, and nothing"
+                    + " was changed: try again in a moment, or change single channels");
+        }
     }
 
     /** Channels that have forwarded something lately. Blocks. */
@@ -106,10 +145,19 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
                 .map(row -> new ChannelRef(Bytes32.fromHex(row.entityId()))).collect(Collectors.toSet());
     }
 
-    private static ChannelPolicies.Policy row(ChannelRef ref, RelayPolicy policy) {
+    private static StoredPolicy policy(ChannelPolicies.Policy row) {
+        return new StoredPolicy(new RelayPolicy(row.feeBaseMsat(), row.feeProportionalMillionths(),
+                row.cltvExpiryDelta(), row.htlcMinimumMsat(), row.htlcMaximumMsat(),
+                new InboundFee(row.inboundBaseMsat(), row.inboundProportionalMillionths())), row.pinned(),
+                new StoredPolicy.Former(row.formerPpm(), row.formerInboundPpm(), row.formerUntilMs()));
+    }
+
+    private static ChannelPolicies.Policy row(ChannelRef ref, StoredPolicy stored) {
+        RelayPolicy policy = stored.policy();
         return new ChannelPolicies.Policy(ref.toHex(), policy.feeBaseMsat(), policy.feeProportionalMillionths(),
                 policy.cltvExpiryDelta(), policy.htlcMinimumMsat(), policy.htlcMaximumMsat(),
-                policy.inbound().baseMsat(), policy.inbound().proportionalMillionths());
+                policy.inbound().baseMsat(), policy.inbound().proportionalMillionths(), stored.pinned(),
+                stored.former().ppm(), stored.former().inboundPpm(), stored.former().untilMs());
     }
 
     public interface Pages<T> {

@@ -3,6 +3,7 @@ package lnhub.actors.forward;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import lnhub.actors.api.FiguresApi.Carried;
 import lnhub.actors.api.FiguresApi.Failure;
 import lnhub.actors.api.FiguresApi.Fault;
 import lnhub.persistence.journal.Durations;
+import lnhub.persistence.tables.FeeRounds;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.ForwardRecord;
@@ -26,6 +28,7 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -49,6 +52,7 @@ public final class ForwardCounts {
     private final Durations durations = new Durations();
     private final Map<Origin.Forwarded, Long> began = bounded();
     private final Map<Asked, Reason> refused = bounded();
+    private final Map<PublicKey, Long> refusedMsat = new ConcurrentHashMap<>();
 
     /** An HTLC as far as a relay knows it. */
     private record Asked(Bytes32 paymentHash, long htlcId) {
@@ -57,8 +61,14 @@ public final class ForwardCounts {
         }
     }
 
-    /** @param wanted the channel that it was to go out by, if that is one of ours */
-    private record Reason(Failure failure, Optional<ChannelRef> wanted) {
+    /**
+     * @param wanted the channel that it was to go out by, if that is one of ours
+     * @param lacking the peer of that channel, if our balance was too low
+     */
+    private record Reason(Failure failure, Optional<ChannelRef> wanted, Optional<PublicKey> lacking) {
+        Reason(Failure failure, Optional<ChannelRef> wanted) {
+            this(failure, wanted, Optional.empty());
+        }
     }
 
     /** @param nanoTime a clock that only goes forward */
@@ -84,8 +94,10 @@ public final class ForwardCounts {
     void chosen(Htlc.Received htlc, ShortChannelId named, Relay.Choice choice) {
         if (choice instanceof Relay.Choice.Decline decline) {
             Optional<NodeChannel> wanted = channels.apply(named);
-            refused.put(Asked.of(htlc), new Reason(new Failure(fault(decline.failure(), wanted),
-                    code(decline.failure())), wanted.map(NodeChannel::ref)));
+            Fault fault = fault(decline.failure(), wanted);
+            refused.put(Asked.of(htlc), new Reason(new Failure(fault, code(decline.failure())),
+                    wanted.map(NodeChannel::ref), wanted.filter(channel -> fault == Fault.HUB
+                            && htlc.amountMsat() > channel.sendableMsat()).map(NodeChannel::peer)));
         } else {
             refused.remove(Asked.of(htlc));
         }
@@ -151,6 +163,8 @@ public final class ForwardCounts {
                 Reason reason = reason(htlc, settlement);
                 failures.computeIfAbsent(reason.failure(), first -> new LongAdder()).increment();
                 reason.wanted().map(carried::of).orElse(carried.others()).failed(reason.failure().fault());
+                reason.lacking().ifPresent(peer -> refusedMsat.merge(peer, htlc.amountMsat(),
+                        (sum, more) -> Math.min(sum + more, FeeRounds.MAX_REFUSED_MSAT)));
             });
         }
     }
@@ -188,6 +202,11 @@ public final class ForwardCounts {
     public Map<Failure, Long> failures() {
         return failures.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, count -> count.getValue().sum()));
+    }
+
+    /** What could not go to each peer for lack of balance since this was asked last; for one caller. */
+    public Map<PublicKey, Long> takeRefusedMsat() {
+        return List.copyOf(refusedMsat.keySet()).stream().collect(Collectors.toMap(peer -> peer, refusedMsat::remove));
     }
 
     public Durations durations() {

@@ -44,7 +44,7 @@ public final class NodeChannels {
     private final ChannelIndex index = new ChannelIndex();
     private final RemoteChannels remote;
     private final ChangedChannels changed = new ChangedChannels();
-    private final Map<ChannelRef, RelayPolicy> policies = new ConcurrentHashMap<>();
+    private final Map<ChannelRef, StoredPolicy> policies = new ConcurrentHashMap<>();
     private final FormerPolicies formerPolicies;
     private final Map<ChannelRef, Boolean> funding = new ConcurrentHashMap<>();
     private final UnconfirmedChannels unconfirmed = new UnconfirmedChannels();
@@ -291,12 +291,27 @@ public final class NodeChannels {
 
     /** What was set for a channel, which need not be open; else what we ask for everywhere. */
     public RelayPolicy policy(ChannelRef ref) {
-        return policies.getOrDefault(ref, defaults);
+        StoredPolicy stored = policies.get(ref);
+        return stored == null ? defaults : stored.policy();
+    }
+
+    /** Empty for a channel that has the default policy. */
+    public Optional<StoredPolicy> stored(ChannelRef ref) {
+        return Optional.ofNullable(policies.get(ref));
+    }
+
+    /** The channel as the operator takes it over: nobody would move the fee engine's valve and discount any more. */
+    public NodeChannel withoutEngine(NodeChannel channel) {
+        RelayPolicy now = channel.policy();
+        return stored(channel.ref()).map(StoredPolicy::pinned).orElse(true) ? channel
+                : channel.with(new RelayPolicy(now.feeBaseMsat(), now.feeProportionalMillionths(),
+                        now.cltvExpiryDelta(), now.htlcMinimumMsat(), Long.MAX_VALUE));
     }
 
     /** What we ask for forwarding through this channel from now on, whichever member hosts it. */
-    public void setPolicy(ChannelRef ref, RelayPolicy policy) {
-        RelayPolicy before = Optional.ofNullable(policies.put(ref, policy)).orElse(defaults);
+    public void setStored(ChannelRef ref, StoredPolicy stored) {
+        RelayPolicy policy = stored.policy();
+        RelayPolicy before = Optional.ofNullable(policies.put(ref, stored)).map(StoredPolicy::policy).orElse(defaults);
         if (policy.equals(before)) {
             return;
         }
@@ -310,11 +325,13 @@ public final class NodeChannels {
         }
     }
 
-    /** What an HTLC through this channel may go by: what we ask for now, then what we asked for until a moment ago. */
+    /** What an HTLC through this channel may go by: what we ask for now, then what we asked for until lately. */
     public List<RelayPolicy> accepted(NodeChannel channel) {
         List<RelayPolicy> former = formerPolicies.of(channel.ref());
-        return former.isEmpty() ? List.of(channel.policy())
-                : Stream.concat(Stream.of(channel.policy()), former.stream()).toList();
+        Optional<RelayPolicy> replaced = stored(channel.ref()).flatMap(one -> one.formerAt(System.currentTimeMillis()));
+        return former.isEmpty() && replaced.isEmpty() ? List.of(channel.policy())
+                : Stream.of(Stream.of(channel.policy()), former.stream(), replaced.stream()).flatMap(all -> all)
+                        .toList();
     }
 
     /** Policies were stored by this process, and are set here: the others must read them. */

@@ -48,6 +48,9 @@ import lnhub.actors.directory.HandOver;
 import lnhub.actors.directory.SharedDirectory;
 import lnhub.actors.directory.Tables;
 import lnhub.actors.entity.SecretSource;
+import lnhub.actors.fees.FeeActor;
+import lnhub.actors.fees.FeeCalls;
+import lnhub.actors.fees.FeeServices;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.forward.HubRelay;
 import lnhub.actors.forward.NodeChannels;
@@ -109,6 +112,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.NodeAddress;
+import lnhub.routing.fees.FeeSettings;
 import lnhub.routing.gossip.GossipRules;
 
 /**
@@ -153,6 +157,7 @@ public final class NodeActors {
     private final Invoices invoices;
     private final Payments payments;
     private final OwnPortrait portrait;
+    private final FeeServices fees;
     private final AtomicLong connections = new AtomicLong();
     private final Connections peerConnections = new Connections(peer -> !directory().with(peer).isEmpty());
 
@@ -203,6 +208,8 @@ public final class NodeActors {
                 settings.clock(), ledger.paid(), PaymentPorts.Settings.DEFAULT, new PaymentNews(this::paymentChanged)));
         shareDirectory();
         this.members = AllMembers.start(system, directory, peerConnections, codec);
+        this.fees = new FeeServices(settings.fees(), settings.feeClock(), tables, codec, directory, members::channels,
+                graph);
         this.acceptors = Acceptors.start(system, settings.channels(), outside.wallet()::scriptOf);
         MissingChannels missing = new MissingChannels(system, tables, directory);
         this.awakening = new Awakening(system, localEntities.waking(), localEntities::areAllHere, members,
@@ -360,7 +367,15 @@ public final class NodeActors {
                 new NodePayments(payments, secrets, ledger.paid()),
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
-                keptBackup, hash -> Secp256k1.sign(hash, seed.nodeKey()), stop));
+                keptBackup, hash -> Secp256k1.sign(hash, seed.nodeKey()), stop, new FeeCalls(fees)));
+    }
+
+    /** Unless it is off. @param api of this process, through which the engine rebalances */
+    public void startFeeEngine(NodeApi api) {
+        if (settings.fees().mode() != FeeSettings.Mode.OFF) {
+            system.systemActorOf(FeeActor.create(fees, api, secrets, awakening::isOver, settings.tick()), "fees",
+                    Props.empty());
+        }
     }
 
     /** With peers but without any channel in the graph, what they know is still on its way. */

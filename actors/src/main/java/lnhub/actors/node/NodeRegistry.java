@@ -3,6 +3,7 @@ package lnhub.actors.node;
 import lnhub.actors.acceptor.AcceptorRegistrations;
 import lnhub.actors.backup.BackupRegistrations;
 import lnhub.actors.directory.DirectoryRegistrations;
+import lnhub.actors.fees.FeeRegistrations;
 import lnhub.actors.funding.FundingRegistrations;
 import lnhub.actors.gossip.GossipRegistrations;
 import lnhub.actors.messages.MessageRegistrations;
@@ -35,7 +36,7 @@ public final class NodeRegistry {
                 .with(PaymentRegistrations::register).with(MessageRegistrations::register)
                 .with(DirectoryRegistrations::register).with(WalletRegistrations::register)
                 .with(GossipRegistrations::register).with(NewsRegistrations::register)
-                .with(BackupRegistrations::register)
+                .with(BackupRegistrations::register).with(FeeRegistrations::register)
                 .with(AcceptorRegistrations::register).with(FundingRegistrations::register).build();
     }
 

@@ -2,11 +2,13 @@ package lnhub.actors.node;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import lnhub.actors.api.NodePortrait;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes32;
+import lnhub.routing.fees.FeeSettings;
 import lnhub.routing.forward.ForwardLimits;
 import lnhub.routing.forward.RelayPolicy;
 
@@ -19,11 +21,20 @@ import lnhub.routing.forward.RelayPolicy;
  * @param signDelay how long a channel waits for more updates before it signs, for each HTLC that it must sign again;
  *     zero: until its mailbox was read
  * @param gossipInterval how often gossip is passed on (BOLT 7 suggests 60 s)
+ * @param feeClock of the fee engine, which a test may move without moving expiries and gossip timestamps
  */
 public record NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash,
         InvoiceNetwork network, ChannelPolicy channels, RelayPolicy relay, ForwardLimits forwardLimits,
         boolean interceptorRequired, Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval,
-        Clock clock) {
+        Clock clock, FeeSettings fees, InstantSource feeClock) {
+
+    /** With the fee engine off. */
+    public NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash, InvoiceNetwork network,
+            ChannelPolicy channels, RelayPolicy relay, ForwardLimits forwardLimits, boolean interceptorRequired,
+            Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval, Clock clock) {
+        this(alias, rgbColor, addresses, chainHash, network, channels, relay, forwardLimits, interceptorRequired, tick,
+                signDelay, heartbeat, gossipInterval, clock, FeeSettings.DEFAULT, clock);
+    }
 
     /** What it says of itself until it is told otherwise. */
     NodePortrait portrait() {

@@ -14,6 +14,7 @@ import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.EarningsApi;
 import lnhub.actors.api.ExperienceApi;
+import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.FiguresApi;
 import lnhub.actors.api.FundingApi;
 import lnhub.actors.api.HoldInvoiceApi;
@@ -137,6 +138,11 @@ public final class HubApi implements NodeApi {
     @Override
     public EarningsApi earnings() {
         return history;
+    }
+
+    @Override
+    public FeeApi fees() {
+        return services.fees();
     }
 
     @Override

@@ -8,22 +8,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import lnhub.actors.api.NodeApi.ChannelFee;
 import lnhub.actors.api.NodeApi.FeeReport;
 import lnhub.actors.api.NodeApi.PolicyFailure;
 import lnhub.actors.api.NodeApi.PolicyUpdate;
-import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.forward.InboundFee;
@@ -55,7 +51,8 @@ final class PolicyCalls {
         List<PolicyFailure> failures = new ArrayList<>();
         Map<ChannelRef, RelayPolicy> changes = new LinkedHashMap<>();
         List<NodeChannel> channels = services.channels().all().all().stream()
-                .filter(c -> funding.map(c.params().funding()::equals).orElse(true)).toList();
+                .filter(c -> funding.map(c.params().funding()::equals).orElse(true))
+                .map(services.channels().all()::withoutEngine).toList();
         if (funding.isPresent() && channels.isEmpty()) {
             failures.add(new PolicyFailure(funding.get(), "no open channel has this funding output"));
         }
@@ -69,7 +66,7 @@ final class PolicyCalls {
         }
         return services.tables().ask(() -> {
             if (funding.isEmpty()) {
-                requireAll(channels);
+                services.tables().requireAll(channels);
             }
             services.tables().storePolicies(services.channels().all(), changes);
             return List.copyOf(failures);
@@ -92,18 +89,6 @@ final class PolicyCalls {
         return services.network().graph().get().channel(ours.shortChannelId())
                 .flatMap(channel -> channel.direction(channel.nodeId(0).equals(ours.peer()) ? 1 : 0))
                 .map(Direction::update).or(() -> services.network().ownUpdates().apply(ours.shortChannelId()));
-    }
-
-    /** One that still woke up, here or in another process, would keep what it had, and nobody would hear of it. */
-    private void requireAll(List<NodeChannel> channels) throws SQLException {
-        Set<ChannelRef> known = channels.stream().map(NodeChannel::ref).collect(Collectors.toSet());
-        long asleep = DirectoryLog.open(services.tables().directory()).stream()
-                .filter(row -> row.state().equals("Normal")
-                        && !known.contains(new ChannelRef(Bytes32.fromHex(row.entityId())))).count();
-        if (asleep > 0) {
-            throw Refusals.unavailable(asleep + " channels still wake up, and nothing was changed: try again in a"
-                    + " moment, or change single channels");
-        }
     }
 
     private static void check(PolicyUpdate update) {

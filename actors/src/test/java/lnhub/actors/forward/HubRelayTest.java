@@ -63,7 +63,7 @@ class HubRelayTest {
     }
 
     private void ask(RelayPolicy policy) {
-        channels.setPolicy(TestStates.ref(1), policy);
+        channels.setStored(TestStates.ref(1), StoredPolicy.pinned(policy));
         update = Optional.of(LocalGossip.channelUpdate(TestStates.bytes32(9), TestStates.id(1), KEY, TestStates.PEER,
                 channels.get(TestStates.ref(1)).orElseThrow().policy(), true, false, 1_700_000_000));
     }
@@ -85,13 +85,14 @@ class HubRelayTest {
         channels.update(TestStates.ref(2), TestStates.normal(2), true, 1);
         ask(fee(2_000));
         nanos.addAndGet(FormerPolicies.ACCEPTED_FOR.toNanos());
-        channels.setPolicy(TestStates.ref(2), new RelayPolicy(0, 0, 40, 1, Long.MAX_VALUE, new InboundFee(-500, 0)));
+        channels.setStored(TestStates.ref(2),
+                StoredPolicy.pinned(new RelayPolicy(0, 0, 40, 1, Long.MAX_VALUE, new InboundFee(-500, 0))));
         Relay fromSecond = new HoldingRelay(new NotingRelay(relay, channels.forwards()), () -> false, () -> false)
                 .from(TestStates.ref(2));
         assertThat(choose(fromSecond, 1_500)).isEqualTo(new Choice.Via(TestStates.ref(1)));
         assertThat(choose(fromSecond, 1_499)).isInstanceOf(Choice.Decline.class);
         assertThat(choose(relay, 1_500)).isInstanceOf(Choice.Decline.class);
-        channels.setPolicy(TestStates.ref(2), FREE);
+        channels.setStored(TestStates.ref(2), StoredPolicy.pinned(FREE));
         assertThat(choose(fromSecond, 1_500)).isEqualTo(new Choice.Via(TestStates.ref(1)));
         nanos.addAndGet(FormerPolicies.ACCEPTED_FOR.toNanos());
         assertThat(choose(fromSecond, 1_500)).isInstanceOf(Choice.Decline.class);

@@ -60,7 +60,7 @@ class NodeChannelsTest {
         channels.remote().here(A, before);
         RelayPolicy old = before.open().orElseThrow().policy();
         channels.remote().here(A, before.with(before.open().map(open -> open.with(dearer)), 2));
-        channels.setPolicy(REF, dearer);
+        channels.setStored(REF, StoredPolicy.pinned(dearer));
         assertThat(channels.accepted(channels.get(REF).orElseThrow())).hasSize(2).contains(old);
     }
 
@@ -276,8 +276,8 @@ class NodeChannelsTest {
         channels.remote().here(A, hosted(1, 1, 1));
         RelayPolicy policy = new RelayPolicy(7, 8, 40, 5_000, 1_000_000);
         for (int n = 1; n <= 2; n++) {
-            channels.setPolicy(TestStates.ref(n), policy);
-            channels.setPolicy(TestStates.ref(n), policy);
+            channels.setStored(TestStates.ref(n), StoredPolicy.pinned(policy));
+            channels.setStored(TestStates.ref(n), StoredPolicy.pinned(policy));
             assertThat(channels.get(TestStates.ref(n))).hasValueSatisfying(channel ->
                     assertThat(channel.policy()).isEqualTo(policy));
         }

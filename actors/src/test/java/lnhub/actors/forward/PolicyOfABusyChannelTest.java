@@ -40,7 +40,7 @@ class PolicyOfABusyChannelTest {
         })).toList();
         threads.stream().filter(thread -> busy).forEach(Thread::start);
         do {
-            refs.forEach(ref -> channels.setPolicy(ref, policy(setMsat.get() + 1)));
+            refs.forEach(ref -> channels.setStored(ref, StoredPolicy.pinned(policy(setMsat.get() + 1))));
             setMsat.incrementAndGet();
         } while (threads.stream().anyMatch(Thread::isAlive));
         refs.forEach(this::update);

@@ -76,7 +76,8 @@ public enum Networks {
                 new ForwardLimits(this == MAINNET ? MINIMUM_BLOCKS_LEFT : MINIMUM_BLOCKS_LEFT_IN_TESTS,
                         ForwardLimits.MAX_HTLC_CLTV), relay.requireInterceptor(),
                 TICK, SIGN_DELAY, HEARTBEAT,
-                isPrivate() ? Duration.ofMillis(100) : Duration.ofSeconds(60), Clock.systemUTC());
+                isPrivate() ? Duration.ofMillis(100) : Duration.ofSeconds(60), Clock.systemUTC(),
+                config.fees().settings(), config.fees().clock());
     }
 
     /** Where nobody robs us floods may fill all places, though the wallet has only its reserve. */

@@ -44,6 +44,7 @@ public record NodeConfig(
         Chain chain,
         Journal journal,
         Relay relay,
+        FeeConfig fees,
         Channel channel,
         String logLevel,
         List<String> misread,
@@ -201,6 +202,7 @@ public record NodeConfig(
                 chain(hub.section("chain"), network),
                 journal(hub.section("journal"), network),
                 relay(hub.section("relay")),
+                FeeConfig.read(hub.section("fees"), network),
                 channel(hub.section("channel")),
                 hub.section("log").parsed("level", LogLevels.ALLOWED, LogLevels::checked),
                 List.copyOf(misread),
@@ -269,7 +271,7 @@ public record NodeConfig(
                 chain.integer("fee-reserve-most-sat", 0, MAX_SAT));
     }
 
-    private static Optional<Path> file(Settings section, String name) {
+    static Optional<Path> file(Settings section, String name) {
         return section.parsed(name, "empty or a file",
                 text -> text.isEmpty() ? Optional.empty() : Optional.of(path(text)));
     }

@@ -63,6 +63,13 @@ final class Settings {
         return value;
     }
 
+    /** For a setting that no release has accepted otherwise: what would be misread is refused at every start. */
+    long exactInteger(String name, long min, long max) {
+        return new Settings(config, path, message -> {
+            throw new InvalidSetting(message);
+        }).integer(name, min, max);
+    }
+
     private static Optional<BigDecimal> decimal(String text) {
         try {
             return Optional.of(new BigDecimal(text));

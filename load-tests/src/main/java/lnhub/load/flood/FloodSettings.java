@@ -72,7 +72,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
 
     /** The hub that is started for the flood, unless there is one that runs. */
     public record Hub(Journal journal, int processes, boolean wired, List<String> jvm, Chain chain,
-            Optional<Path> launcher, Optional<Running> running) {
+            Optional<Path> launcher, Optional<Running> running, String settings) {
     }
 
     /**
@@ -132,7 +132,8 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
     FloodSettings recorded() {
         List<String> jvm = Stream.concat(hub.jvm.stream(), CpuSplit.RECORDING.stream()).toList();
         return new FloodSettings(length, arrival, crowd, amounts, failures, surroundings, seed,
-                new Hub(hub.journal, hub.processes, hub.wired, jvm, hub.chain, hub.launcher, hub.running), byName);
+                new Hub(hub.journal, hub.processes, hub.wired, jvm, hub.chain, hub.launcher, hub.running,
+                        hub.settings), byName);
     }
 
     /** KEY=VALUE. What would want quotes in a file, such as an address, is taken as it is. */
@@ -196,7 +197,8 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
     private static Hub hub(Config c) {
         List<String> jvm = Arrays.stream(c.getString("hub.jvm").split(" ")).filter(word -> !word.isBlank()).toList();
         return new Hub(choice(c, "hub.journal", Journal.class), whole(c, "hub.processes", 1, 9),
-                c.getBoolean("hub.wired"), jvm, choice(c, "hub.chain", Chain.class), launcher(c), running(c));
+                c.getBoolean("hub.wired"), jvm, choice(c, "hub.chain", Chain.class), launcher(c), running(c),
+                c.getString("hub.settings"));
     }
 
     private static Optional<Path> launcher(Config config) {

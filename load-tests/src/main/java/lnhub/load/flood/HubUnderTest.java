@@ -117,7 +117,7 @@ public final class HubUnderTest implements AutoCloseable {
         List<NodeFile> processes;
         InetSocketAddress reached;
         // The hub's wallet is empty, and on regtest it counts as having this. With less it refuses large HTLCs.
-        String hub = chain.settings() + "\nchain.fee-reserve-least-sat = 5000000";
+        String hub = chain.settings() + "\nchain.fee-reserve-least-sat = 5000000\n" + settings.settings();
         HubProcess.Program program = settings.launcher().map(HubProcess.Program::launchedBy)
                 .orElseGet(HubProcess.Program::own);
         if (settings.journal() == FloodSettings.Journal.H2) {

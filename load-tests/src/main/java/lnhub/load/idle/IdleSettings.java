@@ -38,11 +38,16 @@ public record IdleSettings(int channels, int busy, int forwards) {
     }
 
     FloodSettings flood() {
+        return flood("");
+    }
+
+    /** @param more settings of the hub */
+    FloodSettings flood(String more) {
         int payers = busy / CHANNELS_EACH;
         return FloodSettings.read(Optional.empty(), List.of("warm-up=" + busy * PAYMENTS_EACH, "in-flight=20",
                 "senders=" + payers / 2, "receivers=" + (payers - payers / 2),
                 "idle=" + (channels / CHANNELS_EACH - payers), "channels-each=" + CHANNELS_EACH,
-                "capacity-sat=10000000", "hub.journal=postgres",
+                "capacity-sat=10000000", "hub.journal=postgres", "hub.settings=" + HubProcess.quoted(more),
                 "hub.jvm=\"-Xmx" + (HEAP_MB + channels / CHANNELS_PER_MB) + "m " + HubProcess.COLLECTOR + "\""));
     }
 }

@@ -32,7 +32,7 @@ import lnhub.ops.page.LiveForwards;
  */
 final class PageService extends PageGrpc.PageImplBase {
     /** Less than a process needs that does not answer: what it has to say is shown the next time. */
-    private static final long PATIENCE_MS = 1_500;
+    static final long PATIENCE_MS = 1_500;
     private static final long ALL_MS = 4_000;
 
     private final NodeApi node;
@@ -100,7 +100,7 @@ final class PageService extends PageGrpc.PageImplBase {
         CompletableFuture<Optional<NodeInfo>> self = info.get(PATIENCE_MS);
         CompletableFuture<Optional<Earned>> fees = earned.get(PATIENCE_MS);
         return CompletableFuture.allOf(self, fees).thenCombine(channels.get(ALL_MS), (done, open) -> new PageStories(
-                node.network(), open.orElseThrow(this::notYet).stream().filter(wanted).toList(),
+                node.network(), node.fees(), open.orElseThrow(this::notYet).stream().filter(wanted).toList(),
                 self.join().map(NodeInfo::blockHeight).orElse(0)))
                 .thenCompose(stories -> stories.tell(fees.join().orElse(Earned.NOTHING), live.look().refusals()));
     }

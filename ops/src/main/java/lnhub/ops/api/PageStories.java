@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi.Channel;
@@ -34,7 +36,7 @@ import lnhub.protocol.units.ShortChannelId;
  *
  * @param channels all with one peer
  */
-record PageStories(NetworkApi network, List<Channel> channels, int height) {
+record PageStories(NetworkApi network, FeeApi fees, List<Channel> channels, int height) {
     private static final int MOST_CHANNELS = 50;
     private static final int MOST_HTLCS = 50;
     private static final int MOST_REFUSALS = 20;
@@ -59,13 +61,21 @@ record PageStories(NetworkApi network, List<Channel> channels, int height) {
         List<CompletableFuture<PageChannelStory>> told = PageMessages.mostEarned(channels, earned, MOST_CHANNELS)
                 .stream().map(channel -> edge(channel).thenApply(edge -> channel(channel, edge, earned, names))
                         .toCompletableFuture()).toList();
-        return CompletableFuture.allOf(told.toArray(CompletableFuture[]::new)).thenApply(done ->
+        return CompletableFuture.allOf(told.toArray(CompletableFuture[]::new)).thenCombine(samples(), (done, samples) ->
                 StoryResponse.newBuilder().setPubKey(channels.getFirst().remoteNodeId().toHex())
                         .setPeerAlias(names.values().stream().findFirst().orElse("")).setBlockHeight(height)
                         .addAllChannels(told.stream().map(CompletableFuture::join).toList())
                         .addAllDays(PageMessages.days(earned, flow -> ids.contains(flow.channel())))
+                        .addAllFeeSamples(FeeMessages.samples(samples))
                         .addAllRefusals(refusals.reversed().stream().filter(refusal -> concerns(refusal, ids))
                                 .limit(MOST_REFUSALS).map(PageStories::refusal).toList()).build());
+    }
+
+    /** The rest is told even while the database is away. */
+    private CompletionStage<List<FeeApi.Sample>> samples() {
+        return channels.getFirst().shortChannelId().filter(_ -> channels.size() == 1).map(fees::samples)
+                .orElse(CompletableFuture.completedFuture(List.of())).exceptionally(_ -> List.of())
+                .toCompletableFuture().completeOnTimeout(List.of(), PageService.PATIENCE_MS, TimeUnit.MILLISECONDS);
     }
 
     /** What both ends ask for; nothing when the network does not know the channel. */

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import lnhub.ops.access.AccessCheck;
 import lnhub.ops.access.ClientAccess;
+import lnhub.ops.hubrpc.FeesGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
 import lnhub.ops.invoicesrpc.InvoicesGrpc;
 import lnhub.ops.lnrpc.LightningGrpc;
@@ -127,6 +128,10 @@ public final class NodeClient implements AutoCloseable {
 
     public WalletKitGrpc.WalletKitBlockingStub walletKit() {
         return WalletKitGrpc.newBlockingStub(channel);
+    }
+
+    public FeesGrpc.FeesBlockingStub fees() {
+        return FeesGrpc.newBlockingStub(channel);
     }
 
     public HubGrpc.HubBlockingStub hub() {

@@ -128,7 +128,9 @@ class PageInBrowserTest {
             address.createContext("/", asked -> pass(asked, server));
             String page = open("#channel/" + FakeNode.SCID.value());
             assertThat(page).contains("2 things need you.", "Process 10.0.0.2:25520 does not answer.",
-                    ">596,530<", ">399,000<", ">15.4<", "Came in by it", "&lt;img src=x onerror=");
+                    ">596,530<", ">399,000<", ">15.4<", "Came in by it", "&lt;img src=x onerror=",
+                    "Fee rate: from 400 to 520 millionths", "Our balance: from 600,000 to 150,000 sat",
+                    "Earned by day: 325 sat in all");
             assertThat(page).doesNotContain("<img", "data-taken");
             String[] look = page.substring(page.indexOf("data-look=\"") + 11).split("\"", 2)[0].split(" ");
             assertThat(look[1]).as("elements after ten minutes").isEqualTo(look[0]);

@@ -1,23 +1,32 @@
 package lnhub.persistence.tables;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** What the operator asks for forwarding through single channels, where it is not the node's default. */
+/** What is asked for forwarding through single channels, where it is not the node's default. */
 public final class ChannelPolicies {
     public static final int MAX_LIMIT = 10_000;
 
     private static final Table TABLE = Table.of("channel_policy", "entity_id VARCHAR(255), fee_base_msat BIGINT, "
             + "fee_proportional_millionths BIGINT, cltv_expiry_delta INTEGER, htlc_minimum_msat BIGINT, "
-            + "htlc_maximum_msat BIGINT, inbound_base_msat INTEGER, inbound_proportional_millionths INTEGER",
+            + "htlc_maximum_msat BIGINT, inbound_base_msat INTEGER, inbound_proportional_millionths INTEGER, "
+            + "pinned BOOLEAN, former_ppm BIGINT, former_inbound_ppm INTEGER, former_until_ms BIGINT",
             "entity_id");
     private static final String COLUMNS = TABLE.list();
 
-    /** Fields as in channel_update (BOLT 7). @param entityId of the channel's entity, at most 255 characters */
+    /**
+     * Fields as in channel_update (BOLT 7).
+     *
+     * @param entityId of the channel's entity, at most 255 characters
+     * @param pinned whether the fee engine must leave it alone
+     * @param formerUntilMs since 1970; until then the two former rates are accepted too
+     */
     public record Policy(String entityId, long feeBaseMsat, long feeProportionalMillionths, int cltvExpiryDelta,
-            long htlcMinimumMsat, long htlcMaximumMsat, int inboundBaseMsat, int inboundProportionalMillionths) {
+            long htlcMinimumMsat, long htlcMaximumMsat, int inboundBaseMsat, int inboundProportionalMillionths,
+            boolean pinned, long formerPpm, int formerInboundPpm, long formerUntilMs) {
     }
 
     private final DataSource dataSource;
@@ -29,13 +38,17 @@ public final class ChannelPolicies {
     /** Adds or replaces them: all or, when it fails, none. */
     public void put(List<Policy> policies) throws SQLException {
         Sql.transaction(dataSource, connection -> {
-            for (Policy policy : policies) {
-                Sql.put(connection, TABLE, policy.entityId(), policy.feeBaseMsat(),
-                        policy.feeProportionalMillionths(), policy.cltvExpiryDelta(), policy.htlcMinimumMsat(),
-                        policy.htlcMaximumMsat(), policy.inboundBaseMsat(), policy.inboundProportionalMillionths());
-            }
-            return policies.size();
+            FeeRounds.outdate(connection);
+            return put(connection, policies);
         });
+    }
+
+    static int[] put(Connection connection, List<Policy> policies) throws SQLException {
+        return Sql.batch(connection, Dialect.of(connection).put(TABLE), policies, policy -> List.of(policy.entityId(),
+                policy.feeBaseMsat(), policy.feeProportionalMillionths(), policy.cltvExpiryDelta(),
+                policy.htlcMinimumMsat(), policy.htlcMaximumMsat(), policy.inboundBaseMsat(),
+                policy.inboundProportionalMillionths(), policy.pinned(), policy.formerPpm(), policy.formerInboundPpm(),
+                policy.formerUntilMs()));
     }
 
     /**
@@ -52,6 +65,7 @@ public final class ChannelPolicies {
 
     private static Policy read(ResultSet row) throws SQLException {
         return new Policy(row.getString(1), row.getLong(2), row.getLong(3), row.getInt(4), row.getLong(5),
-                row.getLong(6), row.getInt(7), row.getInt(8));
+                row.getLong(6), row.getInt(7), row.getInt(8), row.getBoolean(9), row.getLong(10), row.getInt(11),
+                row.getLong(12));
     }
 }

@@ -215,6 +215,12 @@ public final class ForwardingHistory {
         return List.copyOf(flows);
     }
 
+    /** The same, and nothing is stored in that span afterwards: who goes on from its end counts each forward once. */
+    public List<Flow> finalFlows(long fromMs, long toMs) throws SQLException {
+        readTo(toMs);
+        return flows(fromMs, toMs);
+    }
+
     private List<Flow> flows(String channel, String amount, boolean incoming, long fromMs, long toMs)
             throws SQLException {
         return Sql.query(dataSource, "SELECT " + channel + ", COUNT(*), SUM(" + amount + "), "

@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import javax.sql.DataSource;
 
 /** The few lines around every statement. */
@@ -72,6 +73,18 @@ public final class Sql {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
             return statement.executeUpdate();
+        }
+    }
+
+    /** One statement for each of the rows, sent together. @param parameters of the statement for a row */
+    static <T> int[] batch(Connection connection, String sql, List<T> rows, Function<T, List<?>> parameters)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (T row : rows) {
+                bind(statement, parameters.apply(row).toArray());
+                statement.addBatch();
+            }
+            return statement.executeBatch();
         }
     }
 

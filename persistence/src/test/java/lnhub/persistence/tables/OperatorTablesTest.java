@@ -48,7 +48,8 @@ class OperatorTablesTest {
     }
 
     private static Policy policy(int n, long base) {
-        return new Policy(String.format("channel-%02d", n), base, 100, 80, 1, 1_000_000_000, -n, -2 * n);
+        return new Policy(String.format("channel-%02d", n), base, 100, 80, 1, 1_000_000_000, -n, -2 * n,
+                n % 2 == 0, 3 * n, -4 * n, 5 * n);
     }
 
     @ParameterizedTest

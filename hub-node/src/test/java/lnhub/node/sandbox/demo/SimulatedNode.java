@@ -16,6 +16,7 @@ import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.EarningsApi;
 import lnhub.actors.api.ExperienceApi;
+import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.FiguresApi;
 import lnhub.actors.api.FundingApi;
 import lnhub.actors.api.HoldInvoiceApi;
@@ -133,6 +134,11 @@ final class SimulatedNode implements NodeApi {
 
     @Override
     public AcceptorApi acceptors() {
+        throw notTold();
+    }
+
+    @Override
+    public FeeApi fees() {
         throw notTold();
     }
 

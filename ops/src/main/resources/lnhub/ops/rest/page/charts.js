@@ -69,3 +69,45 @@ export function days(place, all) {
     `${date(day.date, {day: 'numeric', month: 'long'})}: ${fee(+day.fee_msat)} sat by `
         + count(+day.forwards, 'forward', 'forwards')).join('; ') || 'no fees yet');
 }
+
+const DAY_MS = 86_400_000;
+const moment = ms => new Date(ms).toLocaleString('en-GB', {timeZone: 'UTC', day: 'numeric', month: 'short',
+  hour: '2-digit', minute: '2-digit'});
+
+/** A value that holds from each sample to the next. The stroke needs some room at the top and at the bottom. */
+function steps(samples, value, most, x) {
+  const y = sample => (2 + (HEIGHT - 4) * (1 - value(sample) / most)).toFixed(1);
+  return samples.map((sample, i) => i === 0 ? `M${x(+sample.at_ms).toFixed(1)} ${y(sample)}`
+      : `H${x(+sample.at_ms).toFixed(1)}V${y(sample)}`).join('') + `H${WIDTH}`;
+}
+
+/** A channel's fee rate, balance and earnings over the same whole days, one above the other. */
+export function feeHistory(samples, capacity) {
+  const from = Math.floor(+samples[0].at_ms / DAY_MS) * DAY_MS;
+  const last = +samples.at(-1).at_ms;
+  const earned = Array(Math.floor((last - from) / DAY_MS) + 1).fill(0);
+  samples.forEach(sample => {
+    earned[Math.floor((+sample.at_ms - from) / DAY_MS)] += +sample.fee_msat;
+  });
+  const x = ms => WIDTH * (ms - from) / (earned.length * DAY_MS);
+  const ppm = sample => +sample.fee_rate_ppm;
+  const balance = sample => +sample.balance_msat / 1000;
+  const dearest = Math.max(1, ...samples.map(ppm));
+  const best = Math.max(1, ...earned);
+  const axis = [moment(from), `${moment(from + earned.length * DAY_MS)}, UTC`];
+  return [
+    ['Fee rate', 'line', steps(samples, ppm, dearest, x), `${number(dearest)} millionths`,
+      `from ${number(ppm(samples[0]))} to ${number(ppm(samples.at(-1)))} millionths`],
+    ['Our balance', 'line', steps(samples, balance, capacity, x), `${number(capacity)} sat`,
+      `from ${number(balance(samples[0]))} to ${number(balance(samples.at(-1)))} sat`],
+    ['Earned by day', 'good', bars(earned, earned.map(() => 0), best, 4), `${fee(Math.max(...earned))} sat`,
+      `${fee(earned.reduce((all, msat) => all + msat, 0))} sat in all`],
+  ].map(([title, style, path, top, words], i) => {
+    const place = make('div', 'chart low');
+    const svg = drawing(place, [style], i === 2 ? axis : []);
+    svg.firstChild.setAttribute('d', path);
+    svg.setAttribute('aria-label', `${title}: ${words}`);
+    place.firstChild.textContent = top;
+    return make('section', 'history', make('h3', '', title), place);
+  });
+}

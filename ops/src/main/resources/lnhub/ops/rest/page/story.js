@@ -31,12 +31,20 @@ function under(story, height) {
     more: `until block ${number(htlc.expiry_height)}, ${blocks(htlc.expiry_height - height)}`}), 'Nothing.'));
 }
 
+/** Where the fee engine has samples, with the fee and the balance of the same days. */
+function earnings(told) {
+  if (told.fee_samples.length > 0) {
+    return charts.feeHistory(told.fee_samples, +told.channels[0].channel.capacity);
+  }
+  const chart = make('div', 'chart');
+  charts.days(chart, told.days);
+  return [make('section', '', make('h3', '', 'Fees by day'), chart)];
+}
+
 /** Of a channel, or of a peer with all its channels. */
 export function show(told, wanted) {
   const single = told.channels.length === 1 ? told.channels[0] : null;
   say(byId('story-title'), peer(told.peer_alias, told.pub_key));
-  const chart = make('div', 'chart');
-  charts.days(chart, told.days);
   const all = make('ul', 'list compact');
   channels(all, told.channels.map(story => story.channel));
   const others = make('a', '', 'All channels with this peer');
@@ -47,6 +55,6 @@ export function show(told, wanted) {
       more: time(+refusal.at_ms)}), 'Nothing.'));
   byId('told').replaceChildren(make('p', 'key soft', told.pub_key), all,
     ...(single ? [facts(single, told.block_height), make('p', '', others)] : []),
-    make('section', '', make('h3', '', 'Fees by day'), chart), ...(single ? [under(single, told.block_height)] : []),
+    ...earnings(told), ...(single ? [under(single, told.block_height)] : []),
     refused);
 }

@@ -1,0 +1,82 @@
+package lnhub.actors.fees;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
+import akka.cluster.Member;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.StreamSupport;
+import lnhub.actors.BriefFailure;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.entity.SecretSource;
+
+/**
+ * Drives the fee engine. The actor in the oldest process runs the rounds for the whole node; the others only report
+ * refused HTLCs and follow the policies. If two take themselves for the oldest, the database lets one round through.
+ */
+public final class FeeActor {
+    private static final int TICKS_AFTER_A_FAILURE = 6;
+
+    /** Never sent to another process. */
+    public sealed interface Message {
+    }
+
+    private record Tick() implements Message {
+    }
+
+    /** @param failure null if there was none */
+    private record Stepped(Throwable failure) implements Message {
+    }
+
+    private final ActorContext<Message> context;
+    private final TimerScheduler<Message> timers;
+    private final Rounds rounds;
+    private final BooleanSupplier awake;
+    private final Duration tick;
+
+    private FeeActor(ActorContext<Message> context, TimerScheduler<Message> timers, Rounds rounds,
+            BooleanSupplier awake, Duration tick) {
+        this.context = context;
+        this.timers = timers;
+        this.rounds = rounds;
+        this.awake = awake;
+        this.tick = tick;
+    }
+
+    /** @param awake whether all channels of the node are known: a round would miss the traffic of the others */
+    public static Behavior<Message> create(FeeServices services, NodeApi node, SecretSource secrets,
+            BooleanSupplier awake, Duration tick) {
+        Rounds rounds = new Rounds(services, new Rebalancer(services, node, secrets));
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            timers.startSingleTimer(new Tick(), tick);
+            return Behaviors.receiveMessage(new FeeActor(context, timers, rounds, awake, tick)::onMessage);
+        }));
+    }
+
+    private Behavior<Message> onMessage(Message message) {
+        switch (message) {
+            case Tick _ -> context.pipeToSelf(CompletableFuture.completedFuture(isOldest())
+                    .thenCompose(oldest -> rounds.step(oldest && awake.getAsBoolean())),
+                    (_, failure) -> new Stepped(failure));
+            case Stepped(Throwable failure) when failure == null -> timers.startSingleTimer(new Tick(), tick);
+            case Stepped(Throwable failure) -> {
+                context.getLog().warn("the fee engine has failed and will try again: {}", new BriefFailure(failure));
+                timers.startSingleTimer(new Tick(), tick.multipliedBy(TICKS_AFTER_A_FAILURE));
+            }
+        }
+        return Behaviors.same();
+    }
+
+    private boolean isOldest() {
+        Cluster cluster = Cluster.get(context.getSystem());
+        Member self = cluster.selfMember();
+        return self.status() == MemberStatus.up()
+                && StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                        .noneMatch(other -> other.status() == MemberStatus.up() && other.isOlderThan(self));
+    }
+}
