@@ -92,7 +92,7 @@ class FeeEngineIT {
     private List<FeeDecision> drain(NodeClient node) throws Exception {
         moveClock(2);
         awaitGossip(FIRST_PPM);
-        flood();
+        flood(PAYMENTS);
         assertThat(pay(1_000_000_000, FIRST_PPM).getFailure().getCode())
                 .isEqualTo(Failure.FailureCode.TEMPORARY_CHANNEL_FAILURE);
         await("the history", () -> node.lightning().forwardingHistory(ForwardingHistoryRequest.newBuilder()
@@ -129,7 +129,8 @@ class FeeEngineIT {
         await("the former fee to pass", () ->
                 pay(PAYMENT_MSAT, FIRST_PPM).getStatus() == HTLCAttempt.HTLCStatus.SUCCEEDED);
 
-        moveClock(100);
+        flood(PAYMENTS / 4);
+        moveClock(28);
         await("a decision of the other process", () -> decisions(survivor).size() == 3);
         FeeDecision next = decisions(survivor).getLast();
         assertThat(next.getBefore()).isEqualTo(decided.getLast().getAfter());
@@ -148,7 +149,7 @@ class FeeEngineIT {
         network.connect(alice, hub, cluster.address());
         network.connect(bob, hub, cluster.address());
         network.connect(alice, bob.nodeId(), bob.lightningAddress());
-        OutPoint ofAlice = network.open(alice, hub, CAPACITY_SAT, CAPACITY_SAT * 1000 / 2);
+        OutPoint ofAlice = network.open(alice, hub, 2 * CAPACITY_SAT, CAPACITY_SAT * 1000);
         OutPoint ofBob = network.open(bob, hub, CAPACITY_SAT, CAPACITY_SAT * 1000 / 2);
         network.open(alice, bob.nodeId(), CAPACITY_SAT, 0);
         network.mine(TestNetwork.DEPTH);
@@ -167,10 +168,10 @@ class FeeEngineIT {
                 StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private void flood() throws Exception {
+    private void flood(int payments) throws Exception {
         Callable<HTLCAttempt> one = () -> pay(PAYMENT_MSAT, FIRST_PPM);
         try (ExecutorService inFlight = Executors.newFixedThreadPool(10)) {
-            for (Future<HTLCAttempt> paid : inFlight.invokeAll(Stream.generate(() -> one).limit(PAYMENTS).toList())) {
+            for (Future<HTLCAttempt> paid : inFlight.invokeAll(Stream.generate(() -> one).limit(payments).toList())) {
                 assertThat(paid.get().getStatus()).as("%s", paid.get()).isEqualTo(HTLCAttempt.HTLCStatus.SUCCEEDED);
             }
         }

@@ -23,6 +23,7 @@ public interface FeeApi {
 
     CompletionStage<Explanation> explain(ShortChannelId channel);
 
+    /** None while the engine is off: they would be out of date. */
     CompletionStage<List<Sample>> samples(ShortChannelId channel);
 
     /**
@@ -35,8 +36,8 @@ public interface FeeApi {
     CompletionStage<List<ChannelFees>> pin(Optional<ShortChannelId> channel, boolean pinned);
 
     /**
-     * Returns to the policy before the last decision that was applied, and pins it. Refuses with FAILED_PRECONDITION if
-     * there is none, or the policy has been changed since.
+     * Returns to the fee before the last decision that was applied, and pins it. Refuses with FAILED_PRECONDITION if
+     * there is none, or the channel has been pinned or changed since.
      */
     CompletionStage<ChannelFees> undo(ShortChannelId channel);
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import lnhub.actors.api.FeeApi;
@@ -23,7 +24,9 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.fees.FeeDecision;
+import lnhub.routing.fees.FeeSettings;
 import lnhub.routing.fees.Rebalance;
+import lnhub.routing.forward.RelayPolicy;
 
 /** Answers from the tables, so it does not matter which process runs the engine, or whether any does. */
 public final class FeeCalls implements FeeApi {
@@ -124,7 +127,8 @@ public final class FeeCalls implements FeeApi {
 
     @Override
     public CompletionStage<List<Sample>> samples(ShortChannelId channel) {
-        return tables.ask(() -> samples(ref(channel)));
+        return services.settings().mode() == FeeSettings.Mode.OFF ? CompletableFuture.completedFuture(List.of())
+                : tables.ask(() -> samples(ref(channel)));
     }
 
     private List<Sample> samples(ChannelRef ref) throws SQLException {
@@ -135,13 +139,15 @@ public final class FeeCalls implements FeeApi {
     @Override
     public CompletionStage<List<ChannelFees>> pin(Optional<ShortChannelId> channel, boolean pinned) {
         return on(channel, states -> {
+            // Another process may have stored a policy a moment ago.
+            tables.loadPolicies(channels);
             List<NodeChannel> open = Signals.open(states, channels).stream().map(Signals.Open::channel).toList();
             if (channel.isEmpty()) {
                 tables.requireAll(open);
             }
             Map<ChannelRef, StoredPolicy> changes = new HashMap<>();
             for (NodeChannel one : open) {
-                if (channels.stored(one.ref()).map(StoredPolicy::pinned).orElse(false) != pinned) {
+                if (channels.isPinned(one.ref()) != pinned) {
                     changes.put(one.ref(),
                             new StoredPolicy(channels.withoutEngine(one).policy(), pinned, StoredPolicy.Former.NONE));
                 }
@@ -156,14 +162,23 @@ public final class FeeCalls implements FeeApi {
         return on(Optional.of(channel), states -> {
             ChannelRef ref = states.getFirst().ref();
             List<FeeHistory.Decision> rows = tables.feeHistory().decisions(ref.value());
-            FeeDecision last = rows.reversed().stream().filter(FeeHistory.Decision::applied).findFirst()
-                    .map(this::decision).orElseThrow(() -> Refusals.precondition(
-                            "the fee engine has not changed the channel " + channel + " in the last 30 days"));
-            if (!last.after().equals(channels.policy(ref))) {
-                throw Refusals.precondition("the policy of " + channel + " is not that of the last decision any more;"
-                        + " set the one you want with updatechanpolicy");
+            List<FeeDecision> applied = rows.stream().filter(FeeHistory.Decision::applied).map(this::decision).toList();
+            if (applied.isEmpty()) {
+                throw Refusals.precondition("the fee engine has not changed " + channel + " in the last 30 days");
             }
-            tables.storePolicies(channels, Map.of(ref, last.before()));
+            tables.loadPolicies(channels);
+            if (channels.isPinned(ref) || applied.getLast().after().feeProportionalMillionths()
+                    != channels.policy(ref).feeProportionalMillionths()) {
+                throw Refusals.precondition("the channel " + channel + " has been pinned or changed since the last"
+                        + " decision; set the policy that you want with updatechanpolicy");
+            }
+            RelayPolicy before = applied.getLast().before();
+            boolean byEngine = applied.stream().anyMatch(decision -> decision.after().equals(before));
+            RelayPolicy restored = byEngine ? StoredPolicy.withoutEngine(before) : before;
+            RelayPolicy now = channels.policy(ref);
+            tables.storePolicies(channels, Map.of(ref, new RelayPolicy(now.feeBaseMsat(),
+                    restored.feeProportionalMillionths(), now.cltvExpiryDelta(), now.htlcMinimumMsat(),
+                    restored.htlcMaximumMsat(), restored.inbound())));
             return fees(states, rows).getFirst();
         });
     }

@@ -36,6 +36,7 @@ public final class FeeRegistrations {
             case TRIAL_REVERTED -> 8;
             case VALVE -> 9;
             case BOUNDS -> 10;
+            case DISCOUNT -> 11;
         };
     }
 }

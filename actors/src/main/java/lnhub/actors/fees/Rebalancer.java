@@ -11,9 +11,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import lnhub.actors.BriefFailure;
+import lnhub.actors.StageFailure;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.Payment;
-import lnhub.actors.api.NodeApi.PaymentStatus;
 import lnhub.actors.api.NodeApi.Subscription;
 import lnhub.actors.entity.SecretSource;
 import lnhub.actors.forward.NodeChannel;
@@ -34,6 +34,8 @@ final class Rebalancer {
     private static final Duration INVOICE_EXPIRY = Duration.ofMinutes(10);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
     private static final int MAX_PARTS = 4;
+    /** A week: for so long a node on the route can hold the amount up. */
+    private static final int CLTV_LIMIT = 1_008;
     private static final int MAX_OUTGOING = 100;
 
     private final FeeServices services;
@@ -77,6 +79,7 @@ final class Rebalancer {
     void pay(Order order) {
         Rebalance wanted = order.rebalance;
         List<ShortChannelId> outgoing = wanted.sources().stream().map(services.channels()::with).flatMap(List::stream)
+                .filter(channel -> !services.channels().isPinned(channel.ref()))
                 .map(NodeChannel::shortChannelId).limit(MAX_OUTGOING).toList();
         // Without any, the payment could leave by every channel.
         if (outgoing.isEmpty()) {
@@ -87,34 +90,42 @@ final class Rebalancer {
                         Optional.empty()))
                 .thenCompose(invoice -> first(updates -> node.sendPayment(new NodeApi.SendPayment(
                         new NodeApi.PaymentTarget.ToInvoice(invoice.paymentRequest(), 0), wanted.maxFeeMsat(),
-                        TRIED_FOR, MAX_PARTS, OptionalInt.empty(), outgoing, false, true, Optional.of(wanted.target()),
-                        Map.of(), Long.MAX_VALUE), updates)))
+                        TRIED_FOR, MAX_PARTS, OptionalInt.of(CLTV_LIMIT), outgoing, false, true,
+                        Optional.of(wanted.target()), Map.of(), Long.MAX_VALUE), updates)))
                 .thenCompose(this::record).exceptionally(failure -> {
                     LOG.warn("rebalancing {} has no outcome yet: {}", order.paymentHash(), new BriefFailure(failure));
                     return null;
                 });
     }
 
-    /**
-     * Asks what became of the payments whose end nobody has seen. One that cannot be found stays open: it then counts
-     * against the budget with its fee limit.
-     */
+    /** Asks what became of the payments whose end nobody has seen. One that gives no answer stays open. */
     CompletionStage<Void> recordOutcomes() {
         return services.tables().ask(services.tables().feeHistory()::rebalances).thenCompose(rows ->
                 CompletableFuture.allOf(rows.stream().filter(row -> row.status() == FeeHistory.Status.OPEN)
                         .map(row -> first(updates -> node.trackPayment(row.paymentHash(), updates))
                                 .orTimeout(ANSWER_WITHIN.toMillis(), TimeUnit.MILLISECONDS).thenCompose(this::record)
-                                .exceptionally(_ -> null)).toArray(CompletableFuture<?>[]::new)));
+                                .exceptionallyCompose(failure -> unanswered(row.paymentHash(), failure)))
+                        .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    /** A payment that has not begun a round later never will: its process has died in between. */
+    private CompletionStage<Void> unanswered(Bytes32 paymentHash, Throwable failure) {
+        return StageFailure.cause(failure) instanceof NodeApi.Refused refused
+                && refused.code() == NodeApi.Refused.Code.NOT_FOUND
+                ? ended(paymentHash, FeeHistory.Status.FAILED, 0) : CompletableFuture.completedFuture(null);
     }
 
     private CompletionStage<Void> record(Payment payment) {
-        boolean paid = payment.status() == PaymentStatus.SUCCEEDED;
-        if (!paid && payment.status() != PaymentStatus.FAILED) {
-            return CompletableFuture.completedFuture(null);
-        }
+        return switch (payment.status()) {
+            case SUCCEEDED -> ended(payment.paymentHash(), FeeHistory.Status.SUCCEEDED, payment.feeMsat());
+            case FAILED -> ended(payment.paymentHash(), FeeHistory.Status.FAILED, 0);
+            case INITIATED, IN_FLIGHT -> CompletableFuture.completedFuture(null);
+        };
+    }
+
+    private CompletionStage<Void> ended(Bytes32 paymentHash, FeeHistory.Status status, long feeMsat) {
         return services.tables().ask(() -> {
-            services.tables().feeHistory().ended(payment.paymentHash(),
-                    paid ? FeeHistory.Status.SUCCEEDED : FeeHistory.Status.FAILED, paid ? payment.feeMsat() : 0);
+            services.tables().feeHistory().ended(paymentHash, status, feeMsat);
             return null;
         });
     }

@@ -91,8 +91,7 @@ final class Rounds {
         RebalanceCosts costs = Rebalancer.costs(tables.feeHistory().rebalances(), services.codec(), nowMs);
 
         FeeEngine.Round round = FeeEngine.round(new FeeEngine.State(last.atMs(), known),
-                Signals.peers(open, traffic, refused, costs, services.graph()), costs.todayMsat(), services.settings(),
-                nowMs);
+                Signals.peers(open, traffic, refused, costs, services.graph()), costs, services.settings(), nowMs);
 
         boolean auto = services.settings().mode() == FeeSettings.Mode.AUTO;
         List<Rebalancer.Order> orders = round.rebalances().stream().map(rebalancer::order).toList();

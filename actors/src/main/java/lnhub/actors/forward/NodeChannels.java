@@ -53,6 +53,7 @@ public final class NodeChannels {
     private final List<Consumer<ChannelRef>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean policiesStored = new AtomicBoolean();
     private final AtomicBoolean policiesInDoubt = new AtomicBoolean();
+    private volatile boolean feeEngineApplies;
     private volatile Supplier<CompletionStage<Void>> storedPolicies = () -> CompletableFuture.completedFuture(null);
 
     public NodeChannels(RelayPolicy defaults) {
@@ -302,14 +303,22 @@ public final class NodeChannels {
 
     /** The channel as the operator takes it over: nobody would move the fee engine's valve and discount any more. */
     public NodeChannel withoutEngine(NodeChannel channel) {
-        RelayPolicy now = channel.policy();
-        return stored(channel.ref()).map(StoredPolicy::pinned).orElse(true) ? channel
-                : channel.with(new RelayPolicy(now.feeBaseMsat(), now.feeProportionalMillionths(),
-                        now.cltvExpiryDelta(), now.htlcMinimumMsat(), Long.MAX_VALUE));
+        return stored(channel.ref()).isEmpty() || isPinned(channel.ref()) ? channel
+                : channel.with(StoredPolicy.withoutEngine(channel.policy()));
+    }
+
+    public boolean isPinned(ChannelRef ref) {
+        return stored(ref).filter(StoredPolicy::pinned).isPresent();
+    }
+
+    /** Before policies are loaded. Where the fee engine does not apply its decisions, only its last fees stay. */
+    public void feeEngineApplies(boolean applies) {
+        feeEngineApplies = applies;
     }
 
     /** What we ask for forwarding through this channel from now on, whichever member hosts it. */
-    public void setStored(ChannelRef ref, StoredPolicy stored) {
+    public void setStored(ChannelRef ref, StoredPolicy row) {
+        StoredPolicy stored = row.inForce(defaults, feeEngineApplies);
         RelayPolicy policy = stored.policy();
         RelayPolicy before = Optional.ofNullable(policies.put(ref, stored)).map(StoredPolicy::policy).orElse(defaults);
         if (policy.equals(before)) {

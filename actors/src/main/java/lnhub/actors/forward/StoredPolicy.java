@@ -32,6 +32,20 @@ public record StoredPolicy(RelayPolicy policy, boolean pinned, Former former) {
         return new StoredPolicy(policy, true, Former.NONE);
     }
 
+    /** The same fee without the engine's valve and inbound discount, for when it does not move them any more. */
+    public static RelayPolicy withoutEngine(RelayPolicy policy) {
+        return new RelayPolicy(policy.feeBaseMsat(), policy.feeProportionalMillionths(), policy.cltvExpiryDelta(),
+                policy.htlcMinimumMsat(), Long.MAX_VALUE);
+    }
+
+    /** A channel that is not pinned must not miss a cltv_expiry_delta that the operator has raised for all. */
+    StoredPolicy inForce(RelayPolicy defaults, boolean engineApplies) {
+        RelayPolicy kept = engineApplies ? policy : withoutEngine(policy);
+        return pinned ? this : new StoredPolicy(new RelayPolicy(kept.feeBaseMsat(), kept.feeProportionalMillionths(),
+                Math.max(kept.cltvExpiryDelta(), defaults.cltvExpiryDelta()), kept.htlcMinimumMsat(),
+                kept.htlcMaximumMsat(), kept.inbound()), false, former);
+    }
+
     /** What payers with old gossip may still go by, whatever htlc_maximum_msat was. */
     Optional<RelayPolicy> formerAt(long nowMs) {
         return nowMs >= former.untilMs ? Optional.empty() : Optional.of(new RelayPolicy(policy.feeBaseMsat(),

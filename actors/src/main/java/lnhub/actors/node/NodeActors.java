@@ -190,6 +190,7 @@ public final class NodeActors {
         this.directory = new NodeChannels(settings.relay());
         directory.stateChanges().listen(ChannelLifeLog::log);
         this.tables = Tables.of(outside.database(), system.dispatchers().lookup(ASKING));
+        directory.feeEngineApplies(settings.fees().mode() == FeeSettings.Mode.AUTO);
         tables.followPolicies(directory);
         KryoCodec codec = new KryoCodec(AkkaKryoSerializer.registry(system));
         this.seal = new ChannelSeal(codec, seed.secret("backups of channels on " + settings.chainHash()));

@@ -54,7 +54,7 @@ class RoundsTest {
 
     /** A process that has just started. */
     private final class Process {
-        private final NodeChannels channels = new NodeChannels(DEFAULTS);
+        private final NodeChannels channels;
         private final Tables tables = Tables.of(database, Runnable::run);
         private final Rounds rounds;
         private final FeeApi api;
@@ -62,6 +62,12 @@ class RoundsTest {
         private CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
         Process(Mode mode) throws SQLException {
+            this(mode, DEFAULTS);
+        }
+
+        Process(Mode mode, RelayPolicy defaults) throws SQLException {
+            channels = new NodeChannels(defaults);
+            channels.feeEngineApplies(mode == Mode.AUTO);
             tables.followPolicies(channels);
             channels.update(REF, TestStates.normal(1), true, 1);
             FeeServices services = new FeeServices(FeeSettings.DEFAULT.with(mode), () -> now, tables, CODEC, channels,
@@ -143,7 +149,7 @@ class RoundsTest {
         assertThat(process.decisions()).extracting(FeeApi.Decided::applied).containsExactly(false, false);
         assertThat(get(process.api.overview()).channels().getFirst().last().orElseThrow().decision().premiumPpm())
                 .isEqualTo(120);
-        assertThatThrownBy(() -> get(process.api.undo(ID))).hasMessageContaining("has not changed the channel");
+        assertThatThrownBy(() -> get(process.api.undo(ID))).hasMessageContaining("has not changed");
     }
 
     @Test
@@ -192,15 +198,35 @@ class RoundsTest {
     }
 
     @Test
-    void undoReturnsToThePolicyBeforeOnceAndPinsIt() throws SQLException {
+    void undoReturnsToTheFeeBeforeOnceAndPinsIt() throws SQLException {
         Process process = new Process(Mode.AUTO).raiseFee();
 
         FeeApi.ChannelFees undone = get(process.api.undo(ID));
 
         assertThat(undone.now().policy()).isEqualTo(process.decisions().getLast().decision().before());
         assertThat(undone.now().control()).isEqualTo(Control.PINNED);
-        assertThatThrownBy(() -> get(process.api.undo(ID))).hasMessageContaining("not that of the last decision");
+        assertThatThrownBy(() -> get(process.api.undo(ID))).hasMessageContaining("pinned or changed since");
         assertThatThrownBy(() -> get(process.api.undo(TestStates.id(2)))).hasMessageContaining("no open channel");
+    }
+
+    @Test
+    void whenTheEngineIsSwitchedOffItsFeeStaysWithoutTheDiscount() throws SQLException {
+        new Process(Mode.AUTO).raiseFee();
+
+        Process off = new Process(Mode.OFF);
+
+        assertThat(off.channels.policy(REF)).isEqualTo(new RelayPolicy(1_000, 520, 80, 2_000, Long.MAX_VALUE));
+        assertThat(get(off.api.samples(ID))).isEmpty();
+    }
+
+    @Test
+    void theEnginesChannelsFollowAHigherDefaultDelta() throws SQLException {
+        new Process(Mode.AUTO).raiseFee();
+
+        NodeChannels channels = new Process(Mode.AUTO, new RelayPolicy(1_000, 100, 144, 1, Long.MAX_VALUE)).channels;
+
+        assertThat(channels.accepted(channels.get(REF).orElseThrow())).extracting(RelayPolicy::cltvExpiryDelta)
+                .containsExactly(144, 144);
     }
 
     @Test

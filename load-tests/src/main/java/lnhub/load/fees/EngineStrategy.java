@@ -77,7 +77,7 @@ final class EngineStrategy implements Strategy {
         long nowMs = START.plusHours(hub.hour()).toMillis();
         RebalanceCosts spent = new RebalanceCosts(costs, nowMs);
         FeeEngine.Round round = FeeEngine.round(state, IntStream.range(0, known.size())
-                .mapToObj(peer -> signals(hub, peer, spent)).toList(), spent.todayMsat(), settings, nowMs);
+                .mapToObj(peer -> signals(hub, peer, spent)).toList(), spent, settings, nowMs);
         state = round.state();
         for (FeeDecision decision : round.decisions()) {
             int peer = places.get(decision.peer());

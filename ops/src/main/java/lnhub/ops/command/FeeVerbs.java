@@ -108,7 +108,7 @@ final class FeeVerbs {
         }
     }
 
-    @Command(name = "undo", description = "Return to the policy before the engine's last change, and pin it.")
+    @Command(name = "undo", description = "Return to the fee before the engine's last change, and pin it.")
     static final class Undo extends FeeVerb {
         @Parameters(paramLabel = "CHAN_ID", description = CHANNEL, converter = Arguments.ChannelId.class)
         private long channel;

@@ -31,11 +31,9 @@ public final class FeeEngine {
         return Math.abs(nowMs - sinceMs) >= durationMs;
     }
 
-    /**
-     * @param peers all that have an open channel; the new state has no others
-     * @param spentMsat what rebalancing has cost in the last 24 hours, or may still cost
-     */
-    public static Round round(State before, List<PeerSignals> peers, long spentMsat, FeeSettings settings, long nowMs) {
+    /** @param peers all that have an open channel; the new state has no others */
+    public static Round round(State before, List<PeerSignals> peers, RebalanceCosts costs, FeeSettings settings,
+            long nowMs) {
         boolean auto = settings.mode() == FeeSettings.Mode.AUTO;
         Map<PublicKey, PeerState> states = new HashMap<>();
         for (PeerSignals signals : peers) {
@@ -57,7 +55,7 @@ public final class FeeEngine {
             decisions.addAll(review.decisions());
         }
         List<Rebalance> rebalances = auto && settings.rebalance()
-                ? Rebalancing.plan(managed, states, settings.dailyBudgetMsat() - spentMsat, nowMs) : List.of();
+                ? Rebalancing.plan(managed, states, costs, settings.dailyBudgetMsat(), nowMs) : List.of();
         rebalances.forEach(one -> states.put(one.target(), states.get(one.target()).rebalanced(nowMs)));
         return new Round(new State(nowMs, states), decisions, rebalances);
     }

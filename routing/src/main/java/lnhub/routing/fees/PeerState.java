@@ -11,9 +11,9 @@ package lnhub.routing.fees;
 public record PeerState(Flow present, Flow lasting, Margin margin, long premiumPpm, boolean sold, long decidedMs,
         long emergencyMs, long rebalancedMs) {
     static final PeerState FIRST = new PeerState(Flow.NONE, Flow.NONE, Margin.FIRST, 0, false, 0, 0, 0);
+    static final int LASTING_DAYS = 14;
 
     private static final int PRESENT_DAYS = 1;
-    private static final int LASTING_DAYS = 14;
 
     PeerState after(long elapsedMs, Traffic traffic) {
         return new PeerState(present.after(elapsedMs, traffic, PRESENT_DAYS),

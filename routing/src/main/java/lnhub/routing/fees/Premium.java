@@ -3,7 +3,7 @@ package lnhub.routing.fees;
 import java.util.Optional;
 
 /**
- * The price of a peer's balance itself: it is asked on the way out, and given as a discount on the way in.
+ * The price of a peer's balance itself: it is asked on the way out, and bounds the {@link Discount} on the way in.
  *
  * @param rule why it has changed, if it has
  */
@@ -14,7 +14,7 @@ record Premium(long ppm, Optional<Rule> rule) {
     private static final double STEP = 0.3;
     private static final double WORTHWHILE = 0.2;
     /** A daily flow below this share of the capacity says little about its direction. */
-    private static final double FAINT_FLOW = 0.04 / 14;
+    private static final double FAINT_FLOW = 0.04 / PeerState.LASTING_DAYS;
 
     /** @param sold whether anybody has paid the present fee: if not, a higher one would slow nothing */
     static Premium next(long premiumPpm, long marginPpm, boolean sold, Inputs inputs) {

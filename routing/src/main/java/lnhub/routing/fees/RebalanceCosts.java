@@ -2,9 +2,11 @@ package lnhub.routing.fees;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import lnhub.protocol.crypto.PublicKey;
 
 /** What rebalancing has cost lately: in all, and for each peer. */
@@ -13,6 +15,7 @@ public final class RebalanceCosts {
     public static final Duration REMEMBERED_FOR = Duration.ofDays(7);
 
     private final Map<PublicKey, Long> paidPpm = new HashMap<>();
+    private final Set<PublicKey> open = new HashSet<>();
     private long todayMsat;
 
     /** A rebalancing that has not failed. @param feeMsat empty while its outcome is not known */
@@ -22,7 +25,10 @@ public final class RebalanceCosts {
     /** @param costs the oldest first */
     public RebalanceCosts(List<Cost> costs, long nowMs) {
         for (Cost cost : costs) {
-            if (nowMs - cost.atMs < Flow.DAY_MS) {
+            if (cost.feeMsat.isEmpty()) {
+                open.add(cost.rebalance.target());
+            }
+            if (cost.feeMsat.isEmpty() || nowMs - cost.atMs < Flow.DAY_MS) {
                 todayMsat += cost.feeMsat.orElse(cost.rebalance.maxFeeMsat());
             }
             if (nowMs - cost.atMs < REMEMBERED_FOR.toMillis()) {
@@ -32,9 +38,14 @@ public final class RebalanceCosts {
         }
     }
 
-    /** In the last 24 hours. An open payment counts with its fee limit. */
+    /** In the last 24 hours. An open payment counts with its fee limit, however old it is. */
     public long todayMsat() {
         return todayMsat;
+    }
+
+    /** Whether a payment to refill this peer is under way. While it is held up, the peer still looks empty. */
+    boolean isOpen(PublicKey peer) {
+        return open.contains(peer);
     }
 
     /** The latest price of refilling this peer. */

@@ -2,6 +2,7 @@ package lnhub.routing.fees;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import lnhub.protocol.crypto.PublicKey;
@@ -39,33 +40,37 @@ final class Rebalancing {
     private Rebalancing() {
     }
 
-    /** @param budgetMsat what is left of the day's; all fee limits together stay within it */
-    static List<Rebalance> plan(List<PeerSignals> managed, Map<PublicKey, PeerState> states, long budgetMsat,
-            long nowMs) {
+    /** All fee limits together stay within what is left of the day's budget. */
+    static List<Rebalance> plan(List<PeerSignals> managed, Map<PublicKey, PeerState> states, RebalanceCosts costs,
+            long budgetMsat, long nowMs) {
         List<Side> sides = managed.stream().map(signals -> new Side(signals.peer(), states.get(signals.peer()),
                 states.get(signals.peer()).inputs(signals))).toList();
         List<Side> sources = sides.stream().filter(side -> side.surplusMsat() >= LEAST_MSAT)
                 .sorted(Comparator.comparingLong(Side::forgonePpm).thenComparingLong(side -> -side.surplusMsat()))
                 .toList();
         List<Side> targets = sides.stream().filter(side -> side.inputs.balanceShare() < LOW_SHARE
-                        && FeeEngine.isOver(PAUSE_MS, side.state.rebalancedMs(), nowMs))
+                        && !costs.isOpen(side.peer) && FeeEngine.isOver(PAUSE_MS, side.state.rebalancedMs(), nowMs))
                 .sorted(Comparator.comparingLong(side -> -side.resalePpm())).toList();
         List<Rebalance> plan = new ArrayList<>();
-        long leftMsat = budgetMsat;
+        Map<PublicKey, Long> takenMsat = new HashMap<>();
+        long leftMsat = budgetMsat - costs.todayMsat();
         for (Side target : targets) {
             long sellsMsat = DAYS * target.inputs.lasting().drainMsat() - target.inputs.balanceMsat();
             long amountMsat = Math.min(Math.min(sellsMsat, -target.surplusMsat()), MOST_MSAT);
             if (amountMsat < LEAST_MSAT || plan.size() == MAX_IN_A_ROUND) {
                 continue;
             }
-            List<Side> able = sources.stream().filter(side -> side.surplusMsat() >= amountMsat
-                    && side.forgonePpm() < target.resalePpm() / 2).limit(MAX_SOURCES).toList();
+            List<Side> able = sources.stream().filter(side -> side.forgonePpm() < target.resalePpm() / 2
+                    && side.surplusMsat() - takenMsat.getOrDefault(side.peer, 0L) >= amountMsat)
+                    .limit(MAX_SOURCES).toList();
             long forgonePpm = able.isEmpty() ? target.resalePpm() : able.getLast().forgonePpm();
             long maxFeeMsat = Math.min(leftMsat, amountMsat * (target.resalePpm() - forgonePpm) / 1_000_000);
             if (maxFeeMsat > 0) {
                 plan.add(new Rebalance(target.peer, able.stream().map(Side::peer).toList(), amountMsat,
                         target.resalePpm(), forgonePpm, maxFeeMsat));
                 leftMsat -= maxFeeMsat;
+                // Any of them may carry all of it.
+                able.forEach(side -> takenMsat.merge(side.peer, amountMsat, Long::sum));
             }
         }
         return plan;

@@ -18,7 +18,9 @@ record Review(PeerState state, List<FeeDecision> decisions) {
     static Review of(PeerState state, PeerSignals signals, FeeSettings settings, long nowMs) {
         boolean auto = settings.mode() == FeeSettings.Mode.AUTO;
         Inputs inputs = state.inputs(signals);
-        boolean regular = FeeEngine.isOver(REGULAR_MS, state.decidedMs(), nowMs);
+        // Suggestions use up no updates.
+        boolean regular = auto && !state.margin().isInForce()
+                || FeeEngine.isOver(REGULAR_MS, state.decidedMs(), nowMs);
         boolean emergency = !regular && state.sold() && FeeEngine.isOver(Flow.DAY_MS, state.emergencyMs(), nowMs)
                 && inputs.daysLeft() * Flow.DAY_MS < state.decidedMs() + REGULAR_MS - nowMs;
         boolean due = regular || emergency;
@@ -26,12 +28,16 @@ record Review(PeerState state, List<FeeDecision> decisions) {
         Premium wanted = due ? Premium.next(state.premiumPpm(), margin, state.sold(), inputs)
                 : new Premium(state.premiumPpm(), Optional.empty());
         long premium = settings.bounded(margin + wanted.ppm()) - margin;
+        long discount = Discount.ppm(premium, inputs);
 
         List<Rule> rules = new ArrayList<>();
         state.margin().news().ifPresent(rules::add);
         wanted.rule().ifPresent(rules::add);
         if (emergency) {
             rules.add(Rule.EMERGENCY);
+        }
+        if (discount < premium) {
+            rules.add(Rule.DISCOUNT);
         }
         if (margin != state.margin().ppm() || premium != wanted.ppm()) {
             rules.add(Rule.BOUNDS);
@@ -40,7 +46,7 @@ record Review(PeerState state, List<FeeDecision> decisions) {
         for (Channel channel : signals.channels()) {
             // A new channel does not wait: at the default fee it would be drained, and its peer's others undercut.
             if (channel.control() == Control.DEFAULT && auto || channel.control() != Control.PINNED && due) {
-                RelayPolicy after = policy(channel, margin, premium);
+                RelayPolicy after = policy(channel, margin + premium, discount);
                 if (!after.equals(channel.policy())) {
                     decisions.add(new FeeDecision(channel.ref(), signals.peer(), reasons(rules, channel, after), inputs,
                             margin, premium, channel.policy(), after));
@@ -55,21 +61,23 @@ record Review(PeerState state, List<FeeDecision> decisions) {
         return new Review(auto ? decided.announced(premium) : decided, decisions);
     }
 
-    /** The discount equals the premium, so whoever moves a balance out and back in pays at least the margin. */
-    private static RelayPolicy policy(Channel channel, long marginPpm, long premiumPpm) {
+    private static RelayPolicy policy(Channel channel, long ppm, long discountPpm) {
         RelayPolicy now = channel.policy();
-        return new RelayPolicy(now.feeBaseMsat(), marginPpm + premiumPpm, now.cltvExpiryDelta(), now.htlcMinimumMsat(),
-                Valve.htlcMaximumMsat(channel), new InboundFee(0, (int) -premiumPpm));
+        return new RelayPolicy(now.feeBaseMsat(), ppm, now.cltvExpiryDelta(), now.htlcMinimumMsat(),
+                Valve.htlcMaximumMsat(channel), new InboundFee(0, (int) -discountPpm));
     }
 
     private static List<Rule> reasons(List<Rule> ofPeer, Channel channel, RelayPolicy after) {
         List<Rule> rules = new ArrayList<>(ofPeer);
         boolean valve = after.htlcMaximumMsat() != channel.policy().htlcMaximumMsat();
-        if (!rules.contains(Rule.START) && (channel.control() == Control.DEFAULT || rules.isEmpty() && !valve)) {
-            rules.addFirst(Rule.START);
-        }
         if (valve) {
             rules.add(Rule.VALVE);
+        }
+        if (rules.isEmpty() && after.feeProportionalMillionths() == channel.policy().feeProportionalMillionths()) {
+            rules.add(Rule.DISCOUNT);
+        }
+        if (!rules.contains(Rule.START) && (channel.control() == Control.DEFAULT || rules.isEmpty())) {
+            rules.addFirst(Rule.START);
         }
         return List.copyOf(rules);
     }

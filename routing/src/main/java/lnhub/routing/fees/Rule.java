@@ -11,6 +11,7 @@ public enum Rule {
     TRIAL_KEPT("the tried margin has earned more than comparable peers that were left alone, and stays"),
     TRIAL_REVERTED("the tried margin has not earned more than comparable peers that were left alone"),
     VALVE("htlc_maximum_msat moves to the step above the balance"),
+    DISCOUNT("the inbound discount follows what the fees earned with this peer cover"),
     BOUNDS("the fee is held between the floor and the ceiling");
 
     private final String explanation;

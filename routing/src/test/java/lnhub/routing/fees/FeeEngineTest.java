@@ -32,7 +32,7 @@ class FeeEngineTest {
     private FeeEngine.State state = FeeEngine.State.FIRST;
     /** At the start of a period of trials. */
     private long nowMs = 3_000L * WEEK_HOURS * HOUR_MS;
-    private long spentMsat;
+    private final List<RebalanceCosts.Cost> costs = new ArrayList<>();
     private List<Rebalance> rebalances = List.of();
 
     private static final class Peer {
@@ -72,8 +72,8 @@ class FeeEngineTest {
     /** One round, so many hours later. @return the decisions on the first peer */
     private List<FeeDecision> after(int hours) {
         nowMs += hours * HOUR_MS;
-        FeeEngine.Round round = FeeEngine.round(state, peers.stream().map(Peer::signals).toList(), spentMsat, settings,
-                nowMs);
+        FeeEngine.Round round = FeeEngine.round(state, peers.stream().map(Peer::signals).toList(),
+                new RebalanceCosts(costs, nowMs), settings, nowMs);
         state = round.state();
         rebalances = round.rebalances();
         for (Peer one : peers) {
@@ -85,6 +85,10 @@ class FeeEngineTest {
                     });
         }
         return round.decisions().stream().filter(decision -> decision.channel().equals(peer.ref)).toList();
+    }
+
+    private static Rebalance refill(int peer, long maxFeeMsat) {
+        return new Rebalance(RandomNetwork.nodeId(peer), List.of(), 1_000_000_000, 0, 0, maxFeeMsat);
     }
 
     private static List<Rule> rules(List<FeeDecision> decisions) {
@@ -132,6 +136,18 @@ class FeeEngineTest {
         assertThat(after(0).getFirst().premiumPpm()).isEqualTo(premium);
     }
 
+    /** The peer has an empty channel and asks much towards us, so its premium is 2,000 ppm. */
+    @ParameterizedTest
+    @CsvSource({"0, 200", "3900, 200", "4100, 400", "17000, 1600"})
+    void aLargeDiscountMustBeCoveredByFeesEarnedWithThePeer(long earnedSat, int discount) {
+        peer.balanceMsat = 0;
+        peer.returnPpm = 2_500;
+        peer.traffic = new Traffic(0, 0, 0, earnedSat * 1000, 0);
+
+        assertThat(after(0).getFirst().premiumPpm()).isEqualTo(2_000);
+        assertThat(peer.policy.inbound().proportionalMillionths()).isEqualTo(-discount);
+    }
+
     @ParameterizedTest
     @CsvSource({"100, 1", "25, 1", "24, 4", "7, 4", "6, 16", "1, 64", "0, 1024"})
     void theValveHasCoarseSteps(int balance, int divisor) {
@@ -149,7 +165,7 @@ class FeeEngineTest {
 
         peer.carry(0, 9, 0);
         assertThat(after(1)).isEmpty();
-        assertThat(rules(after(11))).containsExactly(Rule.SCARCE, Rule.VALVE);
+        assertThat(rules(after(11))).containsExactly(Rule.SCARCE, Rule.DISCOUNT, Rule.VALVE);
     }
 
     @ParameterizedTest
@@ -208,6 +224,19 @@ class FeeEngineTest {
     }
 
     @Test
+    void autoAppliesAtOnceWhatWasSuggested() {
+        settings = AUTO.with(Mode.SUGGEST);
+        peer.returnPpm = 2_000;
+        RelayPolicy suggested = after(0).getFirst().after();
+        settings = AUTO;
+
+        after(1);
+
+        assertThat(peer.policy).isEqualTo(suggested);
+        assertThat(peer.ppm()).isEqualTo(800);
+    }
+
+    @Test
     void aClockThatWasFarAheadDoesNotStopDecisions() {
         after(10_000);
         peer.carry(0, 13, 0);
@@ -255,13 +284,28 @@ class FeeEngineTest {
         peers.getLast().balanceMsat = source * PERCENT;
         after(0);
         peer.carry(0, sold, 0);
-        spentMsat = spent * 1000;
+        costs.add(new RebalanceCosts.Cost(nowMs, refill(1, 0), OptionalLong.of(spent * 1000)));
         after(12);
 
         assertThat(rebalances).isEqualTo(limit == null ? List.of() : List.of(new Rebalance(RandomNetwork.nodeId(0),
                 List.of(RandomNetwork.nodeId(3)), 1_000_000_000, 280, 0, limit * 1000)));
         after(1);
         assertThat(rebalances).as("an hour later").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, false, 2", "65, false, 1", "90, true, 1"})
+    void aSurplusIsSpentOnceAndAPeerIsNotRefilledWhileAPaymentIsOpen(int source, boolean open, int planned) {
+        settings = REBALANCING;
+        peers.getLast().balanceMsat = source * PERCENT;
+        after(0);
+        peers.subList(0, 2).forEach(one -> one.carry(0, 45, 0));
+        if (open) {
+            costs.add(new RebalanceCosts.Cost(nowMs, refill(0, 1), OptionalLong.empty()));
+        }
+        after(12);
+
+        assertThat(rebalances).hasSize(planned);
     }
 
     @Test
@@ -277,14 +321,14 @@ class FeeEngineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"23, 50, 50, 50", "23, , 90, ", "24, 50, 0, 50", "168, 50, 0, "})
+    @CsvSource({"23, 50, 50, 50", "200, , 90, ", "24, 50, 0, 50", "168, 50, 0, "})
     void aRebalancingCountsForADayAndItsPriceForAWeek(int hours, Long feeSat, long todaySat, Long ppm) {
-        Rebalance paid = new Rebalance(RandomNetwork.nodeId(0), List.of(), 1_000_000_000, 0, 0, 90_000);
-        RebalanceCosts costs = new RebalanceCosts(List.of(new RebalanceCosts.Cost(0, paid,
+        Rebalance paid = refill(0, 90_000);
+        RebalanceCosts spent = new RebalanceCosts(List.of(new RebalanceCosts.Cost(0, paid,
                 feeSat == null ? OptionalLong.empty() : OptionalLong.of(feeSat * 1000))), hours * HOUR_MS);
 
-        assertThat(costs.todayMsat()).isEqualTo(todaySat * 1000);
-        assertThat(costs.paidPpm(paid.target())).isEqualTo(ppm == null ? OptionalLong.empty() : OptionalLong.of(ppm));
+        assertThat(spent.todayMsat()).isEqualTo(todaySat * 1000);
+        assertThat(spent.paidPpm(paid.target())).isEqualTo(ppm == null ? OptionalLong.empty() : OptionalLong.of(ppm));
     }
 
     @Test
