@@ -102,7 +102,7 @@ public final class Chart {
             Part part = parts.get(i);
             svg.label(from - 8, row * i + 18, "end", part.word);
             svg.rectangle(from, row * i + 5, Math.max(1, part.value * scale), row - 9, "part");
-            svg.label(from + part.value * scale + 6, row * i + 18, "value", number(part.value));
+            svg.label(from + Math.max(0, part.value) * scale + 6, row * i + 18, "value", number(part.value));
         }
         if (mark > 0) {
             svg.path("mark", "M%.1f 0V%.1f", from + mark * scale, row * parts.size() + 6);
