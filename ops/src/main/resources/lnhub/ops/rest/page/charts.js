@@ -107,7 +107,7 @@ export function feeHistory(samples, capacity) {
     const svg = drawing(place, [style], i === 2 ? axis : []);
     svg.firstChild.setAttribute('d', path);
     svg.setAttribute('aria-label', `${title}: ${words}`);
-    place.firstChild.textContent = top;
+    place.firstChild.textContent = `up to ${top}`;
     return make('section', 'history', make('h3', '', title), place);
   });
 }
