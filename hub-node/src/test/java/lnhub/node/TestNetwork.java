@@ -17,6 +17,7 @@ import lnhub.actors.chain.Published;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindConfig;
+import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.chain.RegtestServer;
@@ -68,6 +69,12 @@ final class TestNetwork implements AutoCloseable {
         BitcoindProcess bitcoind = BitcoindProcess.start(binary, folder.resolve("bitcoind"), List.of());
         return new TestNetwork(folder, new RpcChain(bitcoind.rpcUrl(), bitcoind.cookieFile(),
                 Optional.of(bitcoind.zmq()), bitcoind::close), Optional.empty());
+    }
+
+    /** On one that the caller closes, which is polled. */
+    static TestNetwork on(RealBitcoind bitcoind, Path folder) {
+        return new TestNetwork(folder, new RpcChain(bitcoind.config().uri(), bitcoind.cookieFile(), Optional.empty(),
+                () -> { }), Optional.empty());
     }
 
     private static RpcChain served(RegtestChain regtest, Path folder) throws IOException {

@@ -28,6 +28,7 @@ import lnhub.persistence.tables.TransactionLabels;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 
@@ -138,6 +139,12 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
     /** Channels that waited for their funding when they last changed, closing ones too. Blocks. */
     public Set<ChannelRef> unconfirmed() throws SQLException {
         return listed(row -> row.shortChannelId().isEmpty());
+    }
+
+    /** Of the channels that had not ended when they last changed. Blocks. */
+    public Set<ShortChannelId> shortChannelIds() throws SQLException {
+        return DirectoryLog.open(directory).stream().flatMap(row -> row.shortChannelId().stream())
+                .collect(Collectors.toSet());
     }
 
     private Set<ChannelRef> listed(Predicate<ChannelDirectory.Listing> wanted) throws SQLException {

@@ -63,6 +63,10 @@ final class FundingLookups {
         return peer.partner ? askedAtOnce * lengthOfLine(peer) : waiting.size() + underWay.size();
     }
 
+    boolean isIdle() {
+        return waiting.isEmpty() && underWay.isEmpty() && answered.isEmpty();
+    }
+
     /** A line may be half again as long as places are free: alone it gets three of five, and some are always left. */
     boolean hasPlaceFor(GossipPeer peer, int places) {
         return 2 * lengthOfLine(peer) < 3 * (places - waiting.size() - underWay.size());

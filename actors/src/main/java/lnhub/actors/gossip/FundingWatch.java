@@ -36,6 +36,7 @@ final class FundingWatch {
     private final IntConsumer heights;
     private final BiConsumer<FundingLookups.Lookup, Outcome> funded;
     private final FundingLookups lookups;
+    private final FundingRecheck recheck;
     private final FundingOutputs spends;
     private final RareWarning trouble = new RareWarning();
     private Optional<Subscription> blocks = Optional.empty();
@@ -56,7 +57,7 @@ final class FundingWatch {
         this.funded = funded;
         this.spends = services.graph().fundings();
         this.lookups = new FundingLookups(services.limits(), this::ask);
-        askTip();
+        this.recheck = new FundingRecheck(context, services.chain(), validation);
     }
 
     /** Before this nothing can be judged: whether a channel is buried deep enough depends on it. */
@@ -68,9 +69,18 @@ final class FundingWatch {
         return blockHeight;
     }
 
-    /** As high as the blocks go whose spends the graph shows. */
+    /** As high as the blocks go whose spends the graph shows; unknown until the stored channels are rechecked. */
     int judgedHeight() {
-        return judgedHeight;
+        return recheck.isOver() ? judgedHeight : UNKNOWN;
+    }
+
+    /** Whether the graph shows every spend. */
+    boolean hasCaughtUp() {
+        return judgedHeight() != UNKNOWN;
+    }
+
+    FundingRecheck recheck() {
+        return recheck;
     }
 
     Optional<OutPoint> funding(ShortChannelId shortChannelId) {
@@ -113,6 +123,7 @@ final class FundingWatch {
         blocks = Optional.of(services.chain().subscribe(m.tip().height() + 1, new BlockFeed(context.getSelf())));
         judgedHeight = m.tip().height();
         height(m.tip().height());
+        recheck.resume();
     }
 
     void answered(GossipInternal.FundingAnswer m) {
@@ -129,11 +140,27 @@ final class FundingWatch {
         // a forger can name every output of the chain.
         m.unspent().filter(unspent -> unspent.scriptPubkey().equals(script)).map(Unspent::outPoint)
                 .ifPresent(outPoint -> spends.watch(outPoint, m.shortChannelId()));
-        beingJudged.add(List.of(m.shortChannelId()));
-        validation.submit(view -> view.fundingAnswered(m.shortChannelId(), output, now), outcome -> {
+        judge(lookup.get(), view -> view.fundingAnswered(m.shortChannelId(), output, now));
+    }
+
+    /** A block that was pruned does not come back: the channel is kept as unchecked. */
+    void pruned(ShortChannelId shortChannelId) {
+        long now = services.nowSeconds();
+        lookups.answered(shortChannelId)
+                .ifPresent(lookup -> judge(lookup, view -> view.fundingPruned(shortChannelId, now)));
+    }
+
+    private void judge(FundingLookups.Lookup lookup, GossipValidation.Step answer) {
+        beingJudged.add(List.of(lookup.shortChannelId()));
+        validation.submit(answer, outcome -> {
             beingJudged.remove();
-            funded.accept(lookups.judged(lookup.get()), outcome);
+            funded.accept(lookups.judged(lookup), outcome);
         });
+    }
+
+    void rechecked(GossipInternal.Rechecked m) {
+        recheck.answered(m);
+        m.failure().ifPresent(cause -> failed(new GossipInternal.ChainFailed(Optional.empty(), cause)));
     }
 
     void failed(GossipInternal.ChainFailed m) {
@@ -145,7 +172,9 @@ final class FundingWatch {
 
     void askAgain() {
         lookups.resume();
-        if (!isKnown()) {
+        if (isKnown()) {
+            recheck.resume();
+        } else {
             askTip();
         }
     }
@@ -185,7 +214,8 @@ final class FundingWatch {
         heights.accept(height);
     }
 
-    private void askTip() {
+    /** With its answer the chain is followed, and peers and other members are listened to. */
+    void askTip() {
         context.pipeToSelf(services.chain().tip(), (tip, failure) -> failure == null
                 ? new GossipInternal.Start(tip) : new GossipInternal.ChainFailed(Optional.empty(), failure));
     }
@@ -195,10 +225,9 @@ final class FundingWatch {
                 ? new GossipInternal.FundingAnswer(shortChannelId, unspent) : failed(shortChannelId, failure));
     }
 
-    /** A block that was pruned does not come back: the others must not wait for this channel. */
     private static GossipCommand failed(ShortChannelId shortChannelId, Throwable failure) {
         return failure instanceof ChainException chain && chain.kind() == ChainException.Kind.UNKNOWN_BLOCK
-                ? new GossipInternal.FundingAnswer(shortChannelId, Optional.empty())
+                ? new GossipInternal.FundingPruned(shortChannelId)
                 : new GossipInternal.ChainFailed(Optional.of(shortChannelId), failure);
     }
 }

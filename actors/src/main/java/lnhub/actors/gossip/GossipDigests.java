@@ -138,7 +138,8 @@ final class GossipDigests {
 
     private Thing thing(Channel channel) {
         ShortChannelId id = channel.shortChannelId();
-        return new Thing(new GossipCursor.Channels(id), digest(id.value(), timestamp(channel.direction(0)),
+        long name = channel.isChecked() ? id.value() : ~id.value();
+        return new Thing(new GossipCursor.Channels(id), digest(name, timestamp(channel.direction(0)),
                 timestamp(channel.direction(1))), builder -> builder.add(channel, chain.funding(id)));
     }
 

@@ -1,5 +1,6 @@
 package lnhub.actors.gossip;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,27 @@ sealed interface GossipInternal extends GossipCommand {
     }
 
     record FundingAnswer(ShortChannelId shortChannelId, Optional<Unspent> unspent) implements GossipInternal {
+    }
+
+    /** The block of the funding output is pruned. */
+    record FundingPruned(ShortChannelId shortChannelId) implements GossipInternal {
+    }
+
+    /** The chain's answer about a stored channel, unless it has failed. */
+    record Rechecked(FundingRecheck.Funding funding, boolean unspent, Optional<Throwable> failure)
+            implements GossipInternal {
+    }
+
+    /** The next page of the stored graph. */
+    record Stored(GraphStore.Page page) implements GossipInternal {
+    }
+
+    /** Time to store the graph. */
+    record StoreDue() implements GossipInternal {
+    }
+
+    /** The process stops, and waits a little for the graph to be stored. */
+    record Stopping(CompletableFuture<Done> stored) implements GossipInternal {
     }
 
     /** The chain could not be asked; nothing is known. @param shortChannelId none if it was about the tip */

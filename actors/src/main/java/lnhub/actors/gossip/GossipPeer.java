@@ -33,6 +33,8 @@ final class GossipPeer {
     /** Since when we wait for an answer, or when the last synchronisation ended; milliseconds since the epoch. */
     long syncedAtMs;
     long syncStartedMs;
+    /** How many channels it has listed since then. */
+    int listed;
     /** Which of {@link PeerSyncs#PARTS} it is asked for whole; none in its first synchronisation. */
     int askedPart = -1;
     /** How often it broke a rule. */

@@ -20,5 +20,6 @@ public final class GossipRegistrations {
         table.register(759, GossipCursor.Nodes.class, 1);
         table.register(760, GossipCursor.UnannouncedChannels.class, 1);
         table.register(761, GossipCursor.End.class, 1);
+        table.register(762, MemberMessage.Synced.class, 1);
     }
 }

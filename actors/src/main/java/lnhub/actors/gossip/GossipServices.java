@@ -3,8 +3,10 @@ package lnhub.actors.gossip;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import lnhub.actors.api.NodePortrait;
@@ -28,15 +30,26 @@ import lnhub.routing.gossip.GossipRules;
  * @param graph where the result can be read
  * @param channelIds the short channel id of a channel of ours whose peer names it by an alias of ours
  * @param mayBeReplaced whether another process may run the node in place of this one: this one holds back meanwhile
+ * @param isOurs whether a channel of ours has this id, even one that has not woken up
+ * @param store where the graph outlasts a stop
  */
 public record GossipServices(PrivateKey nodeKey, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
         Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,
-        UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced) {
+        UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced, Predicate<ShortChannelId> isOurs,
+        Optional<GraphStore> store) {
 
     public GossipServices {
         if (!nodeKey.publicKey().equals(rules.nodeId())) {
             throw new IllegalArgumentException("the node key is not that of " + rules.nodeId());
         }
+    }
+
+    /** Without a database. */
+    public GossipServices(PrivateKey nodeKey, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
+            Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,
+            UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced) {
+        this(nodeKey, rules, features, portrait, chain, clock, limits, judges, graph, channelIds, mayBeReplaced,
+                id -> false, Optional.empty());
     }
 
     PublicKey nodeId() {

@@ -20,11 +20,27 @@ import lnhub.routing.graph.PersistentMap;
 public final class GraphView {
     private final FundingOutputs fundings = new FundingOutputs();
     private volatile Graph graph = Graph.EMPTY;
+    private volatile boolean synced;
+    private long changes;
     private volatile PersistentMap<ShortChannelId, ChannelUpdate> peerUpdates = PersistentMap.empty();
     private volatile PersistentMap<ShortChannelId, ChannelUpdate> unannounced = PersistentMap.empty();
 
     public Graph graph() {
         return graph;
+    }
+
+    /** Whether the graph has caught up with the chain and with peers since the start. Then it stays so. */
+    public boolean isSynced() {
+        return synced;
+    }
+
+    void synced() {
+        synced = true;
+    }
+
+    /** How often the graph has changed. Only for the gossip actor. */
+    long changes() {
+        return changes;
     }
 
     public FundingOutputs fundings() {
@@ -63,6 +79,7 @@ public final class GraphView {
     }
 
     void publish(Graph next) {
+        changes += next == graph ? 0 : 1;
         graph = next;
     }
 

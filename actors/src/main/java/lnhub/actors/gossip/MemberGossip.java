@@ -29,23 +29,17 @@ final class MemberGossip {
     private final FundingWatch chain;
     private final OwnChannels own;
     private final UnannouncedChannels unannounced;
-    private final BiConsumer<List<GossipMessage>, List<ChannelUpdate>> news;
     private final Consumer<ShortChannelId> entered;
     private final Set<ShortChannelId> closed = new LinkedHashSet<>();
 
-    /**
-     * @param news told what is new, and what of it the other member does not know: it had waited here for the channel
-     * @param entered told of a channel of ours that has become public
-     */
+    /** @param entered told of a channel of ours that has become public */
     MemberGossip(GossipServices services, GossipValidation validation, FundingWatch chain, OwnChannels own,
-            UnannouncedChannels unannounced, BiConsumer<List<GossipMessage>, List<ChannelUpdate>> news,
-            Consumer<ShortChannelId> entered) {
+            UnannouncedChannels unannounced, Consumer<ShortChannelId> entered) {
         this.services = services;
         this.validation = validation;
         this.chain = chain;
         this.own = own;
         this.unannounced = unannounced;
-        this.news = news;
         this.entered = entered;
     }
 
@@ -61,8 +55,11 @@ final class MemberGossip {
         services.graph().forget(shortChannelId);
     }
 
-    /** @param done run when all of it is in the graph */
-    void merge(SharedGossip gossip, Runnable done) {
+    /**
+     * @param news told what is new, and what of it the other member does not know: it had waited here for the channel
+     * @param done run when all of it is in the graph
+     */
+    void merge(SharedGossip gossip, BiConsumer<List<GossipMessage>, List<ChannelUpdate>> news, Runnable done) {
         gossip.closed().forEach(this::closed);
         List<SharedGossip.Funded> channels = gossip.channels().stream()
                 .filter(channel -> !hasEnded(channel.shortChannelId())).toList();
@@ -70,8 +67,8 @@ final class MemberGossip {
         long now = services.nowSeconds();
         validation.submit(view -> merged(view, gossip.closed(), channels, gossip.nodes(), now), outcome -> {
             chain.tookOver();
-            taken(channels, outcome);
-            channels.forEach(this::concerns);
+            taken(channels, outcome, news);
+            channels.stream().filter(SharedGossip.Funded::isChecked).forEach(this::concerns);
             gossip.unannounced().stream().filter(channel -> !closed.contains(channel.shortChannelId()))
                     .forEach(this::heard);
             done.run();
@@ -84,7 +81,8 @@ final class MemberGossip {
                 || validation.view().graph().channel(shortChannelId).filter(known -> known.isSpent()).isPresent();
     }
 
-    private void taken(List<SharedGossip.Funded> told, Outcome outcome) {
+    private void taken(List<SharedGossip.Funded> told, Outcome outcome,
+            BiConsumer<List<GossipMessage>, List<ChannelUpdate>> news) {
         if (!(outcome instanceof Outcome.Accepted(NetworkView view, List<GossipMessage> relay))) {
             LOG.error("what another member tells is lost: {}", outcome);
             return;
@@ -122,8 +120,9 @@ final class MemberGossip {
             next = next.closedLocally(shortChannelId);
         }
         for (SharedGossip.Funded channel : channels) {
-            next = taken(VerifiedGossip.channel(
-                    next, channel.announcement(), channel.capacitySat(), channel.updates(), now), next, relay);
+            next = taken(channel.isChecked() ? VerifiedGossip.channel(
+                    next, channel.announcement(), channel.capacitySat(), channel.updates(), now)
+                    : VerifiedGossip.unchecked(next, channel.announcement(), channel.updates(), now), next, relay);
         }
         for (NodeAnnouncement node : nodes) {
             next = taken(VerifiedGossip.node(next, node, now), next, relay);

@@ -37,6 +37,10 @@ public sealed interface MemberMessage extends GossipCommand {
     record Position(ActorRef<MemberMessage> from, long born, long next) implements MemberMessage {
     }
 
+    /** The sender's graph is synced: so is that of whoever has compared with it. Repeated every few seconds. */
+    record Synced(ActorRef<MemberMessage> from) implements MemberMessage {
+    }
+
     /**
      * What do you know in this range? Answered by {@link Part}.
      *

@@ -29,6 +29,7 @@ final class MemberSyncs {
     private Optional<Comparison> comparison = Optional.empty();
     private boolean listed;
     private boolean inStep;
+    private boolean followedSynced;
     /** When somebody joined or left. */
     private long changedMs;
 
@@ -140,6 +141,16 @@ final class MemberSyncs {
         }
     }
 
+    void received(MemberMessage.Synced m) {
+        Member member = all.get(m.from());
+        followedSynced |= member != null && member.isFollowed() && !member.merging;
+    }
+
+    /** Whether we have taken over the graph of a member that is synced: peers may all be connected to that one. */
+    boolean haveTold() {
+        return followedSynced;
+    }
+
     void received(MemberMessage.Accepted m) {
         Member member = all.get(m.from());
         if (member == null || member.merging || !member.isFollowed() || m.sequence() != member.next) {
@@ -201,6 +212,9 @@ final class MemberSyncs {
     void tick() {
         long before = now() - services.limits().retry().toMillis();
         for (Member member : all.values()) {
+            if (services.graph().isSynced()) {
+                member.ref.tell(new MemberMessage.Synced(others.self()));
+            }
             boolean asks = member.next == 0 || member.isFollowed();
             if (asks && !member.merging && isDue(member.askedMs, before)) {
                 ask(member);

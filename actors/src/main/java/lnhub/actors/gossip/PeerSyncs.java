@@ -41,6 +41,7 @@ final class PeerSyncs {
     private final Supplier<NetworkView> view;
     private final SequencedSet<GossipPeer> queued = new LinkedHashSet<>();
     private final Set<GossipPeer> active = new LinkedHashSet<>();
+    private final SyncProgress progress = new SyncProgress();
     private long resyncedMs;
     private int resyncs;
     private int blockHeight = -1;
@@ -56,6 +57,11 @@ final class PeerSyncs {
     void blockHeight(int height) {
         blockHeight = height;
         next();
+    }
+
+    /** Whether peers have told us of the network. The chain may still be asked about some of it. */
+    boolean haveTold() {
+        return progress.isComplete(view.get().graph().channelCount());
     }
 
     /** Without a filter a peer relays nothing; one without gossip_queries is not worth listening to. */
@@ -91,6 +97,7 @@ final class PeerSyncs {
     void forget(GossipPeer peer) {
         peer.sync = new SyncState.Idle();
         queued.remove(peer);
+        progress.ended(peer);
         if (active.remove(peer)) {
             next();
         }
@@ -100,6 +107,9 @@ final class PeerSyncs {
     Optional<String> receive(GossipPeer peer, ReplyChannelRange reply) {
         NetworkView known = view.get();
         long nowSeconds = services.nowSeconds();
+        if (peer.sync instanceof SyncState.AwaitingRange) {
+            peer.listed += reply.encodedShortIds().length() / Long.BYTES;
+        }
         return isLate(peer) ? Optional.empty() : go(peer, peer.sync.receive(reply, listed ->
                 listed.isNewsTo(known, nowSeconds) || listed.id().blockHeight() % PARTS == peer.askedPart
                         && known.graph().channel(listed.id()).isPresent()));
@@ -181,7 +191,7 @@ final class PeerSyncs {
 
     /** Nodes with a channel come first: strangers may be thousands, and each can sit out its turn. */
     private boolean isStranger(GossipPeer peer) {
-        return view.get().graph().node(peer.nodeId).isEmpty();
+        return !view.get().graph().hasCheckedChannel(peer.nodeId);
     }
 
     private boolean isPartner(GossipPeer peer) {
@@ -194,6 +204,7 @@ final class PeerSyncs {
             queued.remove(peer);
             active.add(peer);
             peer.syncStartedMs = services.clock().millis();
+            peer.listed = 0;
             go(peer, SyncState.start(services.chainHash(), 0, blockHeight + 1L, 0));
         }
     }
@@ -214,6 +225,7 @@ final class PeerSyncs {
                 go.send().stream().filter(message -> !(message instanceof GossipTimestampFilter))
                         .forEach(message -> send(peer, message));
                 if (go.next() instanceof SyncState.Idle) {
+                    progress.completed(peer, active);
                     finished(peer);
                 }
                 return Optional.empty();
@@ -231,6 +243,7 @@ final class PeerSyncs {
         peer.heldEnd = Optional.empty();
         peer.syncedAtMs = services.clock().millis();
         active.remove(peer);
+        progress.ended(peer);
         next();
     }
 

@@ -3,12 +3,15 @@ package lnhub.actors.gossip;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.NodeAnnouncement;
+import lnhub.routing.graph.Channel;
+import lnhub.routing.graph.Direction;
 
 /**
  * What one member of a node tells another one of the network: each thing as it is now, so that a newer one stands for
@@ -34,13 +37,26 @@ public record SharedGossip(int height, List<Funded> channels, List<NodeAnnouncem
     /**
      * A public channel.
      *
-     * @param funding none if it is a channel of our own that was not looked up
+     * @param capacitySat 0 if it is unchecked
+     * @param funding none if it is unchecked, or a channel of our own that was not looked up
      * @param updates the latest ones, at most one per direction
      */
     public record Funded(ChannelAnnouncement announcement, long capacitySat, Optional<OutPoint> funding,
             List<ChannelUpdate> updates) {
         public Funded {
             updates = List.copyOf(updates);
+        }
+
+        /** A channel of the graph, with those of its updates that are wanted. */
+        static Funded of(Channel channel, Optional<OutPoint> funding, Predicate<ChannelUpdate> wanted) {
+            List<ChannelUpdate> updates = Stream.of(channel.direction(0), channel.direction(1))
+                    .flatMap(Optional::stream).map(Direction::update).filter(wanted).toList();
+            return channel.isChecked() ? new Funded(channel.announcement(), channel.capacitySat(), funding, updates)
+                    : new Funded(channel.announcement(), 0, Optional.empty(), updates);
+        }
+
+        boolean isChecked() {
+            return capacitySat > 0 || funding.isPresent();
         }
 
         ShortChannelId shortChannelId() {

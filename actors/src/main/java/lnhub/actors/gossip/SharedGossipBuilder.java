@@ -3,13 +3,11 @@ package lnhub.actors.gossip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.NodeAnnouncement;
 import lnhub.routing.graph.Channel;
-import lnhub.routing.graph.Direction;
 
 /** Collects what goes to another member in one message. */
 final class SharedGossipBuilder {
@@ -31,12 +29,10 @@ final class SharedGossipBuilder {
     }
 
     void add(Channel channel, Optional<OutPoint> funding) {
-        List<ChannelUpdate> updates = Stream.of(channel.direction(0), channel.direction(1))
-                .flatMap(Optional::stream).map(Direction::update).toList();
-        channels.add(new SharedGossip.Funded(channel.announcement(), channel.capacitySat(), funding, updates));
+        channels.add(SharedGossip.Funded.of(channel, funding, any -> true));
         bytes += CHANNEL_BYTES + channel.announcement().features().bits().length()
                 + channel.announcement().extra().length();
-        updates.forEach(this::count);
+        channels.getLast().updates().forEach(this::count);
     }
 
     void add(NodeAnnouncement m) {

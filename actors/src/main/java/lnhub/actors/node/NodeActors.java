@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -61,6 +62,7 @@ import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.gossip.GossipLimits;
 import lnhub.actors.gossip.GossipMailbox;
 import lnhub.actors.gossip.GossipServices;
+import lnhub.actors.gossip.GraphStore;
 import lnhub.actors.gossip.GraphView;
 import lnhub.actors.invoice.InvoiceIssuer;
 import lnhub.actors.invoice.Invoices;
@@ -111,6 +113,7 @@ import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.NodeAddress;
 import lnhub.routing.fees.FeeSettings;
 import lnhub.routing.gossip.GossipRules;
@@ -198,7 +201,7 @@ public final class NodeActors {
                 tables.program().isThere());
         directory.onPolicy(ref -> entities.channel(ref).tell(new ChannelCommand.PolicyChanged()));
         this.portrait = new OwnPortrait(settings.portrait(), feeds.portraits());
-        this.gossip = system.systemActorOf(GossipActor.create(gossipServices()), "gossip", GossipMailbox.PROPS);
+        this.gossip = system.systemActorOf(GossipActor.create(gossipServices(codec)), "gossip", GossipMailbox.PROPS);
         new LedgerBackfill(outside.database(), codec).run();
         this.ledger = ledger(codec);
         this.invoices = Invoices.start(system, new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets),
@@ -249,14 +252,17 @@ public final class NodeActors {
         feeds.payments().tell(payment);
     }
 
-    private GossipServices gossipServices() {
+    private GossipServices gossipServices(KryoCodec codec) throws SQLException {
+        Set<ShortChannelId> atStart = tables.shortChannelIds();
         Duration interval = settings.gossipInterval();
         return new GossipServices(seed.nodeKey(),
                 GossipRules.standard(settings.chainHash(), nodeId)
                         .withConfirmations(settings.channels().announceDepth()),
                 InitMessages.OURS, portrait::now, outside.chain(), settings.clock(),
                 GossipLimits.standard().with(interval, interval.multipliedBy(10)),
-                system.dispatchers().lookup(BLOCKING), graph, id -> directory.idOf(id), outside.mayBeReplaced());
+                system.dispatchers().lookup(BLOCKING), graph, id -> directory.idOf(id), outside.mayBeReplaced(),
+                id -> atStart.contains(id) || directory.get(id).isPresent(),
+                Optional.of(new GraphStore(outside.database(), codec, nodeId)));
     }
 
     private PatientFinder routeFinder(Set<ChannelRef> open) {
@@ -286,7 +292,7 @@ public final class NodeActors {
         feeds.said().listen(PeerMessages.start(peerConnections, feeds.heard()::tell));
         PeerServices services = new PeerServices(outside.transport(), outside.wallet(), this::announced, secrets::next,
                 new Openings(acceptors::judge, outside.wallet()::closingScript, directory,
-                        node -> graph.graph().node(node).isPresent(), settings.clock(),
+                        node -> graph.graph().hasCheckedChannel(node), settings.clock(),
                         Runtime.getRuntime().maxMemory()).beside(tables.unconfirmed()),
                 MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
                 awakening::ofPeer, feeds.peers()::tell);
@@ -363,7 +369,7 @@ public final class NodeActors {
                 new ApiServices.Channels(directory, members, closingListeners, entities::channel, entities::peer,
                         this::signer, awakening::isOver, acceptors),
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
-                new ApiServices.Network(graph::graph, this::hasHeardOfTheNetwork, graph.fundings(), graph::peerUpdate,
+                new ApiServices.Network(graph::graph, graph::isSynced, graph.fundings(), graph::peerUpdate,
                         shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), portrait),
                 new NodePayments(payments, secrets, ledger.paid()),
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
@@ -377,11 +383,6 @@ public final class NodeActors {
             system.systemActorOf(FeeActor.create(fees, api, secrets, awakening::isOver, settings.tick()), "fees",
                     Props.empty());
         }
-    }
-
-    /** With peers but without any channel in the graph, what they know is still on its way. */
-    private boolean hasHeardOfTheNetwork() {
-        return graph.graph().channelCount() > 0 || peerConnections.isEmpty();
     }
 
     /** The wallet has written this transaction of its own down, or the block that has it. */

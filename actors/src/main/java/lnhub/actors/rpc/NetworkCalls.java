@@ -175,6 +175,6 @@ final class NetworkCalls implements NetworkApi {
 
     private boolean isKnown(PublicKey nodeId) {
         return nodeId.equals(services.facts().nodeId())
-                || services.network().graph().get().node(nodeId).isPresent();
+                || services.network().graph().get().hasCheckedChannel(nodeId);
     }
 }

@@ -3,18 +3,24 @@ package lnhub.actors.gossip;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.GossipTimestampFilter;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.QueryChannelRange;
+import lnhub.protocol.wire.QueryShortChannelIds;
 import lnhub.protocol.wire.ReplyChannelRange;
+import lnhub.protocol.wire.ReplyShortChannelIdsEnd;
 import lnhub.protocol.wire.TlvStream;
 
 /** A peer whose every message the test writes and reads. */
@@ -52,6 +58,28 @@ final class RawPeer {
 
     void wants(long firstTimestamp) {
         sends(new GossipTimestampFilter(Party.CHAIN, firstTimestamp, 0xFFFF_FFFFL, TlvStream.EMPTY));
+    }
+
+    /** Waits to be asked which channels there are, and lists these, in ascending order. */
+    void lists(ShortChannelId... ids) {
+        QueryChannelRange query = awaits(QueryChannelRange.class);
+        sends(new ReplyChannelRange(Party.CHAIN, 0, query.numberOfBlocks(), true, encoded(ids), TlvStream.EMPTY));
+    }
+
+    static Bytes encoded(ShortChannelId... ids) {
+        ByteBuffer encoded = ByteBuffer.allocate(1 + ids.length * Long.BYTES).position(1);
+        List.of(ids).forEach(id -> encoded.putLong(id.value()));
+        return Bytes.wrap(encoded.array());
+    }
+
+    /** Waits to be asked for channels. */
+    List<ShortChannelId> isAskedFor() {
+        ByteBuffer ids = ByteBuffer.wrap(awaits(QueryShortChannelIds.class).encodedShortIds().toArray()).position(1);
+        return Stream.generate(() -> new ShortChannelId(ids.getLong())).limit(ids.remaining() / Long.BYTES).toList();
+    }
+
+    void endsAnswer() {
+        sends(new ReplyShortChannelIdsEnd(Party.CHAIN, true, TlvStream.EMPTY));
     }
 
     void leaves() {

@@ -153,7 +153,9 @@ final class TestChain implements Chain {
 
     @Override
     public CompletionStage<Optional<Unspent>> unspentOutput(OutPoint outPoint) {
-        throw new AssertionError("gossip knows places, not transactions");
+        Optional<Unspent> now = outputs.values().stream().filter(one -> one.outPoint().equals(outPoint)).findAny();
+        return slow.<CompletionStage<Optional<Unspent>>>map(gate -> gate.thenApply(open -> now))
+                .orElseGet(() -> answer(now));
     }
 
     @Override

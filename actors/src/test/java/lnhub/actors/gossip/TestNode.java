@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,6 +38,8 @@ final class TestNode {
     final GraphView graph = new GraphView();
     /** Ours, of channels that are not public. */
     final Map<ShortChannelId, ShortChannelId> aliases = new ConcurrentHashMap<>();
+    /** Channels of ours that gossip may not have been told of. */
+    final Set<ShortChannelId> ours = ConcurrentHashMap.newKeySet();
     final ActorRef<GossipCommand> gossip;
     volatile NodePortrait portrait = new NodePortrait("", 0x010203, List.of());
 
@@ -47,11 +50,16 @@ final class TestNode {
     /** @param around the actor, to see what it gets */
     TestNode(ActorTestKit kit, Party party, TestChain chain, Clock clock, GossipLimits limits, Executor judges,
             UnaryOperator<Behavior<GossipCommand>> around) {
+        this(kit, party, chain, clock, limits, judges, around, Optional.empty());
+    }
+
+    TestNode(ActorTestKit kit, Party party, TestChain chain, Clock clock, GossipLimits limits, Executor judges,
+            UnaryOperator<Behavior<GossipCommand>> around, Optional<GraphStore> store) {
         this.party = party;
         this.gossip = kit.spawn(around.apply(GossipActor.create(new GossipServices(party.nodeKey(),
                 GossipRules.standard(Party.CHAIN, party.id()), Features.of(Features.BASIC_MPP),
                 () -> portrait, chain, clock, limits, judges, graph, id -> aliases.getOrDefault(id, id),
-                () -> false))));
+                () -> false, ours::contains, store))));
     }
 
     Graph graph() {

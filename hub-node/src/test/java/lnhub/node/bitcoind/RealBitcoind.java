@@ -43,6 +43,10 @@ public final class RealBitcoind implements AutoCloseable {
         return process;
     }
 
+    public Path cookieFile() {
+        return process.cookieFile();
+    }
+
     public void stop() {
         process.close();
     }

@@ -75,7 +75,8 @@ public final class GossipAnswers {
                 .flatMap(id -> messages(id, filter::acceptsChannel, filter::accepts));
         Predicate<NodeAnnouncement> wanted = announcement -> filter.accepts(announcement.timestamp());
         Stream<PublicKey> nodeIds = Walk.of(from -> stream(from.map(graph.get()::nodesFrom).orElse(graph.get().nodes()))
-                .filter(node -> node.announcement().filter(wanted).isPresent()).map(Node::nodeId));
+                .filter(node -> node.checked() > 0 && node.announcement().filter(wanted).isPresent())
+                .map(Node::nodeId));
         return Stream.concat(channels, nodeIds.flatMap(this::announcement).filter(wanted)).iterator();
     }
 
@@ -117,8 +118,8 @@ public final class GossipAnswers {
         return StreamSupport.stream(things.spliterator(), false);
     }
 
-    /** Neither a channel without an update nor one that is closing is announced to others. */
+    /** A channel is not announced to others without an update, nor if it is closing or unchecked. */
     private static boolean isAnnounceable(Channel channel) {
-        return channel.hasUpdate() && !channel.isSpent();
+        return channel.hasUpdate() && !channel.isSpent() && channel.isChecked();
     }
 }

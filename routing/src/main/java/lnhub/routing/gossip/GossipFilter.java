@@ -45,7 +45,7 @@ public record GossipFilter(long firstTimestamp, long timestampRange) {
 
     /** Whether the channel may be announced at all, and one of its updates is within the filter. */
     boolean acceptsChannel(Channel channel) {
-        return !channel.isSpent() && (accepts(channel, 0) || accepts(channel, 1));
+        return channel.isChecked() && !channel.isSpent() && (accepts(channel, 0) || accepts(channel, 1));
     }
 
     private boolean accepts(Channel channel, int direction) {

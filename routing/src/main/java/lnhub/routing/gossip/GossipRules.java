@@ -37,6 +37,11 @@ public record GossipRules(
         }
     }
 
+    /** How many unchecked channels are kept: 98,304 by the standard rules, twice the network of 2026. */
+    public long maxUnchecked() {
+        return maxGraphBytes / 4_096;
+    }
+
     /** Whether nobody takes a message with this timestamp. */
     public static boolean isFuture(long timestamp, long nowSeconds) {
         return timestamp - nowSeconds > FUTURE_SECONDS;

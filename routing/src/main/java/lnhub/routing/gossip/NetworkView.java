@@ -109,9 +109,38 @@ public final class NetworkView {
             return new Accepted(view, List.of());
         }
         Channel channel = Channel.announced(announcement, funding.get().capacitySat());
-        view = view.with(graph.with(channel), view.waiting);
+        return view.entered(channel, asked.get().updates(), nowSeconds);
+    }
+
+    /**
+     * The chain cannot answer {@link NeedsFunding}, because the block is pruned: the channel is kept as unchecked. One
+     * of our own is not, since it enters by {@link #announcedLocally}.
+     *
+     * @param nowSeconds since the epoch
+     */
+    public Outcome fundingPruned(ShortChannelId shortChannelId, long nowSeconds) {
+        Optional<Waiting> asked = waiting.get(shortChannelId);
+        if (asked.isEmpty()) {
+            return new Ignored(IgnoreReason.UNKNOWN_CHANNEL);
+        }
+        Channel channel = Channel.unchecked(asked.get().announcement());
+        NetworkView view = with(graph, waiting.without(shortChannelId));
+        return Pruning.isOurs(channel, rules) ? new Accepted(view, List.of())
+                : view.entered(channel, asked.get().updates(), nowSeconds);
+    }
+
+    /** With a new channel. At their cap it is the newcomer that is refused: a forger must not replace the others. */
+    NetworkView withNew(Channel channel) {
+        ShortChannelId id = channel.shortChannelId();
+        return !channel.isChecked() && graph.uncheckedCount() >= rules.maxUnchecked()
+                ? new NetworkView(rules, graph, waiting, refused.with(Worth.ofUnchecked(id)))
+                : with(graph.without(id).with(channel), waiting.without(id));
+    }
+
+    private Accepted entered(Channel channel, List<ChannelUpdate> updates, long nowSeconds) {
+        NetworkView view = withNew(channel);
         List<GossipMessage> relay = new ArrayList<>();
-        for (ChannelUpdate update : asked.get().updates()) {
+        for (ChannelUpdate update : updates) {
             if (view.receive(update, nowSeconds) instanceof Accepted(NetworkView next, List<GossipMessage> more)) {
                 view = next;
                 relay.addAll(more);
@@ -127,7 +156,7 @@ public final class NetworkView {
      * @param nowSeconds since the epoch
      */
     public Outcome announcedLocally(ChannelAnnouncement m, long capacitySat, long nowSeconds) {
-        if (graph.channel(m.shortChannelId()).isPresent()) {
+        if (graph.channel(m.shortChannelId()).filter(Channel::isChecked).isPresent()) {
             return new Ignored(IgnoreReason.NOT_NEWER);
         }
         Waiting asked = waiting.get(m.shortChannelId()).orElseGet(() -> new Waiting(m, List.of()));
@@ -137,7 +166,7 @@ public final class NetworkView {
                 m.shortChannelId(), Optional.of(new FundingOutput(script, capacitySat)), nowSeconds);
     }
 
-    /** A channel of our own is closed: nobody can use it any more, whatever the chain shows yet. */
+    /** We have closed the channel, or found it spent at some time in the past: it leaves at once. */
     public NetworkView closedLocally(ShortChannelId shortChannelId) {
         return with(graph.without(shortChannelId), waiting.without(shortChannelId));
     }
@@ -242,7 +271,7 @@ public final class NetworkView {
     Accepted announced(NodeAnnouncement m, UpdateBudget budget) {
         NetworkView view = with(graph.with(new Node.Announced(m, spent(budget))), waiting);
         // "If more than one type 5 address is announced: MUST not forward the node_announcement."
-        boolean silent = AddressDescriptors.hostnames(m.addresses()) > 1 || view.graph.node(m.nodeId()).isEmpty();
+        boolean silent = AddressDescriptors.hostnames(m.addresses()) > 1 || !view.graph.hasCheckedChannel(m.nodeId());
         return new Accepted(view, silent ? List.of() : List.of(m));
     }
 
@@ -272,14 +301,14 @@ public final class NetworkView {
         if (channel.isSpent() && !Direction.isDisabled(m)) {
             return Optional.of(IgnoreReason.CLOSING);
         }
-        return m.htlcMaximumMsat() > channel.capacityMsat()
+        return m.htlcMaximumMsat() > channel.htlcLimitMsat()
                 ? Optional.of(IgnoreReason.INVALID_LIMITS) : Optional.empty();
     }
 
     Accepted updated(Channel channel, ChannelUpdate m, UpdateBudget budget) {
         Channel updated = channel.with(Direction.of(m), new Direction(m, spent(budget)));
         NetworkView view = with(graph.with(updated), waiting);
-        if (view.graph.channel(m.shortChannelId()).isEmpty()) {
+        if (!channel.isChecked() || view.graph.channel(m.shortChannelId()).isEmpty()) {
             return new Accepted(view, List.of());
         }
         // The announcement waited for the first update: without one it MUST NOT be sent.

@@ -55,7 +55,7 @@ final class Pruning {
                 nowSeconds - known.update().timestamp() > GossipRules.STALE_SECONDS).isPresent();
     }
 
-    private static boolean isOurs(Channel channel, GossipRules rules) {
+    static boolean isOurs(Channel channel, GossipRules rules) {
         return channel.nodeId(0).equals(rules.nodeId()) || channel.nodeId(1).equals(rules.nodeId());
     }
 }

@@ -32,8 +32,21 @@ public final class VerifiedGossip {
      */
     public static Outcome channel(NetworkView view, ChannelAnnouncement m, long capacitySat,
             List<ChannelUpdate> updates, long nowSeconds) {
+        return channel(view, Channel.announced(m, capacitySat), updates, nowSeconds);
+    }
+
+    /** The same for a channel whose block the other's bitcoind has pruned. Ours may not have, if it is being asked. */
+    public static Outcome unchecked(NetworkView view, ChannelAnnouncement m, List<ChannelUpdate> updates,
+            long nowSeconds) {
+        return view.waiting().get(m.shortChannelId()).isPresent() ? new Ignored(IgnoreReason.CONTESTED)
+                : channel(view, Channel.unchecked(m), updates, nowSeconds);
+    }
+
+    private static Outcome channel(NetworkView view, Channel told, List<ChannelUpdate> updates, long nowSeconds) {
+        ChannelAnnouncement m = told.announcement();
         ShortChannelId id = m.shortChannelId();
-        Optional<Channel> known = view.graph().channel(id);
+        // A checked channel replaces an unchecked one, which may be forged.
+        Optional<Channel> known = view.graph().channel(id).filter(kept -> kept.isChecked() || !told.isChecked());
         if (known.filter(channel -> !channel.nodeId(0).equals(m.nodeId1())
                 || !channel.nodeId(1).equals(m.nodeId2())).isPresent()) {
             // Whoever holds both funding keys can have announced other nodes to the other member.
@@ -44,8 +57,7 @@ public final class VerifiedGossip {
             // Until its nodes have come too it would seem small, and push out a better one: and so on, in turns.
             return new Ignored(IgnoreReason.NO_ROOM);
         }
-        NetworkView next = isNew
-                ? view.with(view.graph().with(Channel.announced(m, capacitySat)), view.waiting().without(id)) : view;
+        NetworkView next = isNew ? view.withNew(told) : view;
         List<GossipMessage> relay = new ArrayList<>();
         for (ChannelUpdate update : updates) {
             Optional<Channel> channel = next.graph().channel(id)

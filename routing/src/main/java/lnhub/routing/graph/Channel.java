@@ -12,25 +12,44 @@ import lnhub.protocol.wire.ChannelAnnouncement;
 public final class Channel {
     private static final long MSAT_PER_SAT = 1000;
     private static final long NOT_SPENT = -1;
+    /** 100 BTC: more than any real channel, and so little that a sum of forged ones does not overflow. */
+    private static final long MAX_UNCHECKED_SAT = 10_000_000_000L;
 
     private final ChannelAnnouncement announcement;
     private final long capacitySat;
     private final Direction fromNode1;
     private final Direction fromNode2;
     private final long spentHeight;
+    private final boolean checked;
 
     private Channel(ChannelAnnouncement announcement, long capacitySat, Direction fromNode1, Direction fromNode2,
-            long spentHeight) {
+            long spentHeight, boolean checked) {
         this.announcement = announcement;
         this.capacitySat = capacitySat;
         this.fromNode1 = fromNode1;
         this.fromNode2 = fromNode2;
         this.spentHeight = spentHeight;
+        this.checked = checked;
     }
 
     /** A channel nobody has sent a channel_update for. @param capacitySat the funding output's, from the chain */
     public static Channel announced(ChannelAnnouncement announcement, long capacitySat) {
-        return new Channel(announcement, capacitySat, null, null, NOT_SPENT);
+        return new Channel(announcement, capacitySat, null, null, NOT_SPENT, true);
+    }
+
+    /** The same where the funding block is pruned. Its capacity is the largest HTLC that an update has allowed. */
+    public static Channel unchecked(ChannelAnnouncement announcement) {
+        return new Channel(announcement, 0, null, null, NOT_SPENT, false);
+    }
+
+    /** Whether the chain has shown its funding output. If not, it may be forged, and its spend goes unnoticed. */
+    public boolean isChecked() {
+        return checked;
+    }
+
+    /** The largest htlc_maximum_msat that an update of it may have. */
+    public long htlcLimitMsat() {
+        return checked ? capacityMsat() : MAX_UNCHECKED_SAT * MSAT_PER_SAT;
     }
 
     public ChannelAnnouncement announcement() {
@@ -75,18 +94,20 @@ public final class Channel {
 
     /** @param direction 0 or 1 */
     public Channel with(int direction, Direction update) {
+        long capacity = checked ? capacitySat
+                : Math.max(capacitySat, Math.ceilDiv(update.update().htlcMaximumMsat(), MSAT_PER_SAT));
         return direction == 0
-                ? new Channel(announcement, capacitySat, update, fromNode2, spentHeight)
-                : new Channel(announcement, capacitySat, fromNode1, update, spentHeight);
+                ? new Channel(announcement, capacity, update, fromNode2, spentHeight, checked)
+                : new Channel(announcement, capacity, fromNode1, update, spentHeight, checked);
     }
 
     public Channel spentAt(int blockHeight) {
-        return new Channel(announcement, capacitySat, fromNode1, fromNode2, blockHeight);
+        return new Channel(announcement, capacitySat, fromNode1, fromNode2, blockHeight, checked);
     }
 
     /** The block that spent the funding output was reorganised out. */
     public Channel unspent() {
-        return new Channel(announcement, capacitySat, fromNode1, fromNode2, NOT_SPENT);
+        return new Channel(announcement, capacitySat, fromNode1, fromNode2, NOT_SPENT, checked);
     }
 
     @Override

@@ -13,19 +13,22 @@ import lnhub.protocol.units.ShortChannelId;
  * A node is in it as long as it has a channel (BOLT 7, "Pruning the Network View").
  */
 public final class Graph {
-    public static final Graph EMPTY = new Graph(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0);
+    public static final Graph EMPTY =
+            new Graph(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0, 0);
 
     private final PersistentMap<ShortChannelId, Channel> channels;
     private final PersistentMap<PublicKey, Node> nodes;
     private final PersistentMap<Worth, Worth> byWorth;
     private final long bytes;
+    private final int unchecked;
 
     private Graph(PersistentMap<ShortChannelId, Channel> channels, PersistentMap<PublicKey, Node> nodes,
-            PersistentMap<Worth, Worth> byWorth, long bytes) {
+            PersistentMap<Worth, Worth> byWorth, long bytes, int unchecked) {
         this.channels = channels;
         this.nodes = nodes;
         this.byWorth = byWorth;
         this.bytes = bytes;
+        this.unchecked = unchecked;
     }
 
     /** What it takes of the heap, by reckoning. */
@@ -46,6 +49,16 @@ public final class Graph {
 
     public int channelCount() {
         return channels.size();
+    }
+
+    /** How many of the channels are not {@link Channel#isChecked checked}. */
+    public int uncheckedCount() {
+        return unchecked;
+    }
+
+    /** Whether the chain has shown a channel of this node. An unchecked one costs nothing, and earns no privilege. */
+    public boolean hasCheckedChannel(PublicKey nodeId) {
+        return nodes.get(nodeId).filter(node -> node.checked() > 0).isPresent();
     }
 
     public int nodeCount() {
@@ -86,7 +99,8 @@ public final class Graph {
         Optional<Channel> known = channels.get(id);
         if (known.isEmpty()) {
             return changed(channels.with(id, channel),
-                    linked(linked(nodes, channel.nodeId(0), id), channel.nodeId(1), id), concernedBy(channel, nodes));
+                    linked(linked(nodes, channel.nodeId(0), channel), channel.nodeId(1), channel),
+                    concernedBy(channel, nodes));
         }
         return changed(channels.with(id, channel), nodes, Worth.isSame(known.get(), channel) ? List.of() : List.of(id));
     }
@@ -98,7 +112,7 @@ public final class Graph {
             return this;
         }
         PersistentMap<PublicKey, Node> fewer = unlinked(
-                unlinked(nodes, channel.get().nodeId(0), shortChannelId), channel.get().nodeId(1), shortChannelId);
+                unlinked(nodes, channel.get().nodeId(0), channel.get()), channel.get().nodeId(1), channel.get());
         return changed(channels.without(shortChannelId), fewer, concernedBy(channel.get(), fewer));
     }
 
@@ -106,8 +120,8 @@ public final class Graph {
     public Graph with(Node.Announced announced) {
         PublicKey nodeId = announced.announcement().nodeId();
         Node node = nodes.get(nodeId).orElseThrow(() -> new IllegalArgumentException("unknown node " + nodeId));
-        return changed(channels, nodes.with(node.nodeId(), new Node(node.nodeId(), node.ids(), Optional.of(announced))),
-                List.of(node.oldestChannel()));
+        Node next = new Node(node.nodeId(), node.ids(), node.checked(), Optional.of(announced));
+        return changed(channels, nodes.with(node.nodeId(), next), List.of(node.oldestChannel()));
     }
 
     /** The channels that have changed since an older graph was this one's; nothing when some have come or gone. */
@@ -124,7 +138,9 @@ public final class Graph {
             List<ShortChannelId> concerned) {
         PersistentMap<Worth, Worth> order = byWorth;
         long sum = bytes;
+        int nextUnchecked = unchecked;
         for (ShortChannelId id : concerned) {
+            nextUnchecked += uncheckedIn(nextChannels, id) - uncheckedIn(channels, id);
             Optional<Worth> before = channels.get(id).map(channel -> worth(channel, nodes));
             Optional<Worth> after = nextChannels.get(id).map(channel -> worth(channel, nextNodes));
             if (!before.equals(after)) {
@@ -133,7 +149,11 @@ public final class Graph {
                 sum += after.map(Worth::bytes).orElse(0) - before.map(Worth::bytes).orElse(0);
             }
         }
-        return new Graph(nextChannels, nextNodes, order, sum);
+        return new Graph(nextChannels, nextNodes, order, sum, nextUnchecked);
+    }
+
+    private static int uncheckedIn(PersistentMap<ShortChannelId, Channel> channels, ShortChannelId id) {
+        return channels.get(id).filter(channel -> !channel.isChecked()).isPresent() ? 1 : 0;
     }
 
     private static Worth worth(Channel channel, PersistentMap<PublicKey, Node> nodes) {
@@ -152,16 +172,19 @@ public final class Graph {
     }
 
     private static PersistentMap<PublicKey, Node> linked(
-            PersistentMap<PublicKey, Node> nodes, PublicKey nodeId, ShortChannelId id) {
-        Node node = nodes.get(nodeId).orElseGet(() -> new Node(nodeId, PersistentMap.empty(), Optional.empty()));
-        return nodes.with(node.nodeId(), new Node(node.nodeId(), node.ids().with(id, id), node.announced()));
+            PersistentMap<PublicKey, Node> nodes, PublicKey nodeId, Channel channel) {
+        ShortChannelId id = channel.shortChannelId();
+        Node node = nodes.get(nodeId).orElseGet(() -> new Node(nodeId, PersistentMap.empty(), 0, Optional.empty()));
+        return nodes.with(node.nodeId(), new Node(node.nodeId(), node.ids().with(id, id),
+                node.checked() + (channel.isChecked() ? 1 : 0), node.announced()));
     }
 
     private static PersistentMap<PublicKey, Node> unlinked(
-            PersistentMap<PublicKey, Node> nodes, PublicKey nodeId, ShortChannelId id) {
+            PersistentMap<PublicKey, Node> nodes, PublicKey nodeId, Channel channel) {
         Node node = nodes.get(nodeId).orElseThrow();
-        PersistentMap<ShortChannelId, ShortChannelId> fewer = node.ids().without(id);
+        PersistentMap<ShortChannelId, ShortChannelId> fewer = node.ids().without(channel.shortChannelId());
         return fewer.size() == 0 ? nodes.without(nodeId)
-                : nodes.with(nodeId, new Node(node.nodeId(), fewer, node.announced()));
+                : nodes.with(nodeId, new Node(node.nodeId(), fewer, node.checked() - (channel.isChecked() ? 1 : 0),
+                        node.announced()));
     }
 }

@@ -12,9 +12,11 @@ import lnhub.protocol.wire.NodeAnnouncement;
  * A node with at least one channel.
  *
  * @param ids of its channels, each under itself: a list would be copied whole for each of a hundred thousand
+ * @param checked how many of them are checked
  * @param announced the latest announcement, if there was one
  */
-public record Node(PublicKey nodeId, PersistentMap<ShortChannelId, ShortChannelId> ids, Optional<Announced> announced) {
+public record Node(PublicKey nodeId, PersistentMap<ShortChannelId, ShortChannelId> ids, int checked,
+        Optional<Announced> announced) {
 
     /** A node's latest announcement, and how many more it may send soon. */
     public record Announced(NodeAnnouncement announcement, UpdateBudget budget) {

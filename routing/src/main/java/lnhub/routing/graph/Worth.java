@@ -12,14 +12,24 @@ public record Worth(double satPerByte, int bytes, ShortChannelId shortChannelId)
     private static final int CHANNEL_BYTES = 2_000;
     /** With its announcement, whether it has come or not. */
     private static final int NODE_BYTES = 800;
+    /** Less than any checked channel has. */
+    private static final double UNCHECKED = -1;
 
     /** A node is charged to its oldest channel: so each byte is charged once, and a change concerns few channels. */
     static Worth of(Channel channel, Node one, Node other) {
         ShortChannelId id = channel.shortChannelId();
         int bytes = bytes(channel) + (one.oldestChannel().equals(id) ? bytes(one) : 0)
                 + (other.oldestChannel().equals(id) ? bytes(other) : 0);
+        if (!channel.isChecked()) {
+            return new Worth(UNCHECKED, bytes, id);
+        }
         // What is spent may fund the next channel already.
         return new Worth(channel.isSpent() ? 0 : (double) channel.capacitySat() / bytes, bytes, id);
+    }
+
+    /** Of an unchecked channel that has not entered the graph. */
+    public static Worth ofUnchecked(ShortChannelId id) {
+        return new Worth(UNCHECKED, CHANNEL_BYTES, id);
     }
 
     /** Whether a change of a channel leaves its worth as it is. */
