@@ -295,7 +295,7 @@ public final class NodeActors {
                         node -> graph.graph().hasCheckedChannel(node), settings.clock(),
                         Runtime.getRuntime().maxMemory()).beside(tables.unconfirmed()),
                 MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
-                awakening::ofPeer, feeds.peers()::tell);
+                awakening::ofPeer, feeds.peers()::tell, directory::needsPeer);
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->
                 PeerEntity.create(PublicKey.fromHex(entity.getEntityId()), services, entities,
                         self -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)))), moves));

@@ -20,8 +20,6 @@ import lnhub.protocol.crypto.PublicKey;
  * it is closing: then it never dials.
  */
 final class Dialler {
-    /** The longest pause: all three addresses that a peer usually has are tried every ten seconds. */
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
     /** After that the next address has its turn; an answer that comes later is welcome all the same. */
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(1_500);
     /** How often it is looked whether a connection over which init is awaited is still there. */
@@ -49,6 +47,8 @@ final class Dialler {
     private int tried;
     /** Whether there are some left to try before the next pause. */
     private boolean othersLeft;
+    /** Whether an HTLC waited for the peer at the last attempt: its channel is closed on chain if that comes late. */
+    private boolean urgent;
     private List<PeerCommand.Address> recalled = List.of();
     /** Whether the peer is there, as was told last. */
     private Optional<Boolean> presence = Optional.empty();
@@ -59,7 +59,7 @@ final class Dialler {
         this.services = services;
         this.context = context;
         this.timers = timers;
-        this.pauses = new Pauses(services.clock(), LONGEST_PAUSE, () -> ThreadLocalRandom.current().nextDouble());
+        this.pauses = new Pauses(services.clock(), () -> ThreadLocalRandom.current().nextDouble());
     }
 
     void connected() {
@@ -95,7 +95,8 @@ final class Dialler {
     /** There is no connection: dials soon, unless that is under way. */
     void lost() {
         if (!timers.isTimerActive(TIMER)) {
-            timers.startSingleTimer(TIMER, new PeerCommand.Reconnect(), othersLeft ? Pauses.FIRST : pauses.take());
+            timers.startSingleTimer(TIMER, new PeerCommand.Reconnect(),
+                    othersLeft ? Pauses.FIRST : pauses.take(urgent));
         }
     }
 
@@ -120,6 +121,7 @@ final class Dialler {
         }
         // The process that had the connection before may have died without a word.
         tellPresence(false);
+        urgent = state.channels().keySet().stream().anyMatch(services.needsPeer());
         List<PeerCommand.Address> known = addresses(state);
         if (known.isEmpty() || awaited.isPresent() && !othersLeft) {
             // Where it is gossip may still tell.

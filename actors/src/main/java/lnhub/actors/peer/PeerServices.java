@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 
 /**
  * What a peer entity needs of the node around it.
@@ -24,9 +26,11 @@ import lnhub.protocol.units.Bytes32;
  *     that it is unknown
  * @param allAwake for a peer: whether the channels that it has now have woken up, which may take longer
  * @param presence told when the peer comes and goes; never blocks
+ * @param needsPeer whether a channel has HTLCs and no connection
  */
 public record PeerServices(Transport transport, Wallet wallet,
         Function<PublicKey, List<PeerCommand.Address>> announced, Supplier<Bytes32> random, Openings openings,
         int maxOpening, int maxChannels, InstantSource clock, Duration awakeWithin,
-        Function<PublicKey, BooleanSupplier> allAwake, Consumer<PeerPresence> presence) {
+        Function<PublicKey, BooleanSupplier> allAwake, Consumer<PeerPresence> presence,
+        Predicate<ChannelRef> needsPeer) {
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.crypto.Hashes;
@@ -59,10 +60,11 @@ class DiallerTest {
         private final Optional<PeerConnection> answer;
         private final List<Instant> dialled = new CopyOnWriteArrayList<>();
         private final ActorRef<PeerCommand> peer;
+        private volatile boolean hasHtlcs;
 
         private Away(Optional<PeerConnection> answer, PeerCommand.Address... others) {
             this.answer = answer;
-            this.peer = kit.spawn(dialling(this, List.of(others)));
+            this.peer = kit.spawn(dialling(this, List.of(others), () -> hasHtlcs));
         }
 
         @Override
@@ -107,11 +109,13 @@ class DiallerTest {
         }
     }
 
-    private Behavior<PeerCommand> dialling(Transport network, List<PeerCommand.Address> announced) {
+    private Behavior<PeerCommand> dialling(Transport network, List<PeerCommand.Address> announced,
+            BooleanSupplier hasHtlcs) {
         PeerState state = new PeerState(Optional.of(HERE), Map.of(new ChannelRef(ANY), ANY));
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Dialler dialler = new Dialler(PEER, new PeerServices(network, null, node -> announced, () -> ANY, null,
-                    8, 8, () -> now, Duration.ZERO, _ -> () -> true, presence -> { }), context, timers);
+                    8, 8, () -> now, Duration.ZERO, _ -> () -> true, presence -> { }, _ -> hasHtlcs.getAsBoolean()),
+                    context, timers);
             dialler.lost();
             return Behaviors.receiveMessage(message -> {
                 switch (message) {
@@ -138,6 +142,19 @@ class DiallerTest {
         List<Away> all = List.of(simply, withDeadAddresses, hangingUpBeforeInit);
         pass(all);
         assertThat(all).extracting(Away::longestPause).allSatisfy(pause -> assertThat(pause).isLessThan(MOST));
+    }
+
+    @Test
+    void aPeerThatStaysAwayIsDialledEveryFewMinutesUnlessAnHtlcWaitsForIt() {
+        Away idle = new Away(Optional.empty());
+        Away withHtlcs = new Away(Optional.empty());
+        withHtlcs.hasHtlcs = true;
+        List.of(idle, withHtlcs).forEach(Away::settle);
+        now = now.plus(Duration.ofHours(1));
+        Duration step = Duration.ofSeconds(30);
+        pass(List.of(idle, withHtlcs), step, 35);
+        assertThat(idle.longestPause()).isGreaterThanOrEqualTo(Pauses.LONGEST.dividedBy(2));
+        assertThat(withHtlcs.longestPause()).isLessThanOrEqualTo(step.multipliedBy(2));
     }
 
     /** lnd looks its channels up first. For each new connection it ends the one before, and begins again. */
@@ -167,10 +184,14 @@ class DiallerTest {
     }
 
     private void pass(List<Away> all) {
-        for (int i = 0; i < STEPS; i++) {
+        pass(all, STEP, STEPS);
+    }
+
+    private void pass(List<Away> all, Duration step, int steps) {
+        for (int i = 0; i < steps; i++) {
             all.forEach(Away::settle);
-            now = now.plus(STEP);
-            time.timePasses(STEP);
+            now = now.plus(step);
+            time.timePasses(step);
         }
     }
 }

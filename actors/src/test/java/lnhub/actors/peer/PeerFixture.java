@@ -138,7 +138,7 @@ abstract class PeerFixture {
             }
         };
         return kit.spawn(PeerEntity.create(nodeId, new PeerServices(nowhere, wallet, node -> announced, this::random,
-                openings, 8, 100, clock, awakeWithin, _ -> () -> allAwake, presence::add),
+                openings, 8, 100, clock, awakeWithin, _ -> () -> allAwake, presence::add, channels::needsPeer),
                 new Entities(ClusterSharding.get(system)), passivated.ref()::tell));
     }
 
