@@ -45,7 +45,7 @@ services:
   bitcoind:
     image: bitcoin/bitcoin:29
     command:
-      # main, test, signet or regtest: the network of "hub init".
+      # main, test, testnet4, signet or regtest: the network of "hub init".
       - -chain=${BITCOIN_CHAIN:-regtest}
       - -printtoconsole
       - -rpcport=8332

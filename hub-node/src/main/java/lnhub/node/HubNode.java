@@ -286,7 +286,7 @@ public final class HubNode implements RunningNode {
         }
         ServerAccess access = access(config, seed, tables);
         Path backups = DataFiles.networks(dataFolder).resolve(config.network());
-        NodeApi node = assembly.api(lightning, new KeptBackup(backups), this::stopAsTold);
+        NodeApi node = assembly.api(config.network(), lightning, new KeptBackup(backups), this::stopAsTold);
         own(BackupFile.keep(backups, node.channelBackups()));
         api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access,
                 new ProcessControl(config.misread(), databaseChecks, new LogLevels(), versions)));

@@ -76,10 +76,11 @@ final class NodeAssembly {
         return actors;
     }
 
-    NodeApi api(InetSocketAddress lightning, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop) {
+    NodeApi api(String network, InetSocketAddress lightning, Supplier<Bytes> keptBackup,
+            Supplier<CompletionStage<Void>> stop) {
         PublicKey nodeId = actors.nodeId();
         List<String> hosts = settings.addresses().isEmpty() ? List.of(NodeFile.text(lightning)) : settings.addresses();
-        NodeApi api = actors.api(new NodeFacts(nodeId, VERSION, settings.network(),
+        NodeApi api = actors.api(new NodeFacts(nodeId, VERSION, settings.network(), network, settings.chainHash(),
                 hosts.stream().map(host -> nodeId + "@" + host).toList(), InitMessages.OURS, settings.channels(),
                 settings.clock()), keptBackup, stop);
         actors.startFeeEngine(api);

@@ -150,7 +150,7 @@ public interface NodeApi extends NodeParts {
     record JournalWrites(long transactions, long events, long bytes) {
     }
 
-    /** @param network "regtest", "signet", "testnet" or "mainnet". @param uris nodeId@host:port */
+    /** @param network "regtest", "signet", "testnet", "testnet4" or "mainnet". @param uris nodeId@host:port */
     record NodeInfo(PublicKey nodeId, String alias, int rgbColor, String version, String network, int blockHeight,
             Bytes32 blockHash, Instant blockTime, boolean syncedToChain, boolean syncedToGraph, int pendingChannels,
             int activeChannels, int inactiveChannels, int peers, List<String> uris, Features features) {

@@ -4,7 +4,6 @@ import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -95,7 +94,7 @@ final class NodeQueries {
         }
         NodePortrait self = services.network().portrait().now();
         return new NodeInfo(facts.nodeId(), self.alias(), self.rgbColor(), facts.version(),
-                facts.network().name().toLowerCase(Locale.ROOT), tip.height(), tip.hash(), chain.blockTime(),
+                facts.networkName(), tip.height(), tip.hash(), chain.blockTime(),
                 chain.synced(), services.network().isSynced().getAsBoolean(), pending, active, inactive,
                 peers, uris(services), facts.features());
     }

@@ -8,25 +8,20 @@ import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import org.bitcoinj.base.BitcoinNetwork;
-import org.bitcoinj.core.NetworkParameters;
 
 /**
  * What does not change about a node while it runs.
  *
+ * @param networkName as lnd has it: testnet and testnet4 share their invoices
+ * @param chainHash of the genesis block, in internal byte order (BOLT 0)
  * @param uris nodeId@host:port, as the settings have them, or where it listens
  * @param features what it offers in init
  */
-public record NodeFacts(PublicKey nodeId, String version, InvoiceNetwork network,
-        List<String> uris, Features features, ChannelPolicy channelPolicy, Clock clock) {
+public record NodeFacts(PublicKey nodeId, String version, InvoiceNetwork network, String networkName,
+        Bytes32 chainHash, List<String> uris, Features features, ChannelPolicy channelPolicy, Clock clock) {
 
     public NodeFacts {
         uris = List.copyOf(uris);
-    }
-
-    /** Of the genesis block, in internal byte order (BOLT 0). */
-    public Bytes32 chainHash() {
-        return Bytes32.wrap(NetworkParameters.of(bitcoin(network)).getGenesisBlock().getHash()
-                .serialize());
     }
 
     public static BitcoinNetwork bitcoin(InvoiceNetwork network) {

@@ -70,6 +70,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.RelayPolicy;
@@ -143,7 +144,8 @@ public final class TestHub implements AutoCloseable {
         tables.followPolicies(channels);
         feeds = NodeFeeds.start(kit.system(), new KryoCodec(NodeRegistry.create()), view, channels, closingListeners,
                 tables.program().isThere());
-        NodeFacts facts = new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST,
+        NodeFacts facts = new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST, "regtest",
+                Bytes32.fromHex("06226e46111a0b59caaf126043eb5bbf28c34f3a5e332a1fc7b2b73cf188910f"),
                 List.of(TestStates.NODE + "@127.0.0.1:9735"), Features.of(Features.STATIC_REMOTEKEY),
                 ChannelPolicy.DEFAULT, Clock.fixed(NOW, ZoneOffset.UTC));
         services = new ApiServices(kit.system(), facts, tables,

@@ -7,7 +7,6 @@ import java.util.Locale;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainException.Kind;
 import org.bitcoinj.base.BitcoinNetwork;
-import org.bitcoinj.core.NetworkParameters;
 
 /** Whether the bitcoind that answers is one that a hub can rely on. Asked at first, and whenever it was away. */
 public final class BitcoindCheck {
@@ -54,10 +53,10 @@ public final class BitcoindCheck {
 
     private void checkChain(String name) throws InterruptedException {
         String genesis = rpc.call("getblockhash", 0).asText();
-        String expected = NetworkParameters.of(config.network()).getGenesisBlock().getHashAsString();
-        if (!name.equals(config.chainName()) || !genesis.equals(expected)) {
+        String expected = config.chain().genesis();
+        if (!name.equals(config.chain().name()) || !genesis.equals(expected)) {
             throw new ChainException(Kind.WRONG_CHAIN, "bitcoind at " + config.uri() + " is on the chain " + name
-                    + " that begins with " + genesis + "; we are configured for " + config.chainName()
+                    + " that begins with " + genesis + "; we are configured for " + config.chain().name()
                     + " that begins with " + expected);
         }
     }

@@ -10,12 +10,14 @@ import java.util.Optional;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.FeeRates;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.bitcoinj.core.NetworkParameters;
 
 /**
  * Where a bitcoind is and how it is asked.
  *
  * @param uri            of its RPC interface, "http://127.0.0.1:8332"
- * @param network        that it must be on; another one is refused
+ * @param network        whose addresses and rules it has
+ * @param chain          that it must be on; another one is refused
  * @param pollInterval   how often it is asked for news when it tells none by itself
  * @param requestTimeout how long one answer may take
  * @param longestPause   between two attempts to reach it again
@@ -24,11 +26,36 @@ public record BitcoindConfig(
         URI uri,
         Credentials credentials,
         BitcoinNetwork network,
+        ChainId chain,
         Duration pollInterval,
         Duration requestTimeout,
         Duration longestPause,
         Fees fees,
         Zmq zmq) {
+
+    /** On the chain that bitcoinj knows for this network. */
+    public BitcoindConfig(URI uri, Credentials credentials, BitcoinNetwork network, Duration pollInterval,
+            Duration requestTimeout, Duration longestPause, Fees fees, Zmq zmq) {
+        this(uri, credentials, network, ChainId.of(network), pollInterval, requestTimeout, longestPause, fees, zmq);
+    }
+
+    /**
+     * What tells chains apart that share their addresses, as testnet3 and testnet4 do.
+     *
+     * @param name    as in getblockchaininfo
+     * @param genesis the hash of its first block, as getblockhash prints it
+     */
+    public record ChainId(String name, String genesis) {
+        static ChainId of(BitcoinNetwork network) {
+            String name = switch (network) {
+                case MAINNET -> "main";
+                case TESTNET -> "test";
+                case SIGNET -> "signet";
+                case REGTEST -> "regtest";
+            };
+            return new ChainId(name, NetworkParameters.of(network).getGenesisBlock().getHashAsString());
+        }
+    }
 
     /** Without an estimate the mempool shows at least whether the next block has room for all. */
     public record Fallback(int calmPerKw, int crowdedPerKw) {
@@ -107,28 +134,24 @@ public record BitcoindConfig(
     }
 
     public BitcoindConfig withUri(URI other) {
-        return new BitcoindConfig(other, credentials, network, pollInterval, requestTimeout, longestPause, fees, zmq);
+        return new BitcoindConfig(other, credentials, network, chain, pollInterval, requestTimeout, longestPause, fees,
+                zmq);
+    }
+
+    public BitcoindConfig withChain(ChainId other) {
+        return new BitcoindConfig(uri, credentials, network, other, pollInterval, requestTimeout, longestPause, fees,
+                zmq);
     }
 
     /** The same with other bounds of fee rates; the fallback stays. */
     public BitcoindConfig withFeerates(int floorPerKw, int ceilingPerKw) {
-        return new BitcoindConfig(uri, credentials, network, pollInterval, requestTimeout, longestPause,
+        return new BitcoindConfig(uri, credentials, network, chain, pollInterval, requestTimeout, longestPause,
                 new Fees(fees.fallback, floorPerKw, ceilingPerKw), zmq);
     }
 
     /** The same, with news over ZMQ. */
     public BitcoindConfig withZmq(Zmq publishers) {
-        return new BitcoindConfig(uri, credentials, network, pollInterval, requestTimeout, longestPause, fees,
+        return new BitcoindConfig(uri, credentials, network, chain, pollInterval, requestTimeout, longestPause, fees,
                 publishers);
-    }
-
-    /** The network's name in bitcoind's answers. */
-    String chainName() {
-        return switch (network) {
-            case MAINNET -> "main";
-            case TESTNET -> "test";
-            case SIGNET -> "signet";
-            case REGTEST -> "regtest";
-        };
     }
 }

@@ -39,7 +39,7 @@ final class InitCommand implements Callable<Integer> {
     private SeedOptions options;
 
     @Option(names = {"-n", "--network"}, defaultValue = "regtest", paramLabel = "NAME",
-            description = "mainnet, testnet, signet or regtest (default: ${DEFAULT-VALUE})")
+            description = "mainnet, testnet, testnet4, signet or regtest (default: ${DEFAULT-VALUE})")
     private String network;
 
     @Option(names = "--alias", defaultValue = "hub", paramLabel = "NAME",

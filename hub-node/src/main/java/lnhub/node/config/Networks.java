@@ -11,6 +11,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.routing.forward.ForwardLimits;
 import lnhub.routing.forward.RelayPolicy;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.bitcoinj.base.Sha256Hash;
 
 /** What differs from one chain to another. The chain hash is the genesis block's, in internal byte order (BOLT 0). */
 public enum Networks {
@@ -18,6 +19,9 @@ public enum Networks {
             "6fe28c0ab6f1b372c1a6a246ae63f74f931e8365e15a089c68d6190000000000"),
     TESTNET(BitcoinNetwork.TESTNET, InvoiceNetwork.TESTNET,
             "43497fd7f826957108f4a30fd9cec3aeba79972084e90ead01ea330900000000"),
+    /** BIP 94. Its addresses and invoices are those of testnet3. */
+    TESTNET4(BitcoinNetwork.TESTNET, InvoiceNetwork.TESTNET,
+            "43f08bdab050e35b567c864b91f47f50ae725ae2de53bcfbbaf284da00000000"),
     SIGNET(BitcoinNetwork.SIGNET, InvoiceNetwork.SIGNET,
             "f61eee3b63a380a477a063af32b2bbc97c9ff9f01f2c4225e973988108000000"),
     REGTEST(BitcoinNetwork.REGTEST, InvoiceNetwork.REGTEST,
@@ -63,6 +67,10 @@ public enum Networks {
         BitcoindConfig.Credentials credentials = chain.cookieFile().map(BitcoindConfig.Credentials::cookie)
                 .orElseGet(() -> BitcoindConfig.Credentials.of(chain.user(), chain.password()));
         BitcoindConfig config = BitcoindConfig.of(chain.rpcUrl(), credentials, bitcoin);
+        if (this == TESTNET4) { // bitcoinj does not know it
+            config = config.withChain(new BitcoindConfig.ChainId("testnet4",
+                    Sha256Hash.wrapReversed(chainHash.toArray()).toString()));
+        }
         return config.withFeerates(chain.feerateFloorPerKw(), chain.feerateCeilingPerKw())
                 .withZmq(new BitcoindConfig.Zmq(chain.zmqBlock(), chain.zmqTx(), config.zmq().silence()));
     }

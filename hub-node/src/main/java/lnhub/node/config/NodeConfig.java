@@ -53,7 +53,7 @@ public record NodeConfig(
     /** 3R + 2G + 2S blocks with R = 2, G = 2, S = 12 (BOLT 2, "cltv_expiry_delta Selection"). */
     private static final int MIN_CLTV_EXPIRY_DELTA = 34;
     private static final Map<String, Integer> BITCOIN_RPC_PORTS =
-            Map.of("mainnet", 8332, "testnet", 18332, "signet", 38332, "regtest", 18443);
+            Map.of("mainnet", 8332, "testnet", 18332, "testnet4", 48332, "signet", 38332, "regtest", 18443);
     private static final int MAX_ALIAS_BYTES = 32;
     /** 10,000 satoshi per virtual byte: beyond it there is a slip of units. */
     private static final int MAX_FEERATE_PER_KW = 2_500_000;

@@ -63,7 +63,7 @@ public record FirstSettings(String network, String alias, Optional<String> datab
         return """
                 # Check this file with "hub config check FILE". reference.conf lists all settings and their defaults.
                 hub {
-                  # mainnet, testnet, signet or regtest
+                  # mainnet, testnet, testnet4, signet or regtest
                   network = %s
 
                   # The node's name in gossip, and the addresses that it announces, as "host:port".

@@ -84,6 +84,16 @@ class InitCommandTest {
         assertThat(settings(data).journal().kind()).isEqualTo(NodeConfig.JournalKind.POSTGRES);
     }
 
+    @ParameterizedTest
+    @CsvSource({"testnet, testnet3, 18332", "testnet4, testnet4, 48332", "signet, signet, 38332"})
+    void bitcoindIsExpectedWhereItRunsForThatNetwork(String network, String itsFolder, int port) {
+        assertThat(run("init", "--network", network)).as(err.toString()).isZero();
+
+        NodeConfig.Chain chain = settings(data).chain();
+        assertThat(chain.rpcUrl()).hasPort(port);
+        assertThat(chain.cookieFile().orElseThrow()).endsWithRaw(Path.of(".bitcoin", itsFolder, ".cookie"));
+    }
+
     @Test
     void aClusterHasOneSeedOneAuthorityAndACertificateForEachProcess() throws IOException {
         assertThat(run("init", "--cluster", "2")).as(err.toString()).isZero();

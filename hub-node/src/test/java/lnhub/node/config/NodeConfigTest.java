@@ -51,7 +51,7 @@ class NodeConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "hub.network = bitcoin | hub.network must be one of mainnet, regtest, signet, testnet, got bitcoin",
+        "hub.network = bitcoin | hub.network must be one of mainnet, regtest, signet, testnet, testnet4, got bitcoin",
         "hub.alias = \"\" | hub.alias must be 1 to 32 bytes",
         "hub.alias = 123456789012345678901234567890123 | hub.alias must be 1 to 32 bytes",
         "hub.color = blue | hub.color must be #rrggbb",

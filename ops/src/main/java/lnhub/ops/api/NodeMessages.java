@@ -33,7 +33,7 @@ final class NodeMessages {
                 .setBlockHash(Messages.txid(info.blockHash()))
                 .setBestHeaderTimestamp(info.blockTime().getEpochSecond())
                 .setSyncedToChain(info.syncedToChain()).setSyncedToGraph(info.syncedToGraph())
-                .setTestnet(info.network().equals("testnet"))
+                .setTestnet(info.network().startsWith("testnet"))
                 .addChains(Chain.newBuilder().setChain("bitcoin").setNetwork(info.network()))
                 .addAllUris(info.uris()).putAllFeatures(Messages.features(info.features()))
                 .build();
