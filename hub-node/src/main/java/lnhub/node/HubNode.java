@@ -175,7 +175,8 @@ public final class HubNode implements RunningNode {
         NodeSettings settings = network.settings(config);
         assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, random, chain, view, wallet, tables,
                 acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT, random)
-                        .yielding(membership::mayBeReplaced)), epoch::isLost, this::blind, membership::mayBeReplaced);
+                        .through(config.peers().tor()).yielding(membership::mayBeReplaced)),
+                epoch::isLost, this::blind, membership::mayBeReplaced);
         keepReserve(config.chain(), network.isMainnet(), settings.channels().maxAcceptedHtlcs());
         JournalTrial pool = own(new JournalTrial(system));
         leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool, epoch);

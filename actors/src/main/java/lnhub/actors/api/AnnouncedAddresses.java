@@ -4,16 +4,12 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.NodeAddress;
-import org.bouncycastle.util.encoders.Base32;
+import lnhub.protocol.wire.OnionNames;
 
 /** Addresses, "host:port", as descriptors of a node_announcement (BOLT 7). */
 final class AnnouncedAddresses {
-    private static final String ONION = ".onion";
-    private static final int ONION_CHARACTERS = 56;
-
     private AnnouncedAddresses() {
     }
 
@@ -41,12 +37,8 @@ final class AnnouncedAddresses {
     }
 
     private static NodeAddress address(String host, int port) {
-        if (host.endsWith(ONION)) {
-            String name = host.substring(0, host.length() - ONION.length());
-            if (name.length() != ONION_CHARACTERS) {
-                throw new IllegalArgumentException("not a version 3 onion");
-            }
-            return new NodeAddress.TorV3(Bytes.wrap(Base32.decode(name.toUpperCase(Locale.ROOT))), port);
+        if (OnionNames.isOnion(host)) {
+            return OnionNames.parse(host, port);
         }
         if (host.contains(":") || host.matches("[0-9.]+")) {
             byte[] raw = InetAddress.ofLiteral(host).getAddress();

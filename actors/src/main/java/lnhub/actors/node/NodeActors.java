@@ -114,7 +114,6 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
-import lnhub.protocol.wire.NodeAddress;
 import lnhub.routing.fees.FeeSettings;
 import lnhub.routing.gossip.GossipRules;
 
@@ -301,9 +300,10 @@ public final class NodeActors {
                         self -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)))), moves));
     }
 
-    /** An onion address could only be dialled through Tor. */
+    /** Without onion addresses, unless there is a proxy for them. */
     private List<PeerCommand.Address> announced(PublicKey peer) {
-        return graph.addresses(peer).stream().filter(address -> !(address instanceof NodeAddress.TorV3))
+        return graph.addresses(peer).stream()
+                .filter(address -> outside.transport().route(address.host()) != Transport.Route.NONE)
                 .map(address -> new PeerCommand.Address(address.host(), address.port())).toList();
     }
 

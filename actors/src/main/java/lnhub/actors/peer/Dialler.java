@@ -22,6 +22,8 @@ import lnhub.protocol.crypto.PublicKey;
 final class Dialler {
     /** After that the next address has its turn; an answer that comes later is welcome all the same. */
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(1_500);
+    /** The same through Tor. Two dials that both succeed end the first connection, and its HTLCs wait. */
+    private static final Duration ANSWER_BY_PROXY_WITHIN = Duration.ofSeconds(15);
     /** How often it is looked whether a connection over which init is awaited is still there. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
     /** Whoever ends a connection wants it to be gone for a moment; but channels earn nothing meanwhile. */
@@ -122,7 +124,8 @@ final class Dialler {
         // The process that had the connection before may have died without a word.
         tellPresence(false);
         urgent = state.channels().keySet().stream().anyMatch(services.needsPeer());
-        List<PeerCommand.Address> known = addresses(state);
+        List<PeerCommand.Address> known = addresses(state).stream()
+                .filter(address -> !isProxied(address) || !underWay.contains(address)).toList();
         if (known.isEmpty() || awaited.isPresent() && !othersLeft) {
             // Where it is gossip may still tell.
             awaited = Optional.empty();
@@ -173,10 +176,15 @@ final class Dialler {
         return !underWay.isEmpty() || answered.isPresent();
     }
 
+    private boolean isProxied(PeerCommand.Address address) {
+        return services.transport().route(address.host()) == Transport.Route.PROXY;
+    }
+
     private void dial(PeerCommand.Address address, boolean wanted) {
         underWay.add(address);
         awaited = Optional.of(address);
-        timers.startSingleTimer(TIMER, new PeerCommand.Reconnect(), ANSWER_WITHIN);
+        timers.startSingleTimer(TIMER, new PeerCommand.Reconnect(),
+                isProxied(address) ? ANSWER_BY_PROXY_WITHIN : ANSWER_WITHIN);
         context.pipeToSelf(wanted ? services.transport().dial(nodeId, address.host(), address.port())
                         : services.transport().dialAgain(nodeId, address.host(), address.port()),
                 (connection, failure) -> failure == null

@@ -37,6 +37,13 @@ public interface Transport extends AutoCloseable {
         }
     }
 
+    /** How a host is reached. A dial through a proxy takes seconds even when it succeeds. */
+    enum Route { DIRECT, PROXY, NONE }
+
+    default Route route(String host) {
+        return Route.DIRECT;
+    }
+
     /**
      * Connects and authenticates. The stage completes after the acceptor was asked.
      *

@@ -61,6 +61,7 @@ class DiallerTest {
         private final List<Instant> dialled = new CopyOnWriteArrayList<>();
         private final ActorRef<PeerCommand> peer;
         private volatile boolean hasHtlcs;
+        private volatile boolean throughSlowProxy;
 
         private Away(Optional<PeerConnection> answer, PeerCommand.Address... others) {
             this.answer = answer;
@@ -76,8 +77,16 @@ class DiallerTest {
                 return connection;
             }
             dialled.add(now);
+            if (throughSlowProxy) {
+                return connection;
+            }
             return answer.map(CompletableFuture::completedFuture)
                     .orElseGet(() -> CompletableFuture.failedFuture(new ConnectException("connection refused")));
+        }
+
+        @Override
+        public Route route(String host) {
+            return throughSlowProxy ? Route.PROXY : Route.DIRECT;
         }
 
         /** Between two attempts where the peer is. */
@@ -155,6 +164,15 @@ class DiallerTest {
         pass(List.of(idle, withHtlcs), step, 35);
         assertThat(idle.longestPause()).isGreaterThanOrEqualTo(Pauses.LONGEST.dividedBy(2));
         assertThat(withHtlcs.longestPause()).isLessThanOrEqualTo(step.multipliedBy(2));
+    }
+
+    /** If both succeeded, the second connection would end the first. */
+    @Test
+    void anAddressIsNotDialledAgainWhileTheProxyStillTries() {
+        Away slow = new Away(Optional.empty(), new PeerCommand.Address("198.51.100.1", 9735));
+        slow.throughSlowProxy = true;
+        pass(List.of(slow), Duration.ofSeconds(5), 12);
+        assertThat(slow.dialled).hasSize(1);
     }
 
     /** lnd looks its channels up first. For each new connection it ends the one before, and begins again. */

@@ -20,13 +20,12 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -37,6 +36,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.node.transport.NoiseConnection.Opener;
@@ -60,6 +60,8 @@ public final class LightningTransport implements Transport {
     private static final long UNSENT_BYTES = 128 * 1024;
     /** Without the word of the operator: any stranger can announce names, and each lookup takes a thread. */
     private static final int MAX_LOOKUPS = 256;
+    /** Likewise of dials through the proxy, which keep a socket of Tor's for up to a minute. */
+    private static final int MAX_PROXIED = 1_024;
 
     private final PrivateKey nodeKey;
     private final Acceptor acceptor;
@@ -70,6 +72,7 @@ public final class LightningTransport implements Transport {
     /** Of those who are no strangers: as much again, and all that one of them may leave unread. */
     private final StrangersMemory othersMemory;
     private final Semaphore lookups = new Semaphore(MAX_LOOKUPS);
+    private final Semaphore proxied = new Semaphore(MAX_PROXIED);
     private final DialsNearby nearby = new DialsNearby();
     private final AtomicInteger incoming = new AtomicInteger();
     /** Incoming connections over which no message has come, half-open ones too, or none will; the oldest first. */
@@ -79,6 +82,7 @@ public final class LightningTransport implements Transport {
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private volatile boolean closing;
     private volatile BooleanSupplier mayBeReplaced = () -> false;
+    private volatile TorProxy tor = TorProxy.NONE;
 
     /** @param random for ephemeral keys: it must be unpredictable */
     public LightningTransport(
@@ -109,6 +113,12 @@ public final class LightningTransport implements Transport {
     /** Meanwhile it dials only on the operator's word: for each new connection a peer would end the successor's. */
     public LightningTransport yielding(BooleanSupplier mayBeReplaced) {
         this.mayBeReplaced = mayBeReplaced;
+        return this;
+    }
+
+    /** Before the first dial. */
+    public LightningTransport through(TorProxy proxy) {
+        this.tor = proxy;
         return this;
     }
 
@@ -203,24 +213,26 @@ public final class LightningTransport implements Transport {
         return dial(nodeId, host, port, Opener.NODE);
     }
 
+    @Override
+    public Route route(String host) {
+        return tor.route(host);
+    }
+
     private CompletionStage<PeerConnection> dial(PublicKey nodeId, String host, int port, Opener opener) {
         CompletableFuture<PeerConnection> dialled = new CompletableFuture<>();
-        boolean isName = !NetUtil.isValidIpV4Address(host) && !NetUtil.isValidIpV6Address(host);
+        boolean isName = tor.looksUp(host);
         int places = isName && opener == Opener.NODE ? 1 : 0;
         if (!lookups.tryAcquire(places)) {
             return CompletableFuture.failedStage(new IOException("too many names are being looked up"));
         }
+        Consumer<Throwable> failed = why -> dialled.completeExceptionally(tor.explained(host, why));
         // Looking a name up blocks for as long as its owner likes, and a virtual thread would keep its carrier.
         Thread.Builder thread = isName ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
         thread.name("dial").start(() -> {
             try {
-                InetSocketAddress address = new InetSocketAddress(host, port);
-                if (address.isUnresolved()) {
-                    throw new UnknownHostException(host);
-                }
-                connect(nodeId, address, opener, dialled);
-            } catch (UnknownHostException | RuntimeException cannotConnect) {
-                dialled.completeExceptionally(cannotConnect);
+                connect(nodeId, tor.destination(host, port), opener, dialled, failed);
+            } catch (IOException | RuntimeException cannotConnect) {
+                failed.accept(cannotConnect);
             } finally {
                 lookups.release(places);
             }
@@ -228,41 +240,48 @@ public final class LightningTransport implements Transport {
         return dialled;
     }
 
-    private void connect(PublicKey nodeId, InetSocketAddress address, Opener opener,
-            CompletableFuture<PeerConnection> dialled) {
+    private void connect(PublicKey nodeId, Destination destination, Opener opener,
+            CompletableFuture<PeerConnection> dialled, Consumer<Throwable> failed) throws IOException {
         if (closing) {
             throw new IllegalStateException("this node shuts down");
         }
-        if (opener == Opener.NODE && !nearby.admits(address, dialled)) {
-            dialled.completeExceptionally(new IOException("too many others are being dialled at this address"));
-            return;
+        if (opener == Opener.NODE && !admits(destination, dialled)) {
+            throw new IOException("too many others are being dialled at this address");
         }
-        new Bootstrap()
+        Bootstrap bootstrap = new Bootstrap()
                 .group(threads)
                 .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) settings.handshakeTimeout().toMillis())
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
-                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        keepQueueShort(channel);
-                        channels.add(channel);
-                        channel.pipeline().addLast(initiator(nodeId, opener, dialled));
-                    }
-                })
-                .connect(address)
-                .addListener(done -> {
-                    if (!done.isSuccess()) {
-                        dialled.completeExceptionally(done.cause());
-                    }
-                });
+                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK);
+        Duration timeout = destination.timeout(settings.handshakeTimeout());
+        destination.connect(bootstrap, settings.handshakeTimeout(), channel -> {
+            keepQueueShort(channel);
+            channels.add(channel);
+            channel.pipeline().addLast(initiator(nodeId, opener, timeout, dialled, failed));
+        }).addListener(done -> {
+            if (!done.isSuccess()) {
+                failed.accept(done.cause());
+            }
+        });
     }
 
-    private HandshakeHandler initiator(PublicKey nodeId, Opener opener, CompletableFuture<PeerConnection> dialled) {
+    /** @param dialled the place is kept until this is complete */
+    private boolean admits(Destination destination, CompletionStage<?> dialled) {
+        if (destination.proxy().isEmpty()) {
+            return nearby.admits(destination.address(), dialled);
+        }
+        boolean admitted = proxied.tryAcquire();
+        if (admitted) {
+            dialled.whenComplete((_, _) -> proxied.release());
+        }
+        return admitted;
+    }
+
+    private HandshakeHandler initiator(PublicKey nodeId, Opener opener, Duration timeout,
+            CompletableFuture<PeerConnection> dialled, Consumer<Throwable> failed) {
         NoiseHandshake.Initiator noise = new NoiseHandshake.Initiator(nodeKey, nodeId, ephemeralKey());
-        return new HandshakeHandler.Initiator(noise, settings.handshakeTimeout(), new HandshakeHandler.Outcome() {
+        return new HandshakeHandler.Initiator(noise, timeout, new HandshakeHandler.Outcome() {
             @Override
             public void established(ChannelHandlerContext context, Established established) {
                 dialled.complete(open(context, established, opener));
@@ -270,7 +289,7 @@ public final class LightningTransport implements Transport {
 
             @Override
             public void failed(Throwable why) {
-                dialled.completeExceptionally(why);
+                failed.accept(why);
             }
         });
     }

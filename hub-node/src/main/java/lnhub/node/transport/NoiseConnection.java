@@ -88,7 +88,7 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
         this.opener = opener;
         this.settings = settings;
         this.outbox = new Outbox(channel, cipher, this::count);
-        this.remote = (InetSocketAddress) channel.remoteAddress();
+        this.remote = Destination.remote(channel);
     }
 
     /**

@@ -91,6 +91,12 @@ class NodeConfigTest {
         "hub.cluster.enabled = true | hub.journal.kind must be postgres when hub.cluster.enabled is true",
         "hub { cluster { enabled = true, host = 192.0.2.1 }, journal.kind = postgres } | hub.cluster.host must be a",
         "hub { cluster { enabled = true, host = 0.0.0.0 }, journal.kind = postgres } | hub.cluster.host must be a",
+        "hub.tor.socks = 9050 | hub.tor.socks must be empty or like 127.0.0.1:9050, got 9050",
+        "hub.tor.socks = \"socks5://127.0.0.1:9050\" | hub.tor.socks must be empty or like 127.0.0.1:9050",
+        "hub.tor.socks = \"127.0.0.1:65536\" | hub.tor.socks must be empty or like 127.0.0.1:9050",
+        "hub.tor.socks = \"a.onion:9050\" | hub.tor.socks must be empty or like 127.0.0.1:9050",
+        "hub.announce-addresses = [\"short.ONION:9735\"] | hub.announce-addresses must be a list of addresses, but",
+        "hub.announce-addresses = [\"192.0.2.1\"] | is not like 192.0.2.1:9735",
         "hub.relay = 5 | hub.relay"})
     void aWrongSettingIsRefusedByNameWithWhatIsAllowed(String setting, String message) {
         assertThatThrownBy(() -> of(CHAIN + setting)).isInstanceOf(IllegalArgumentException.class)

@@ -80,12 +80,15 @@ import lnhub.ops.lnrpc.UpdateFailure;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
 import lnhub.ops.lnrpc.WalletBalanceResponse;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.OnionNames;
 
 /** lnd's main service: every method reads its request, asks the node, and writes the answer. */
 final class LightningService extends BackupService {
     private static final int DEFAULT_PAGE = 100;
     private static final int MAX_PAGE = 50_000;
     private static final int DEFAULT_CONNECT_SECONDS = 30;
+    /** The transport gives Tor a minute, and init follows. */
+    private static final long DEFAULT_ONION_CONNECT_SECONDS = 90;
 
     private final NodeApi node;
     private final MacaroonCalls macaroons;
@@ -147,7 +150,8 @@ final class LightningService extends BackupService {
             if (address[0].isEmpty()) {
                 throw Requests.invalid("addr.host must be host or host:port");
             }
-            long seconds = request.getTimeout() == 0 ? DEFAULT_CONNECT_SECONDS : request.getTimeout();
+            long usual = OnionNames.isOnion(address[0]) ? DEFAULT_ONION_CONNECT_SECONDS : DEFAULT_CONNECT_SECONDS;
+            long seconds = request.getTimeout() == 0 ? usual : request.getTimeout();
             return node.connect(Requests.publicKey("addr.pubkey", request.getAddr().getPubkey()), address[0],
                     Requests.port(address[1]), Duration.ofSeconds(Requests.within("timeout", seconds, 1, 600)));
         }, done -> ConnectPeerResponse.newBuilder()

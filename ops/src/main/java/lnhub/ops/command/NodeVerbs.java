@@ -115,7 +115,8 @@ final class NodeVerbs {
         private String peer;
         @Option(names = "--perm", description = "accepted as lncli has it; peers with channels are always kept")
         private boolean permanent;
-        @Option(names = "--timeout", paramLabel = "SECONDS", description = "how long to try (default: 30)")
+        @Option(names = "--timeout", paramLabel = "SECONDS",
+                description = "how long to try (default: 30, and 90 for an onion address)")
         private long timeout;
 
         @Override
