@@ -306,6 +306,8 @@
             <argLine>${test.jvm}</argLine>
             <properties><configurationParameters>${test.parameters}</configurationParameters></properties>
             <excludedGroups>${excluded}</excludedGroups>
+            <!-- No test asks a real DNS seed, nor does a process that it starts. -->
+            <environmentVariables><HUB_USE_DEFAULT_SEEDS>false</HUB_USE_DEFAULT_SEEDS></environmentVariables>
             <systemPropertyVariables>
               <simulation.schedules>${simulation.schedules}</simulation.schedules>
               <simulation.seed>${simulation.seed}</simulation.seed>
@@ -319,6 +321,8 @@
             <argLine>${test.jvm}</argLine>
             <properties><configurationParameters>${test.parameters}</configurationParameters></properties>
             <excludedGroups>${excluded}</excludedGroups>
+            <!-- No test asks a real DNS seed, nor does a process that it starts. -->
+            <environmentVariables><HUB_USE_DEFAULT_SEEDS>false</HUB_USE_DEFAULT_SEEDS></environmentVariables>
           </configuration>
           <executions>
             <execution>

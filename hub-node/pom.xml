@@ -20,6 +20,7 @@
     <dependency><groupId>lnhub</groupId><artifactId>ops</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-dns</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>fr.acinq.bitcoin</groupId><artifactId>bitcoin-kmp-jvm</artifactId></dependency>

@@ -182,6 +182,8 @@ public final class HubNode implements RunningNode {
         leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool, epoch);
         membership.join(system);
         listen(config, seed, tables);
+        assembly.actors().keepPermanentPeers(config.peers().permanent());
+        config.peers().seeds().ifPresent(assembly.actors()::bootstrapFrom);
         settle(chain, view, pool, random);
         if (!config.cluster().enabled() && versions.committed() < Release.OWN.clusterVersion()) {
             // Last, so that the release before can still be started when this one does not.

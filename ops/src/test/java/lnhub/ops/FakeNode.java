@@ -238,8 +238,8 @@ public final class FakeNode implements NodeApi {
     }
 
     @Override
-    public CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout) {
-        return answer(nodeId + "@" + host + ":" + port, null);
+    public CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout, boolean permanent) {
+        return answer(nodeId + "@" + host + ":" + port + (permanent ? " permanently" : ""), null);
     }
 
     @Override

@@ -31,7 +31,10 @@ public interface NetworkApi {
     /** What the peers of these channels of ours call themselves, as far as gossip has told. */
     Map<ShortChannelId, String> peerAliases(Set<ShortChannelId> channels);
 
-    /** Ends the connection; refuses with FAILED_PRECONDITION when there is none. It may come back after a minute. */
+    /**
+     * Ends the connection, and undoes a permanent {@link NodeApi#connect}; refuses with FAILED_PRECONDITION when there
+     * is neither. It may come back after a minute.
+     */
     CompletionStage<Void> disconnect(PublicKey nodeId);
 
     /**

@@ -52,8 +52,12 @@ public interface NodeApi extends NodeParts {
 
     // Peers
 
-    /** Completes when init messages have been exchanged; refuses with ALREADY_EXISTS when already connected. */
-    CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout);
+    /**
+     * Completes when init messages have been exchanged; refuses with ALREADY_EXISTS when already connected.
+     *
+     * @param permanent whether the peer is dialled from now on whenever it is away, whatever becomes of this attempt
+     */
+    CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout, boolean permanent);
 
     CompletionStage<List<Peer>> peers();
 

@@ -24,6 +24,7 @@ import lnhub.persistence.tables.FeeHistory;
 import lnhub.persistence.tables.FeeRounds;
 import lnhub.persistence.tables.ForwardProgram;
 import lnhub.persistence.tables.ForwardingHistory;
+import lnhub.persistence.tables.PermanentPeerTable;
 import lnhub.persistence.tables.TransactionLabels;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.units.Bytes32;
@@ -35,7 +36,7 @@ import lnhub.routing.forward.RelayPolicy;
 /** The tables that the API reads and writes. @param blocking runs what waits for the database */
 public record Tables(ForwardingHistory history, ChannelDirectory directory, ChannelClosings closings,
         ChannelPolicies policies, WalletTransactions transactions, TransactionLabels labels, ForwardProgram program,
-        FeeRounds feeRounds, FeeHistory feeHistory, Questions blocking) {
+        FeeRounds feeRounds, FeeHistory feeHistory, PermanentPeerTable permanentPeers, Questions blocking) {
     private static final int PAGE = 1_000;
     /** Forwards that tell which channels are busy. */
     private static final int LATELY = 20_000;
@@ -45,7 +46,8 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
         return new Tables(new ForwardingHistory(dataSource), new ChannelDirectory(dataSource),
                 new ChannelClosings(dataSource), new ChannelPolicies(dataSource),
                 new WalletTransactions(dataSource), new TransactionLabels(dataSource), new ForwardProgram(dataSource),
-                new FeeRounds(dataSource), new FeeHistory(dataSource), new Questions(blocking));
+                new FeeRounds(dataSource), new FeeHistory(dataSource), new PermanentPeerTable(dataSource),
+                new Questions(blocking));
     }
 
     /**

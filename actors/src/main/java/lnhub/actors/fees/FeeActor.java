@@ -4,15 +4,13 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.cluster.Member;
-import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.stream.StreamSupport;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.api.NodeApi;
+import lnhub.actors.cluster.OldestMember;
 import lnhub.actors.entity.SecretSource;
 
 /**
@@ -60,7 +58,7 @@ public final class FeeActor {
 
     private Behavior<Message> onMessage(Message message) {
         switch (message) {
-            case Tick _ -> context.pipeToSelf(CompletableFuture.completedFuture(isOldest())
+            case Tick _ -> context.pipeToSelf(CompletableFuture.completedFuture(OldestMember.isSelf(context.getSystem()))
                     .thenCompose(oldest -> rounds.step(oldest && awake.getAsBoolean())),
                     (_, failure) -> new Stepped(failure));
             case Stepped(Throwable failure) when failure == null -> timers.startSingleTimer(new Tick(), tick);
@@ -70,13 +68,5 @@ public final class FeeActor {
             }
         }
         return Behaviors.same();
-    }
-
-    private boolean isOldest() {
-        Cluster cluster = Cluster.get(context.getSystem());
-        Member self = cluster.selfMember();
-        return self.status() == MemberStatus.up()
-                && StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
-                        .noneMatch(other -> other.status() == MemberStatus.up() && other.isOlderThan(self));
     }
 }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,6 +41,7 @@ import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.channel.OnionKey;
 import lnhub.actors.cluster.KnownHomes;
 import lnhub.actors.cluster.Moves;
+import lnhub.actors.cluster.OldestMember;
 import lnhub.actors.cluster.PlacedById;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.directory.ClosingListeners;
@@ -93,6 +95,9 @@ import lnhub.actors.peer.PeerEntity;
 import lnhub.actors.peer.PeerMessages;
 import lnhub.actors.peer.PeerServices;
 import lnhub.actors.peer.Transport;
+import lnhub.actors.peer.discovery.PeerAddress;
+import lnhub.actors.peer.discovery.PeerBootstrap;
+import lnhub.actors.peer.discovery.PermanentPeers;
 import lnhub.actors.rpc.HubApi;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
@@ -160,6 +165,7 @@ public final class NodeActors {
     private final Payments payments;
     private final OwnPortrait portrait;
     private final FeeServices fees;
+    private final PermanentPeers permanentPeers;
     private final AtomicLong connections = new AtomicLong();
     private final Connections peerConnections = new Connections(peer -> !directory().with(peer).isEmpty());
 
@@ -217,6 +223,7 @@ public final class NodeActors {
         MissingChannels missing = new MissingChannels(system, tables, directory);
         this.awakening = new Awakening(system, localEntities.waking(), localEntities::areAllHere, members,
                 directory, missing);
+        this.permanentPeers = new PermanentPeers(nodeId, tables.permanentPeers());
         startPeers();
         this.wakeUpCalls = new WakeUpCalls(system, outside.database(), outside.chain(), outside.view(), tables,
                 localEntities.waking(), localEntities.fallenAsleep(), directory, open);
@@ -294,7 +301,7 @@ public final class NodeActors {
                         node -> graph.graph().hasCheckedChannel(node), settings.clock(),
                         Runtime.getRuntime().maxMemory()).beside(tables.unconfirmed()),
                 MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
-                awakening::ofPeer, feeds.peers()::tell, directory::needsPeer);
+                awakening::ofPeer, feeds.peers()::tell, directory::needsPeer, permanentPeers::addresses);
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->
                 PeerEntity.create(PublicKey.fromHex(entity.getEntityId()), services, entities,
                         self -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)))), moves));
@@ -375,6 +382,28 @@ public final class NodeActors {
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
                 keptBackup, hash -> Secp256k1.sign(hash, seed.nodeKey()), stop, new FeeCalls(fees)));
+    }
+
+    /**
+     * Once the process has joined its cluster. Every process follows the permanent peers, and the oldest wakes their
+     * entities: nothing else does after a start or a failover.
+     */
+    public void keepPermanentPeers(List<PeerAddress> listed) {
+        Reconciler.every(system, settings.tick(), "wake the permanent peers", () -> tables
+                .ask(() -> permanentPeers.load(listed)).thenAccept(peers -> {
+                    if (OldestMember.isSelf(system)) {
+                        peers.forEach(peer -> entities.peer(peer).ask(PeerCommand.Query::new, settings.tick()));
+                    }
+                }));
+    }
+
+    /** Likewise. What a seed names is dialled with the limits of what a stranger announces. */
+    public void bootstrapFrom(PeerBootstrap.Seeds seeds) {
+        PeerBootstrap bootstrap = new PeerBootstrap(nodeId, seeds, members::connections,
+                peer -> !directory.with(peer).isEmpty(),
+                peer -> outside.transport().dialAgain(peer.nodeId(), peer.host(), peer.port()));
+        Reconciler.every(system, PeerBootstrap.LOOK_EVERY, "find peers", () -> OldestMember.isSelf(system)
+                ? bootstrap.look() : CompletableFuture.completedStage(null));
     }
 
     /** Unless it is off. @param api of this process, through which the engine rebalances */

@@ -17,7 +17,7 @@ import lnhub.protocol.crypto.PublicKey;
 /**
  * Reaches one peer: when the operator wants it, and again and again while there are channels with it, where it was
  * reached last and where it says that it can be. A peer may have forgotten us, as LDK does once our last channel with
- * it is closing: then it never dials.
+ * it is closing: then it never dials. A permanent peer is dialled as if it had a channel.
  */
 final class Dialler {
     /** After that the next address has its turn; an answer that comes later is welcome all the same. */
@@ -51,6 +51,8 @@ final class Dialler {
     private boolean othersLeft;
     /** Whether an HTLC waited for the peer at the last attempt: its channel is closed on chain if that comes late. */
     private boolean urgent;
+    /** As it was when the last pause ended: the entity must not see it change before it decides whether to stay. */
+    private boolean permanent;
     private List<PeerCommand.Address> recalled = List.of();
     /** Whether the peer is there, as was told last. */
     private Optional<Boolean> presence = Optional.empty();
@@ -110,6 +112,7 @@ final class Dialler {
         if (connected) {
             return;
         }
+        permanent = !services.permanent().apply(nodeId).isEmpty();
         if (answered.filter(there -> there.open().getAsBoolean()).isPresent()) {
             timers.startSingleTimer(TIMER, new PeerCommand.Reconnect(), LOOK_AGAIN);
             return;
@@ -118,7 +121,7 @@ final class Dialler {
             answered = Optional.empty();
             refuse(connect -> !underWay.contains(connect.address()), "the connection ended before init was exchanged");
         }
-        if (state.channels().isEmpty()) {
+        if (state.channels().isEmpty() && !permanent) {
             return;
         }
         // The process that had the connection before may have died without a word.
@@ -148,6 +151,7 @@ final class Dialler {
     List<PeerCommand.Address> addresses(PeerState state) {
         Set<PeerCommand.Address> known = new LinkedHashSet<>();
         state.address().ifPresent(known::add);
+        known.addAll(services.permanent().apply(nodeId));
         known.addAll(services.announced().apply(nodeId));
         known.addAll(recalled);
         return known.stream().limit(MAX_ADDRESSES).toList();
@@ -171,9 +175,9 @@ final class Dialler {
         refuse(any -> true, "this node was interrupted while it dialled; try again");
     }
 
-    /** Whether somebody may still answer, or say init: operators wait to hear of that. */
+    /** Whether somebody may still answer, or say init: operators wait to hear of that. A permanent peer always may. */
     boolean isDialling() {
-        return !underWay.isEmpty() || answered.isPresent();
+        return permanent || !underWay.isEmpty() || answered.isPresent();
     }
 
     private boolean isProxied(PeerCommand.Address address) {

@@ -27,10 +27,11 @@ import lnhub.protocol.units.ChannelRef;
  * @param allAwake for a peer: whether the channels that it has now have woken up, which may take longer
  * @param presence told when the peer comes and goes; never blocks
  * @param needsPeer whether a channel has HTLCs and no connection
+ * @param permanent where to dial a peer that is kept connected even without a channel; empty for any other
  */
 public record PeerServices(Transport transport, Wallet wallet,
         Function<PublicKey, List<PeerCommand.Address>> announced, Supplier<Bytes32> random, Openings openings,
         int maxOpening, int maxChannels, InstantSource clock, Duration awakeWithin,
         Function<PublicKey, BooleanSupplier> allAwake, Consumer<PeerPresence> presence,
-        Predicate<ChannelRef> needsPeer) {
+        Predicate<ChannelRef> needsPeer, Function<PublicKey, List<PeerCommand.Address>> permanent) {
 }

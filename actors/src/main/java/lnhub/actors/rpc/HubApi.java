@@ -243,8 +243,8 @@ public final class HubApi implements NodeApi {
     }
 
     @Override
-    public CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout) {
-        return answer(() -> node.connect(nodeId, host, port, timeout));
+    public CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout, boolean permanent) {
+        return answer(() -> node.connect(nodeId, host, port, timeout, permanent));
     }
 
     @Override

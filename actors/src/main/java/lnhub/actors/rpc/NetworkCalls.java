@@ -123,8 +123,10 @@ final class NetworkCalls implements NetworkApi {
     public CompletionStage<Void> disconnect(PublicKey nodeId) {
         CompletionStage<PeerCommand.Answer> answer = AskPattern.ask(services.channels().peers().apply(nodeId),
                 PeerCommand.Disconnect::new, ANSWER_WITHIN, services.system().scheduler());
-        return answer.thenApply(done -> {
-            if (done instanceof PeerCommand.Answer.Failure failure) {
+        CompletionStage<Boolean> removed =
+                services.tables().ask(() -> services.tables().permanentPeers().remove(nodeId));
+        return answer.thenCombine(removed, (done, wasPermanent) -> {
+            if (done instanceof PeerCommand.Answer.Failure failure && !wasPermanent) {
                 throw Refusals.precondition("unable to disconnect peer " + nodeId + ": " + failure.reason());
             }
             return null;

@@ -25,6 +25,7 @@ import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.Refusals;
+import lnhub.persistence.tables.PermanentPeerTable;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.Features;
 
@@ -148,11 +149,27 @@ final class NodeQueries {
                 status.features().orElse(Features.EMPTY));
     }
 
-    CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout) {
+    CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout, boolean permanent) {
         Refusals.check(!nodeId.equals(services.facts().nodeId()), "this is the node's own id");
         Refusals.check(!host.isBlank() && host.length() <= 255, "host must be 1 to 255 characters");
         Refusals.within("port", port, 1, 65_535);
         Refusals.check(timeout.isPositive(), "timeout must be positive");
+        if (!permanent) {
+            return dial(nodeId, host, port, timeout, "");
+        }
+        Refusals.check(host.matches("[!-~]+"), "host must be ASCII, without spaces");
+        PermanentPeerTable.Row peer = new PermanentPeerTable.Row(nodeId, host, port);
+        return services.tables().ask(() -> services.tables().permanentPeers().put(peer)).thenCompose(stored -> {
+            if (!stored) {
+                throw new Refused(Refused.Code.RESOURCE_EXHAUSTED, "there are " + PermanentPeerTable.MAX_ROWS
+                        + " permanent peers already: disconnect some, or connect without perm");
+            }
+            return dial(nodeId, host, port, timeout, "; it is a permanent peer until you disconnect it");
+        });
+    }
+
+    /** @param note ends the text of a refusal */
+    private CompletionStage<Void> dial(PublicKey nodeId, String host, int port, Duration timeout, String note) {
         CompletionStage<PeerCommand.Answer> answer = AskPattern.ask(services.channels().peers().apply(nodeId),
                 replyTo -> new PeerCommand.Connect(new PeerCommand.Address(host, port), replyTo), timeout,
                 services.system().scheduler());
@@ -160,20 +177,20 @@ final class NodeQueries {
             if (failure != null) {
                 throw StageFailure.cause(failure) instanceof TimeoutException
                         ? new Refused(Refused.Code.DEADLINE_EXCEEDED, "no connection to " + nodeId + " at " + host + ":"
-                                + port + " within " + timeout.toSeconds() + " s")
+                                + port + " within " + timeout.toSeconds() + " s" + note)
                         : new CompletionException(failure);
             }
-            return connected(nodeId, done);
+            return connected(nodeId, done, note);
         });
     }
 
-    private static Void connected(PublicKey nodeId, PeerCommand.Answer answer) {
+    private static Void connected(PublicKey nodeId, PeerCommand.Answer answer, String note) {
         return switch (answer) {
             case PeerCommand.Answer.Done done -> null;
             case PeerCommand.Answer.AlreadyConnected already ->
-                    throw new Refused(Refused.Code.ALREADY_EXISTS, "already connected to peer " + nodeId);
+                    throw new Refused(Refused.Code.ALREADY_EXISTS, "already connected to peer " + nodeId + note);
             case PeerCommand.Answer.Failure failure ->
-                    throw Refusals.unavailable("peer " + nodeId + " cannot be reached: " + failure.reason());
+                    throw Refusals.unavailable("peer " + nodeId + " cannot be reached: " + failure.reason() + note);
         };
     }
 }

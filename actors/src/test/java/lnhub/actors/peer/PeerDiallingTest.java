@@ -106,6 +106,20 @@ class PeerDiallingTest extends PeerFixture {
         passivated.expectMessage(peer);
     }
 
+    @Test
+    void aPermanentPeerIsDialledWithoutAChannelUntilItIsSoNoMore() {
+        awaitFirstLook();
+        PeerCommand.Address there = new PeerCommand.Address("127.0.0.1", 9001);
+        permanent = List.of(there);
+        peer.tell(new PeerCommand.Reconnect());
+        dialled.expectMessage(SOON, there);
+        dialled.expectMessage(SOON, there);
+        assertThat(dialledAgain).as("a process that may have been replaced does not dial").isTrue();
+        passivated.expectNoMessage(Duration.ZERO);
+        permanent = List.of();
+        passivated.expectMessage(SOON, peer);
+    }
+
     /** What a channel says of its end may be lost between processes. Woken, it says that again. */
     @Test
     void theChannelsOfWhoStaysAwayAreWokenNowAndThen() {

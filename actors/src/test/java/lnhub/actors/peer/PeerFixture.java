@@ -60,6 +60,7 @@ abstract class PeerFixture {
     TestProbe<PeerCommand.Address> dialled;
     TestProbe<ActorRef<PeerCommand>> passivated;
     volatile List<PeerCommand.Address> announced = List.of();
+    volatile List<PeerCommand.Address> permanent = List.of();
     volatile boolean dialledAgain;
     volatile Optional<PeerConnection> answer = Optional.empty();
     private final AtomicInteger connections = new AtomicInteger();
@@ -138,7 +139,8 @@ abstract class PeerFixture {
             }
         };
         return kit.spawn(PeerEntity.create(nodeId, new PeerServices(nowhere, wallet, node -> announced, this::random,
-                openings, 8, 100, clock, awakeWithin, _ -> () -> allAwake, presence::add, channels::needsPeer),
+                openings, 8, 100, clock, awakeWithin, _ -> () -> allAwake, presence::add, channels::needsPeer,
+                _ -> permanent),
                 new Entities(ClusterSharding.get(system)), passivated.ref()::tell));
     }
 

@@ -33,6 +33,8 @@ import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.RoutingApi.Wishes;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.peer.discovery.PeerAddress;
+import lnhub.actors.peer.discovery.PermanentPeers;
 import lnhub.actors.services.PaymentApi;
 import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.ChannelDirectory;
@@ -216,19 +218,40 @@ class OperatorCallsTest {
     @Test
     void connectingAnswersAsThePeerDoes() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            var already = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10));
+            var already = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10), false);
             PeerCommand.Connect connect = hub.peer.expectMessageClass(PeerCommand.Connect.class);
             assertThat(connect.address()).isEqualTo(new PeerCommand.Address("127.0.0.1", 9735));
             connect.replyTo().tell(new PeerCommand.Answer.AlreadyConnected());
             assertRefused(already, Code.ALREADY_EXISTS, "already connected");
-            var failing = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10));
+            var failing = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10), false);
             hub.peer.expectMessageClass(PeerCommand.Connect.class).replyTo()
                     .tell(new PeerCommand.Answer.Failure("connection refused"));
             assertRefused(failing, Code.UNAVAILABLE, "connection refused");
-            assertRefused(hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofMillis(20)),
+            assertRefused(hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofMillis(20), false),
                     Code.DEADLINE_EXCEEDED, "no connection to");
-            assertRefused(hub.api.connect(TestStates.NODE, "127.0.0.1", 9735, Duration.ofSeconds(1)),
+            assertRefused(hub.api.connect(TestStates.NODE, "127.0.0.1", 9735, Duration.ofSeconds(1), false),
                     Code.INVALID_ARGUMENT, "own id");
+        }
+    }
+
+    @Test
+    void aPeerIsPermanentThoughItIsAwayUntilItIsDisconnected() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            var failing = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10), true);
+            hub.peer.expectMessageClass(PeerCommand.Connect.class).replyTo()
+                    .tell(new PeerCommand.Answer.Failure("connection refused"));
+            assertRefused(failing, Code.UNAVAILABLE, "connection refused; it is a permanent peer");
+            PermanentPeers permanent = new PermanentPeers(TestStates.NODE, hub.tables.permanentPeers());
+            List<PeerAddress> listed = List.of(new PeerAddress(TestStates.NODE, "127.0.0.1", 1));
+            assertThat(permanent.load(listed)).as("never the node itself").containsExactly(TestStates.PEER);
+            assertThat(permanent.addresses(TestStates.PEER))
+                    .containsExactly(new PeerCommand.Address("127.0.0.1", 9735));
+
+            var ended = hub.api.network().disconnect(TestStates.PEER);
+            hub.peer.expectMessageClass(PeerCommand.Disconnect.class).replyTo()
+                    .tell(new PeerCommand.Answer.Failure("it is not connected"));
+            TestHub.get(ended);
+            assertThat(permanent.load(listed)).isEmpty();
         }
     }
 

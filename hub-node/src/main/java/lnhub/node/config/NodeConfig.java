@@ -197,7 +197,7 @@ public record NodeConfig(
                 file(hub.section("seed"), "passphrase-file"),
                 listen,
                 PeerConfig.announced(hub),
-                PeerConfig.read(hub),
+                PeerConfig.read(hub, network),
                 api,
                 health,
                 cluster,

@@ -3,21 +3,45 @@ package lnhub.node.config;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import lnhub.actors.api.NodePortrait;
+import lnhub.actors.peer.Transport.Route;
+import lnhub.actors.peer.discovery.PeerAddress;
+import lnhub.node.transport.DnsSeeds;
 import lnhub.node.transport.TorProxy;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.OnionNames;
 
-/** How peers are reached: the section hub.tor. No name is looked up while it is read. */
-public record PeerConfig(TorProxy tor) {
+/**
+ * How peers are found and reached: the sections hub.peers and hub.tor. No name is looked up while they are read.
+ *
+ * @param seeds empty when none are asked
+ */
+public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<DnsSeeds> seeds) {
     private static final Pattern ADDRESS =
             Pattern.compile("(?:\\[(?<ipv6>[0-9A-Fa-f:.]+)]|(?<host>[\\w.-]{1,255}))(?::(?<port>[0-9]{1,5}))?");
+    private static final Pattern DOMAIN = Pattern.compile("(?=.{1,240}$)[\\w-]{1,63}(\\.[\\w-]{1,63})+\\.?");
     private static final int SOCKS_PORT = 9050;
+    private static final int LIGHTNING_PORT = 9735;
+    /** Those that lnd asks. */
+    private static final Map<String, List<String>> DEFAULT_SEEDS = Map.of(
+            "mainnet", List.of("nodes.lightning.wiki", "lseed.bitcoinstats.com"),
+            "testnet", List.of("test.nodes.lightning.wiki"),
+            "testnet4", List.of("test4.nodes.lightning.wiki"),
+            "signet", List.of("signet.nodes.lightning.wiki"));
+    /** The name server of the default seeds. Tor resolves no SRV records, and cannot reach this machine's server. */
+    private static final InetSocketAddress SERVER_THROUGH_TOR =
+            InetSocketAddress.createUnresolved("soa.nodes.lightning.wiki", DnsSeeds.DNS_PORT);
 
-    static PeerConfig read(Settings hub) {
-        return new PeerConfig(tor(hub.section("tor")));
+    static PeerConfig read(Settings hub, String network) {
+        TorProxy tor = tor(hub.section("tor"));
+        Settings peers = hub.section("peers");
+        return new PeerConfig(tor, peers.texts("permanent").stream().map(text -> permanent(peers, text, tor)).toList(),
+                seeds(peers, network, tor));
     }
 
     /** The setting hub.announce-addresses. */
@@ -39,6 +63,51 @@ public record PeerConfig(TorProxy tor) {
         Optional<InetSocketAddress> socks = tor.parsed("socks", "empty or like 127.0.0.1:9050",
                 text -> text.isEmpty() ? Optional.empty() : Optional.of(server(text, SOCKS_PORT)));
         return new TorProxy(socks, tor.flag("skip-proxy-for-clearnet-targets"));
+    }
+
+    private static PeerAddress permanent(Settings peers, String text, TorProxy tor) {
+        PeerAddress peer;
+        try {
+            peer = peer(text);
+        } catch (IllegalArgumentException wrong) {
+            throw peers.wrong("permanent", "a list of \"pubkey@host:port\", unlike " + text);
+        }
+        if (tor.route(peer.host()) == Route.NONE) {
+            throw peers.wrong("permanent", "without " + peer.host() + (OnionNames.isValid(peer.host())
+                    ? " while hub.tor.socks is empty" : ", which is not a valid onion address of version 3"));
+        }
+        return peer;
+    }
+
+    private static PeerAddress peer(String text) {
+        String[] parts = text.split("@", 2);
+        PublicKey nodeId = PublicKey.fromHex(parts[0]);
+        InetSocketAddress address = address(parts.length == 2 ? parts[1] : "", LIGHTNING_PORT);
+        return new PeerAddress(nodeId, address.getHostString(), address.getPort());
+    }
+
+    private static Optional<DnsSeeds> seeds(Settings peers, String network, TorProxy tor) {
+        List<String> own = peers.texts("dns-seeds");
+        if (!own.stream().allMatch(DOMAIN.asMatchPredicate()) || own.stream().anyMatch(OnionNames::isOnion)) {
+            throw peers.wrong("dns-seeds", "a list of domains, like seed.example.org");
+        }
+        Optional<InetSocketAddress> server = peers.parsed("dns-server", "empty or like 192.0.2.1:53",
+                text -> text.isEmpty() ? Optional.empty() : Optional.of(server(text, DnsSeeds.DNS_PORT)));
+        boolean isLocalTrial = own.stream().allMatch(domain -> domain.endsWith(".test"))
+                && server.filter(address -> address.getHostString().equals("127.0.0.1")).isPresent();
+        if (network.equals("regtest") && !own.isEmpty() && !isLocalTrial) {
+            throw peers.wrong("dns-seeds", "empty on regtest, or under .test with hub.peers.dns-server at 127.0.0.1");
+        }
+        if (tor.takesEverything() && server.isEmpty()) {
+            if (!own.isEmpty()) {
+                throw peers.wrong("dns-server", "a name server that Tor reaches when hub.peers.dns-seeds are given");
+            }
+            server = Optional.of(SERVER_THROUGH_TOR);
+        }
+        List<String> usual = peers.flag("use-default-seeds") ? DEFAULT_SEEDS.getOrDefault(network, List.of())
+                : List.of();
+        List<String> domains = Stream.concat(own.stream(), usual.stream()).toList();
+        return domains.isEmpty() ? Optional.empty() : Optional.of(new DnsSeeds(domains, server, tor));
     }
 
     private static InetSocketAddress server(String text, int usualPort) {

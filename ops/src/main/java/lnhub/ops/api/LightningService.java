@@ -153,7 +153,8 @@ final class LightningService extends BackupService {
             long usual = OnionNames.isOnion(address[0]) ? DEFAULT_ONION_CONNECT_SECONDS : DEFAULT_CONNECT_SECONDS;
             long seconds = request.getTimeout() == 0 ? usual : request.getTimeout();
             return node.connect(Requests.publicKey("addr.pubkey", request.getAddr().getPubkey()), address[0],
-                    Requests.port(address[1]), Duration.ofSeconds(Requests.within("timeout", seconds, 1, 600)));
+                    Requests.port(address[1]), Duration.ofSeconds(Requests.within("timeout", seconds, 1, 600)),
+                    request.getPerm());
         }, done -> ConnectPeerResponse.newBuilder()
                 .setStatus("connection to " + request.getAddr().getPubkey() + "@" + request.getAddr().getHost()
                         + " initiated").build());

@@ -54,8 +54,8 @@ final class LookupVerbs {
         }
     }
 
-    @Command(name = "disconnect", description = "End the connection to a peer. One with channels is dialled again after"
-            + " a minute.")
+    @Command(name = "disconnect", description = "End the connection to a peer. It is permanent no longer; one with"
+            + " channels, or in the settings, is dialled again after a minute.")
     static final class Disconnect extends Verb {
         @Parameters(arity = "0..1", paramLabel = "PUBKEY", description = "node id")
         private String nodeId;

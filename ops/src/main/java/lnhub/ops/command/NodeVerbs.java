@@ -113,7 +113,7 @@ final class NodeVerbs {
     static final class Connect extends Verb {
         @Parameters(paramLabel = "PUBKEY@HOST[:PORT]", description = "the peer's node id and address")
         private String peer;
-        @Option(names = "--perm", description = "accepted as lncli has it; peers with channels are always kept")
+        @Option(names = "--perm", description = "dial it whenever it is away, even without a channel, until disconnect")
         private boolean permanent;
         @Option(names = "--timeout", paramLabel = "SECONDS",
                 description = "how long to try (default: 30, and 90 for an onion address)")

@@ -130,6 +130,8 @@ class VerbsTest extends VerbsFixture {
         assertThat(node.last(String.class)).isEqualTo(FakeNode.PEER + "@127.0.0.1:9736");
         json("connect", FakeNode.PEER + "@::1");
         assertThat(node.last(String.class)).isEqualTo(FakeNode.PEER + "@::1:9735");
+        json("connect", "--perm", FakeNode.PEER + "@::1");
+        assertThat(node.last(String.class)).isEqualTo(FakeNode.PEER + "@::1:9735 permanently");
         assertThat(json("listpeers").path("peers").path(0).path("ping_time").asText()).isEqualTo("5000");
     }
 

@@ -44,6 +44,26 @@ class TablesTest {
 
     @ParameterizedTest
     @EnumSource(Dialect.class)
+    void permanentPeersAreBoundedAndKeepTheirLastAddress(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = tables(dialect)) {
+            PermanentPeerTable peers = new PermanentPeerTable(tables);
+            assertThat(peers.put(new PermanentPeerTable.Row(PEER, "old.test", 1))).isTrue();
+            List<Integer> others = IntStream.range(1, PermanentPeerTable.MAX_ROWS).boxed().toList();
+            Sql.transaction(tables, connection -> Sql.batch(connection, "INSERT INTO permanent_peer VALUES (?, '', 1)",
+                    others, n -> List.of(PublicKey.fromHex("03" + id(n).toHex()).toArray())));
+            PermanentPeerTable.Row late = new PermanentPeerTable.Row(PublicKey.fromHex("02" + id(1).toHex()), "::1", 1);
+            PermanentPeerTable.Row moved = new PermanentPeerTable.Row(PEER, "new.test", 2);
+
+            assertThat(peers.put(late)).isFalse();
+            assertThat(peers.put(moved)).isTrue();
+            assertThat(peers.all()).hasSize(PermanentPeerTable.MAX_ROWS).contains(moved);
+            assertThat(List.of(peers.remove(PEER), peers.remove(PEER), peers.put(late)))
+                    .containsExactly(true, false, true);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
     void forwardsAreCountedOnceAndPagedByTime(Dialect dialect) throws SQLException {
         try (HikariDataSource tables = tables(dialect)) {
             ForwardingHistory history = new ForwardingHistory(tables);

@@ -231,7 +231,7 @@ final class SimulatedNode implements NodeApi {
     }
 
     @Override
-    public CompletionStage<Void> connect(PublicKey peer, String host, int port, Duration timeout) {
+    public CompletionStage<Void> connect(PublicKey peer, String host, int port, Duration timeout, boolean permanent) {
         synchronized (network) {
             if (!network.connected.add(alias + network.aliases.get(peer))) {
                 throw new Refused(Refused.Code.ALREADY_EXISTS, "already connected");

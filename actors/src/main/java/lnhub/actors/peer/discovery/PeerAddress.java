@@ -1,0 +1,7 @@
+package lnhub.actors.peer.discovery;
+
+import lnhub.protocol.crypto.PublicKey;
+
+/** A node, and where to dial it. */
+public record PeerAddress(PublicKey nodeId, String host, int port) {
+}
