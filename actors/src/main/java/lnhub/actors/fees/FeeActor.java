@@ -4,7 +4,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.cluster.typed.Cluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -58,8 +57,9 @@ public final class FeeActor {
 
     private Behavior<Message> onMessage(Message message) {
         switch (message) {
-            case Tick _ -> context.pipeToSelf(CompletableFuture.completedFuture(OldestMember.isSelf(context.getSystem()))
-                    .thenCompose(oldest -> rounds.step(oldest && awake.getAsBoolean())),
+            case Tick _ -> context.pipeToSelf(
+                    CompletableFuture.completedFuture(OldestMember.isSelf(context.getSystem()))
+                            .thenCompose(oldest -> rounds.step(oldest && awake.getAsBoolean())),
                     (_, failure) -> new Stepped(failure));
             case Stepped(Throwable failure) when failure == null -> timers.startSingleTimer(new Tick(), tick);
             case Stepped(Throwable failure) -> {

@@ -80,10 +80,10 @@ final class Signals {
         List<ShortChannelId> own = ours.stream().map(one -> one.channel.shortChannelId()).toList();
         List<PeerSignals.Offer> offers = new ArrayList<>();
         for (ShortChannelId id : graph.graph().node(peer).map(Node::channels).orElse(List.of())) {
-            graph.graph().channel(id).filter(channel -> !channel.isSpent() && !own.contains(id)).ifPresent(channel ->
-                    channel.direction(1 - end(channel, peer)).filter(Direction::enabled).ifPresent(towards ->
-                            offers.add(new PeerSignals.Offer(towards.update().feeProportionalMillionths(),
-                                    channel.capacityMsat()))));
+            graph.graph().channel(id).filter(channel -> channel.isChecked() && !channel.isSpent() && !own.contains(id))
+                    .ifPresent(channel -> channel.direction(1 - end(channel, peer)).filter(Direction::enabled)
+                            .ifPresent(towards -> offers.add(new PeerSignals.Offer(
+                                    towards.update().feeProportionalMillionths(), channel.capacityMsat()))));
         }
         return PeerSignals.median(offers);
     }

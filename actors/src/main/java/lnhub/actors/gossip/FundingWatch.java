@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
 final class FundingWatch {
     private static final Logger LOG = LoggerFactory.getLogger(FundingWatch.class);
     private static final int UNKNOWN = -1;
+    /** After a long stop every stored update is stale. Peers get this long to bring newer ones. */
+    private static final long REFRESH_SECONDS = 3_600;
 
     private final ActorContext<GossipCommand> context;
     private final TimerScheduler<GossipCommand> timers;
@@ -38,6 +40,7 @@ final class FundingWatch {
     private final FundingLookups lookups;
     private final FundingRecheck recheck;
     private final FundingOutputs spends;
+    private final long startedSeconds;
     private final RareWarning trouble = new RareWarning();
     private Optional<Subscription> blocks = Optional.empty();
     /** Of each answer of the chain or a member that the rules have not spoken about yet, in their order. */
@@ -55,6 +58,7 @@ final class FundingWatch {
         this.validation = validation;
         this.heights = heights;
         this.funded = funded;
+        this.startedSeconds = services.nowSeconds();
         this.spends = services.graph().fundings();
         this.lookups = new FundingLookups(services.limits(), this::ask);
         this.recheck = new FundingRecheck(context, services.chain(), validation);
@@ -188,7 +192,8 @@ final class FundingWatch {
             for (ShortChannelId shortChannelId : closed) {
                 next = next.fundingSpent(shortChannelId, m.height());
             }
-            return new Outcome.Accepted(next.pruned(m.height(), now), List.of());
+            return new Outcome.Accepted(Math.abs(now - startedSeconds) < REFRESH_SECONDS
+                    ? next.withoutSpent(m.height()) : next.pruned(m.height(), now), List.of());
         }, outcome -> {
             judgedHeight = m.height();
             // What has left the graph, or never entered it; but not what is about to enter.

@@ -2,7 +2,6 @@ package lnhub.actors.gossip;
 
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
-import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +29,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class GraphStore {
     private static final Logger LOG = LoggerFactory.getLogger(GraphStore.class);
-    /** The class of SQL states for a connection that has failed. */
-    private static final String NO_CONNECTION = "08";
+    /**
+     * How the SQL states begin that speak of the table itself: it or a column is missing, or its file is corrupt
+     * (PostgreSQL, H2). Any other failure, such as a shutdown or a full disk, says nothing of what is stored.
+     */
+    private static final List<String> DAMAGE = List.of("42", "XX", "90030");
 
     private final GraphRecords records;
     private final KryoCodec codec;
@@ -68,8 +70,7 @@ public final class GraphStore {
         try {
             rows = records.page(at.kind(), at.after());
         } catch (SQLException failed) {
-            if (failed instanceof SQLTransientException
-                    || String.valueOf(failed.getSQLState()).startsWith(NO_CONNECTION)) {
+            if (DAMAGE.stream().noneMatch(String.valueOf(failed.getSQLState())::startsWith)) {
                 throw failed;
             }
             LOG.warn("the stored graph cannot be read, and is rebuilt from peers: {}", failed.getMessage());

@@ -49,6 +49,8 @@ final class MemberSyncs {
         long askedMs;
         boolean toCompare = true;
         boolean merging;
+        /** Whether a comparison has covered its whole graph. */
+        boolean takenOver;
         /** When the last comparison began. */
         long comparedMs;
 
@@ -143,7 +145,7 @@ final class MemberSyncs {
 
     void received(MemberMessage.Synced m) {
         Member member = all.get(m.from());
-        followedSynced |= member != null && member.isFollowed() && !member.merging;
+        followedSynced |= member != null && member.takenOver && member.isFollowed() && !member.merging;
     }
 
     /** Whether we have taken over the graph of a member that is synced: peers may all be connected to that one. */
@@ -289,6 +291,7 @@ final class MemberSyncs {
             LOG.info("took over what {} knows: now {} channels", running.member.ref.path(),
                     digests.graph().channelCount());
             comparison = Optional.empty();
+            running.member.takenOver = true;
             follow(running.member);
             next();
         } else {

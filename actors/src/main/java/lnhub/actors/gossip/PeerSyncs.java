@@ -225,7 +225,7 @@ final class PeerSyncs {
                 go.send().stream().filter(message -> !(message instanceof GossipTimestampFilter))
                         .forEach(message -> send(peer, message));
                 if (go.next() instanceof SyncState.Idle) {
-                    progress.completed(peer, active);
+                    progress.completed(peer, active, queued);
                     finished(peer);
                 }
                 return Optional.empty();

@@ -36,6 +36,8 @@ final class StoredGraph {
             Thread.ofPlatform().daemon().name("graph-store").factory());
     private final Cancellable lastWrite;
     private boolean loaded;
+    /** Whether the store has rows that were not loaded. */
+    private volatile boolean partial;
     private CompletableFuture<Done> writing = CompletableFuture.completedFuture(Done.getInstance());
     /** The {@link GraphView#changes} that the store has. */
     private volatile long written = -1;
@@ -73,6 +75,7 @@ final class StoredGraph {
             try {
                 page = store.read(at);
             } catch (SQLException | RuntimeException failed) {
+                partial = true;
                 LOG.warn("the stored graph is not loaded whole, the rest is fetched from peers: {}", failed.toString());
             } finally {
                 self.tell(new GossipInternal.Stored(page));
@@ -94,11 +97,14 @@ final class StoredGraph {
         }
     }
 
-    /** Behind a write that is under way. Nothing is written before all is loaded: that would delete the rest. */
+    /**
+     * Behind a write that is under way. Nothing is written before all is loaded, or fetched from peers in its place:
+     * that would delete the rest.
+     */
     CompletableFuture<Done> write() {
         long changes = view.changes();
         Graph graph = view.graph();
-        if (loaded && changes != written) {
+        if (loaded && (!partial || view.isSynced()) && changes != written) {
             writing = CompletableFuture.supplyAsync(() -> {
                 try {
                     store.write(graph, view.fundings());

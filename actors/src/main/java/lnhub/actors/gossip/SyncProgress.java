@@ -13,11 +13,15 @@ final class SyncProgress {
     /** Those who were being asked at that time, and still are: they may know more. */
     private final Set<GossipPeer> awaited = new HashSet<>();
 
-    /** The peer has answered all that we have asked. */
-    void completed(GossipPeer peer, Collection<GossipPeer> active) {
+    /** The peer has answered all that we have asked. After one that knows nothing, all others get their turn. */
+    void completed(GossipPeer peer, Collection<GossipPeer> active, Collection<GossipPeer> queued) {
         if (peer.listed > mostListed) {
             mostListed = peer.listed;
+            awaited.clear();
             awaited.addAll(active);
+            if (peer.listed == 0) {
+                awaited.addAll(queued);
+            }
         }
     }
 

@@ -81,6 +81,8 @@ final class Dialler {
     void disconnected() {
         tellPresence(false);
         pauses.disconnected();
+        // Even a short connection may have left an HTLC: the next attempt looks.
+        urgent = true;
         lost();
     }
 

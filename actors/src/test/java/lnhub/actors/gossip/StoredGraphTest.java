@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.persistence.journal.JournalConfig;
@@ -206,6 +207,47 @@ class StoredGraphTest extends GossipFixture {
         eventually(() -> assertKnown(node, ID));
         stopInOrder(node);
         assertThat(storedChannels()).isOne();
+    }
+
+    /** A shutdown, a cancelled query, a full disk, a lost connection. */
+    @ParameterizedTest
+    @ValueSource(strings = {"57P01", "57014", "53100", "08006"})
+    void aReadThatFailsOnceDeletesNothing(String sqlState) {
+        stopInOrder(toldOfAb());
+        AtomicBoolean failed = new AtomicBoolean();
+        try (HikariDataSource failing = new HikariDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (failed.compareAndSet(false, true)) {
+                    throw new SQLException("for a moment", sqlState);
+                }
+                return database.getConnection();
+            }
+        }) {
+            store = new GraphStore(failing, CODEC, US.id());
+            TestNode node = start();
+            peer(node, B).awaits(QueryChannelRange.class);
+            stopInOrder(node);
+
+            assertThat(storedChannels()).isOne();
+        }
+    }
+
+    @Test
+    void afterALongStopPeersHaveAnHourToRefreshStaleChannels() {
+        stopInOrder(toldOfAb());
+        clock.advance(Duration.ofDays(15));
+        TestNode node = start();
+        RawPeer peer = peer(node, B);
+        peer.awaits(QueryChannelRange.class);
+
+        chain.block();
+        peer.settled();
+        assertThat(node.graph().channel(ID)).isPresent();
+
+        clock.advance(Duration.ofHours(1));
+        chain.block();
+        eventually(() -> assertThat(node.graph().channel(ID)).isEmpty());
     }
 
     @Test

@@ -2,8 +2,10 @@ package lnhub.actors.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +62,19 @@ class SyncedToGraphTest extends GossipFixture {
         RawPeer next = peer(node, B);
         next.lists(ID);
         assertThat(isSynced(next)).isTrue();
+    }
+
+    @Test
+    void notByWalletsThatKnowNothingWhileARouterWaitsForItsTurn() {
+        List<RawPeer> wallets = IntStream.range(0, TestNode.LIMITS.syncsAtOnce())
+                .mapToObj(i -> peer(node, Party.of(50 + i))).toList();
+        RawPeer router = peer(node, A);
+
+        wallets.forEach(RawPeer::lists);
+        assertThat(isSynced(wallets.getLast())).isFalse();
+
+        router.lists();
+        assertThat(isSynced(router)).isTrue();
     }
 
     @Test

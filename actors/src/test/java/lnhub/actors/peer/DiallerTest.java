@@ -130,6 +130,10 @@ class DiallerTest {
                 switch (message) {
                     case PeerCommand.Reconnect again -> dialler.reconnect(state, false);
                     case PeerCommand.Dialled dialled -> dialler.dialled(dialled, false);
+                    case PeerCommand.Disconnect _ -> {
+                        dialler.connected();
+                        dialler.disconnected();
+                    }
                     case PeerCommand.Connect connect -> dialler.connect(connect, false);
                     case PeerCommand.Query query -> query.replyTo().tell(
                             new PeerCommand.Status(false, Optional.empty(), false, Optional.empty(), 0, 1));
@@ -164,6 +168,22 @@ class DiallerTest {
         pass(List.of(idle, withHtlcs), step, 35);
         assertThat(idle.longestPause()).isGreaterThanOrEqualTo(Pauses.LONGEST.dividedBy(2));
         assertThat(withHtlcs.longestPause()).isLessThanOrEqualTo(step.multipliedBy(2));
+    }
+
+    @Test
+    void aPeerThatWasLongAwayAndLeavesAnHtlcInAShortConnectionIsDialledSoon() {
+        Away brief = new Away(Optional.empty());
+        brief.settle();
+        now = now.plus(Duration.ofHours(1));
+        pass(List.of(brief), Duration.ofSeconds(30), 35);
+        brief.dialled.clear();
+
+        brief.hasHtlcs = true;
+        brief.peer.tell(new PeerCommand.Disconnect(kit.<PeerCommand.Answer>createTestProbe().ref()));
+        brief.settle();
+        pass(List.of(brief), Pauses.SHORT, 2);
+
+        assertThat(brief.dialled).isNotEmpty();
     }
 
     /** If both succeeded, the second connection would end the first. */

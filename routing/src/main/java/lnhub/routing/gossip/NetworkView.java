@@ -268,6 +268,11 @@ public final class NetworkView {
                 refused.at(blockHeight));
     }
 
+    /** As {@link #pruned}, but stale channels stay. */
+    public NetworkView withoutSpent(int blockHeight) {
+        return new NetworkView(rules, Pruning.ofSpent(graph, blockHeight), waiting, refused.at(blockHeight));
+    }
+
     Accepted announced(NodeAnnouncement m, UpdateBudget budget) {
         NetworkView view = with(graph.with(new Node.Announced(m, spent(budget))), waiting);
         // "If more than one type 5 address is announced: MUST not forward the node_announcement."

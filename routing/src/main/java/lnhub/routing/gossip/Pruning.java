@@ -1,6 +1,7 @@
 package lnhub.routing.gossip;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
@@ -13,13 +14,26 @@ final class Pruning {
 
     /** The graph without the channels that are over. */
     static Graph of(Graph graph, GossipRules rules, int blockHeight, long nowSeconds) {
+        return without(graph, channel -> isOver(channel, rules, blockHeight, nowSeconds));
+    }
+
+    /** The graph without those of them that are spent. */
+    static Graph ofSpent(Graph graph, int blockHeight) {
+        return without(graph, channel -> isGone(channel, blockHeight));
+    }
+
+    private static Graph without(Graph graph, Predicate<Channel> over) {
         Graph next = graph;
         for (Channel channel : graph.channels()) {
-            if (isOver(channel, rules, blockHeight, nowSeconds)) {
+            if (over.test(channel)) {
                 next = next.without(channel.shortChannelId());
             }
         }
         return next;
+    }
+
+    private static boolean isGone(Channel channel, int blockHeight) {
+        return channel.spentHeight().filter(spent -> blockHeight - spent >= GossipRules.FORGET_BLOCKS).isPresent();
     }
 
     /**
@@ -27,12 +41,10 @@ final class Pruning {
      * for a channel to be of use. One with no update at all is given two weeks of blocks.
      */
     private static boolean isOver(Channel channel, GossipRules rules, int blockHeight, long nowSeconds) {
-        boolean gone = channel.spentHeight()
-                .filter(spent -> blockHeight - spent >= GossipRules.FORGET_BLOCKS).isPresent();
         boolean stale = channel.hasUpdate()
                 ? isStale(channel.direction(0), nowSeconds) || isStale(channel.direction(1), nowSeconds)
                 : channel.shortChannelId().blockHeight() < blockHeight - 2016;
-        return gone || stale && !isOurs(channel, rules);
+        return isGone(channel, blockHeight) || stale && !isOurs(channel, rules);
     }
 
     /** The next to give way, if the graph holds too much. */
