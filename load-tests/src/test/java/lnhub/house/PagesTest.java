@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PagesTest {
     private static final Pattern WORD = Pattern.compile("\\w+");
     /** Written like types of ours: other people's, and what the guide's examples would add. */
-    private static final Set<String> STRANGERS = Set.of("BouncyCastle", "ArchUnit", "GetNodeInfo", "RecordSerializer");
+    private static final Set<String> STRANGERS = Set.of("BouncyCastle", "ArchUnit", "GetNodeInfo", "RecordSerializer",
+            "HiddenServiceDir", "HiddenServicePort");
 
     @TempDir
     Path folder;
