@@ -1,13 +1,16 @@
 package lnhub.actors.channel;
 
+import java.util.Optional;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.OnionPeeler;
 import lnhub.protocol.onion.PeelResult;
+import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -27,8 +30,9 @@ public final class OnionKey implements Context.NodeKey {
     }
 
     @Override
-    public PeelResult peel(ChannelRef incoming, long htlcId, Bytes onion, Bytes32 paymentHash) {
-        PeelResult result = peelAccepted(onion, paymentHash);
+    public PeelResult peel(ChannelRef incoming, long htlcId, Bytes onion, Bytes32 paymentHash,
+            Optional<PublicKey> pathKey) {
+        PeelResult result = peelAccepted(onion, paymentHash, pathKey);
         if (result instanceof PeelResult.Peeled peeled
                 && seen.isReplay(peeled.onion().sharedSecret(), incoming, htlcId)) {
             return new PeelResult.BadOnion(FailureMessage.INVALID_ONION_HMAC, Hashes.sha256(onion.unsafeArray()));
@@ -37,8 +41,13 @@ public final class OnionKey implements Context.NodeKey {
     }
 
     @Override
-    public PeelResult peelAccepted(Bytes onion, Bytes32 paymentHash) {
-        return OnionPeeler.peel(key, onion, paymentHash);
+    public PeelResult peelAccepted(Bytes onion, Bytes32 paymentHash, Optional<PublicKey> pathKey) {
+        return OnionPeeler.peel(key, onion, paymentHash, pathKey);
+    }
+
+    @Override
+    public Optional<RouteBlinding.Unblinded> unblind(PublicKey pathKey, Bytes encrypted) {
+        return RouteBlinding.unblind(key, pathKey, encrypted);
     }
 
     @Override

@@ -175,7 +175,7 @@ public final class ForwardCounts {
         if (noted != null) {
             return noted;
         }
-        if (settlement instanceof Settlement.FailedMalformed malformed) {
+        if (settlement instanceof Settlement.FailedMalformed malformed && htlc.assignment().isEmpty()) {
             return new Reason(new Failure(Fault.PAYER, code(FailureMessage.ofMalformed(malformed.failureCode(),
                     malformed.sha256OfOnion()))), Optional.empty());
         }

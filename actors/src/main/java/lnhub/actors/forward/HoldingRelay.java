@@ -2,9 +2,11 @@ package lnhub.actors.forward;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.ChannelRef;
@@ -39,6 +41,11 @@ public record HoldingRelay(Relay rules, BooleanSupplier programs, BooleanSupplie
     public Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused,
             int blockHeight) {
         return rules.choose(incoming, payload, refused, blockHeight);
+    }
+
+    @Override
+    public Optional<ShortChannelId> channelWith(PublicKey peer) {
+        return rules.channelWith(peer);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes;
@@ -93,6 +94,11 @@ public final class HubRelay implements Relay {
     private List<InboundFee> inboundFees() {
         return incoming.flatMap(channels::get).map(channels::accepted).orElse(List.of()).stream()
                 .map(RelayPolicy::inbound).toList();
+    }
+
+    @Override
+    public Optional<ShortChannelId> channelWith(PublicKey peer) {
+        return channels.with(peer).stream().findFirst().map(NodeChannel::shortChannelId);
     }
 
     @Override

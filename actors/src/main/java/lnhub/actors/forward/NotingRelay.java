@@ -1,8 +1,10 @@
 package lnhub.actors.forward;
 
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.ChannelRef;
@@ -22,6 +24,11 @@ public record NotingRelay(Relay rules, ForwardCounts counts) implements Relay {
         Choice choice = rules.choose(incoming, payload, refused, blockHeight);
         counts.chosen(incoming, payload.shortChannelId(), choice);
         return choice;
+    }
+
+    @Override
+    public Optional<ShortChannelId> channelWith(PublicKey peer) {
+        return rules.channelWith(peer);
     }
 
     @Override

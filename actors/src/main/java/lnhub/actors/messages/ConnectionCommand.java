@@ -87,6 +87,10 @@ public sealed interface ConnectionCommand {
     record TakeStock() implements ConnectionCommand {
     }
 
+    /** Time to read on from a peer that has sent too many onion messages. */
+    record ThrottleOver() implements ConnectionCommand {
+    }
+
     /** Time to see whether the peer has read what it was answered. */
     record AnswerAgain() implements ConnectionCommand {
     }

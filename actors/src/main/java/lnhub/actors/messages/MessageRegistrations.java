@@ -73,6 +73,19 @@ public final class MessageRegistrations {
         }
     }
 
+    private record OfferV3(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry,
+            Bytes onion, long untilMs, long upstreamExpiry) {
+        Offer now() {
+            return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, untilMs, upstreamExpiry);
+        }
+    }
+
+    private record PeerFeaturesV1(boolean anySegwit, boolean upfrontShutdown, boolean largeChannels, boolean anchors) {
+        Command.PeerFeatures now() {
+            return new Command.PeerFeatures(anySegwit, upfrontShutdown, largeChannels, anchors);
+        }
+    }
+
     private record CloseV3(OptionalInt feeratePerKw, OptionalInt highestPerKw) {
         Command.Close now() {
             return new Command.Close(feeratePerKw, highestPerKw);
@@ -116,7 +129,8 @@ public final class MessageRegistrations {
         table.register(611, Command.PeerError.class, 1);
         table.register(612, Command.Connected.class, 1);
         table.register(613, Command.Disconnected.class, 1);
-        table.register(614, Command.PeerFeatures.class, 1);
+        table.register(614, Command.PeerFeatures.class, 2);
+        table.former(Command.PeerFeatures.class, 1, PeerFeaturesV1.class, PeerFeaturesV1::now);
         table.register(615, Command.Open.class, 2);
         table.former(Command.Open.class, 1, OpenV1.class, OpenV1::now);
         table.register(616, Command.Accept.class, 2);
@@ -160,9 +174,10 @@ public final class MessageRegistrations {
     }
 
     private static void fromOtherChannels(KryoRegistry.Builder table) {
-        table.register(640, Offer.class, 3);
+        table.register(640, Offer.class, 4);
         table.former(Offer.class, 1, OfferV1.class, OfferV1::now);
         table.former(Offer.class, 2, OfferV2.class, OfferV2::now);
+        table.former(Offer.class, 3, OfferV3.class, OfferV3::now);
         table.register(641, Command.OfferHtlc.class, 1);
         table.register(642, Command.UpstreamExpiring.class, 2);
         table.former(Command.UpstreamExpiring.class, 1, UpstreamExpiringV1.class, UpstreamExpiringV1::now);

@@ -183,7 +183,8 @@ public final class HtlcReports {
 
     /** Of an onion that cannot be read nobody knows where it was to go; lnd does not tell of those either. */
     private void refused(Htlc.Received htlc, Settlement settlement) {
-        if (step.nodeKey().peelAccepted(htlc.onion(), htlc.paymentHash()) instanceof PeelResult.Peeled peeled) {
+        if (step.nodeKey().peelAccepted(htlc.onion(), htlc.paymentHash(), htlc.pathKey())
+                instanceof PeelResult.Peeled peeled) {
             failure(peeled.onion(), settlement).ifPresent(failure ->
                     tell(htlc, wanted(peeled.onion()), refusal(failure, wanted(peeled.onion()))));
         }
@@ -194,7 +195,9 @@ public final class HtlcReports {
             case Settlement.Rejected rejected -> Optional.of(FailureMessage.decode(rejected.failure()));
             case Settlement.Failed failed -> FailureOnion.unwrap(List.of(onion.sharedSecret()), failed.reason())
                     .map(FailureOnion.Attributed::failure);
-            case Settlement.FailedMalformed malformed -> Optional.empty();
+            case Settlement.FailedMalformed malformed -> Optional.of(malformed)
+                    .filter(blinded -> blinded.failureCode() == FailureMessage.INVALID_ONION_BLINDING)
+                    .map(blinded -> new FailureMessage.InvalidOnionBlinding(blinded.sha256OfOnion()));
             case Settlement.Fulfilled fulfilled -> Optional.empty();
         };
     }

@@ -77,6 +77,9 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.news.Feed;
+import lnhub.actors.onionmessage.AddressedMessage;
+import lnhub.actors.onionmessage.OnionRelay;
 import lnhub.actors.payment.GraphRouteFinder;
 import lnhub.actors.payment.LearnedPairs;
 import lnhub.actors.payment.PatientFinder;
@@ -166,6 +169,7 @@ public final class NodeActors {
     private final OwnPortrait portrait;
     private final FeeServices fees;
     private final PermanentPeers permanentPeers;
+    private final OnionRelay onionMessages;
     private final AtomicLong connections = new AtomicLong();
     private final Connections peerConnections = new Connections(peer -> !directory().with(peer).isEmpty());
 
@@ -224,6 +228,7 @@ public final class NodeActors {
         this.awakening = new Awakening(system, localEntities.waking(), localEntities::areAllHere, members,
                 directory, missing);
         this.permanentPeers = new PermanentPeers(nodeId, tables.permanentPeers());
+        this.onionMessages = onionMessages(codec);
         startPeers();
         this.wakeUpCalls = new WakeUpCalls(system, outside.database(), outside.chain(), outside.view(), tables,
                 localEntities.waking(), localEntities.fallenAsleep(), directory, open);
@@ -237,6 +242,13 @@ public final class NodeActors {
     private NodeLedger ledger(KryoCodec codec) {
         return NodeLedger.of(outside.database(), codec, system.dispatchers().lookup(ASKING), settings.clock(),
                 hash -> invoices.expire(hash));
+    }
+
+    private OnionRelay onionMessages(KryoCodec codec) {
+        Feed<AddressedMessage> feed = Feed.shared(system, "onion-messages", AddressedMessage.class, codec);
+        OnionRelay relay = new OnionRelay(seed.nodeKey(), directory, feed::tell);
+        feed.listen(relay::deliver);
+        return relay;
     }
 
     private void shareDirectory() {
@@ -357,7 +369,7 @@ public final class NodeActors {
 
     private Transport.Inbound greet(PeerConnection connection) {
         ConnectionServices services = new ConnectionServices(InitMessages.OURS, settings.chainHash(), gossip,
-                settings.heartbeat(), peerConnections, localEntities.waking()::connected);
+                settings.heartbeat(), peerConnections, localEntities.waking()::connected, Optional.of(onionMessages));
         // Whoever remembers an actor that has ended keeps what it was made with: that must not be the connection.
         AtomicReference<PeerConnection> once = new AtomicReference<>(connection);
         ActorRef<ConnectionCommand> actor = system.systemActorOf(

@@ -9,6 +9,7 @@ import lnhub.actors.gossip.GossipRegistrations;
 import lnhub.actors.messages.MessageRegistrations;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.news.NewsRegistrations;
+import lnhub.actors.onionmessage.AddressedMessage;
 import lnhub.actors.payment.PaymentRegistrations;
 import lnhub.actors.peer.PeerEvent;
 import lnhub.actors.peer.PeerState;
@@ -47,5 +48,6 @@ public final class NodeRegistry {
         table.register(402, PeerCommand.Address.class, 1);
         table.register(403, PeerEvent.ChannelBegun.class, 1);
         table.register(404, PeerEvent.ChannelEnded.class, 1);
+        table.register(405, AddressedMessage.class, 1);
     }
 }

@@ -27,6 +27,7 @@ import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.OnionMessage;
 import lnhub.protocol.wire.OpenChannel;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
@@ -56,6 +57,9 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** Until the first heartbeat init must have come. lnd looks its channels up before it says that. */
     private static final Duration INIT_WITHIN = Duration.ofSeconds(30);
 
+    /** For so long dropped onion messages count as waiting: who floods is read at a few hundred kilobytes a second. */
+    private static final Duration THROTTLE = Duration.ofMillis(200);
+
     private final PeerConnection peer;
     private final ConnectionServices services;
     private final Entities entities;
@@ -74,6 +78,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private final PeerLog log = new PeerLog();
     private final PendingAnswers answers;
     private boolean paused;
+    private int droppedBytes;
     private String why = "the node is stopping";
 
     public static Behavior<ConnectionCommand> create(PeerConnection peer, ConnectionServices services,
@@ -124,6 +129,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case ConnectionCommand.Heartbeat beat -> heartbeat();
             case ConnectionCommand.TakeStock awake -> takeStock();
             case ConnectionCommand.AnswerAgain again -> answerAgain();
+            case ConnectionCommand.ThrottleOver over -> {
+                peer.queued(-droppedBytes);
+                droppedBytes = 0;
+            }
             case ConnectionCommand.Closed closed -> {
                 why = closed.why();
                 return Behaviors.stopped();
@@ -144,6 +153,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private Behavior<ConnectionCommand> closed() {
         close(why);
         services.connections().closed(peer, traffic, entities);
+        services.onionMessages().ifPresent(relay -> relay.closed(peer));
         if (initialised) {
             traffic.lastWords(early, getContext().getSelf(), services.connections().lastWords())
                     .forEach(entities.peer(peer.nodeId())::tell);
@@ -154,8 +164,13 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private void received(Message message, int bytes) {
-        peer.queued(-bytes);
         presence.heard();
+        if (initialised && message instanceof OnionMessage onion
+                && services.onionMessages().filter(relay -> relay.received(peer, onion)).isEmpty()) {
+            throttle(bytes);
+            return;
+        }
+        peer.queued(-bytes);
         switch (message) {
             case Message any when !initialised -> first(any);
             case Init again -> refuse("init was sent twice");
@@ -171,8 +186,17 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case GossipMessage gossip -> services.gossip().tell(
                     new GossipCommand.FromPeer(getContext().getSelf(), peer.nodeId(), gossip));
             case ChannelMessage channel -> forChannels(channel);
+            case OnionMessage relayed -> { }
             case UnknownMessage unknown -> services.connections().heard(peer, unknown);
         }
+    }
+
+    /** Even to decrypt and drop them costs a core, if they are read as fast as they come. */
+    private void throttle(int bytes) {
+        if (droppedBytes == 0) {
+            timers.startSingleTimer(new ConnectionCommand.ThrottleOver(), THROTTLE);
+        }
+        droppedBytes += bytes;
     }
 
     /** Nothing may come before init, and what it says may be reason to part (BOLT 1, "The init Message"). */
@@ -189,6 +213,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         initialised = true;
         timers.startTimerWithFixedDelay(HEARTBEAT, new ConnectionCommand.Heartbeat(), services.heartbeat());
         services.connections().opened(peer);
+        services.onionMessages().ifPresent(relay -> relay.connected(peer, init.features()));
         connected = new PeerCommand.Connected(getContext().getSelf(), InitMessages.kept(init.features()),
                 InitMessages.channelFeatures(init.features(), services.features()),
                 PeerCommand.Address.of(peer.remote()), peer.incoming());

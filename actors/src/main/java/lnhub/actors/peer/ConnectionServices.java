@@ -2,8 +2,10 @@ package lnhub.actors.peer;
 
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import lnhub.actors.gossip.GossipCommand;
+import lnhub.actors.onionmessage.OnionRelay;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
@@ -17,9 +19,15 @@ import lnhub.protocol.wire.Init;
  * @param connections of this process, this one among them
  * @param turn runs what it is given, in any thread, when this peer's channels may hear of the connection; what it
  *     returns is to be run when they have, or it has ended
+ * @param onionMessages empty: they are dropped
  */
 public record ConnectionServices(Features features, Bytes32 chainHash, ActorRef<GossipCommand> gossip,
-        Duration heartbeat, Connections connections, BiFunction<PublicKey, Runnable, Runnable> turn) {
+        Duration heartbeat, Connections connections, BiFunction<PublicKey, Runnable, Runnable> turn,
+        Optional<OnionRelay> onionMessages) {
+    public ConnectionServices(Features features, Bytes32 chainHash, ActorRef<GossipCommand> gossip, Duration heartbeat,
+            Connections connections, BiFunction<PublicKey, Runnable, Runnable> turn) {
+        this(features, chainHash, gossip, heartbeat, connections, turn, Optional.empty());
+    }
 
     boolean shareQueries(Init theirs) {
         return theirs.features().supports(Features.GOSSIP_QUERIES) && features.supports(Features.GOSSIP_QUERIES);

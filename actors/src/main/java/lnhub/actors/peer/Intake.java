@@ -9,6 +9,7 @@ import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.OnionMessage;
 
 /**
  * The way from a connection into the mailbox of its {@link ConnectionActor}. Each message is counted in here and out
@@ -38,6 +39,7 @@ public final class Intake implements Transport.Inbound {
         return MESSAGE_BYTES + switch (received.message()) {
             case GossipMessage m -> GossipSize.of(m);
             case ChannelMessage m -> wire + m.tlvs().records().size() * RECORD_BYTES;
+            case OnionMessage m -> wire + m.tlvs().records().size() * RECORD_BYTES;
             case Init m -> wire + m.tlvs().records().size() * RECORD_BYTES;
             default -> wire;
         };

@@ -61,7 +61,8 @@ class OnionOfTwoChannelsTest extends ChannelEntityFixture {
 
     @Test
     void theFundingIsWatchedAlthoughAnotherHtlcHadTheSameOnion() {
-        assertThat(onionKey.peel(TestStates.ref(2), 9, ONION, HASH)).isInstanceOf(PeelResult.Peeled.class);
+        assertThat(onionKey.peel(TestStates.ref(2), 9, ONION, HASH, Optional.empty()))
+                .isInstanceOf(PeelResult.Peeled.class);
         assertFundingIsWatched();
     }
 }

@@ -28,6 +28,7 @@ class MessageRegistrationsTest {
             "PeerCommand$Unknown", "PeerCommand$LookAfter",
             "ConnectionCommand$Received", "ConnectionCommand$ReportUnsent", "ConnectionCommand$Closed",
             "ConnectionCommand$AnswerAgain", "ConnectionCommand$Heartbeat", "ConnectionCommand$Introduce",
+            "ConnectionCommand$ThrottleOver",
             "ConnectionCommand$Gone", "ConnectionCommand$TakeStock",
             "InvoiceCommand$Next", "InvoiceCommand$Look", "PaymentCommand$Next", "PaymentCommand$AskAgain",
             "PaymentCommand$RouteFound", "PaymentCommand$WatcherGone", "PaymentCommand$Listed",

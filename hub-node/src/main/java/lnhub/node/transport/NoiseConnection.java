@@ -29,6 +29,7 @@ import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.MessageCodec;
+import lnhub.protocol.wire.OnionMessage;
 import lnhub.protocol.wire.UnknownMessage;
 import lnhub.protocol.wire.Warning;
 import org.slf4j.Logger;
@@ -316,16 +317,19 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
         }
     }
 
-    /** Gossip is somebody else's: a peer may pass on what we cannot read, and would say it again at each connection. */
+    /**
+     * Gossip is somebody else's: a peer may pass on what we cannot read, and would say it again at each connection. The
+     * path key of an onion message is somebody else's too.
+     */
     private void read(byte[] bytes, int length) throws MalformedMessage {
         try {
             deliver(MessageCodec.decode(bytes, 0, length));
         } catch (MalformedMessage malformed) {
             int type = length < 2 ? 0 : (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
-            if (type < ChannelAnnouncement.TYPE || type > ChannelUpdate.TYPE) {
+            if ((type < ChannelAnnouncement.TYPE || type > ChannelUpdate.TYPE) && type != OnionMessage.TYPE) {
                 throw malformed;
             }
-            LOG.debug("gossip from {} is left unread: {}", nodeId, malformed.getMessage());
+            LOG.debug("a message from {} is left unread: {}", nodeId, malformed.getMessage());
         }
     }
 

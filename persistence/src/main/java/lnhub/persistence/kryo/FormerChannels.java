@@ -236,7 +236,28 @@ final class FormerChannels {
         }
     }
 
+    /** Before attribution_data. */
+    record FulfilledV1(Bytes32 preimage) {
+    }
+
+    record FailedV1(Bytes reason) {
+    }
+
+    /** Before hold times and blinded paths. */
+    record ToChannelV1(Bytes32 sharedSecret, ChannelRef outgoing, long amountOutMsat, List<ChannelRef> refused) {
+        Assignment.ToChannel now() {
+            return new Assignment.ToChannel(sharedSecret, outgoing, amountOutMsat, refused);
+        }
+    }
+
+    record ToPayeeV1(Bytes32 sharedSecret) {
+    }
+
     static void register(KryoRegistry.Builder table) {
+        table.former(Settlement.Fulfilled.class, 1, FulfilledV1.class, old -> new Settlement.Fulfilled(old.preimage));
+        table.former(Settlement.Failed.class, 1, FailedV1.class, old -> new Settlement.Failed(old.reason));
+        table.former(Assignment.ToChannel.class, 1, ToChannelV1.class, ToChannelV1::now);
+        table.former(Assignment.ToPayee.class, 1, ToPayeeV1.class, old -> new Assignment.ToPayee(old.sharedSecret));
         table.former(Htlc.Offered.class, 1, OfferedV1.class, OfferedV1::now);
         table.former(Htlc.Offered.class, 2, OfferedV2.class, OfferedV2::now);
         table.former(Htlc.Received.class, 1, ReceivedV1.class, ReceivedV1::now);

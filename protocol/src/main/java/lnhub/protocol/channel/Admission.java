@@ -8,14 +8,10 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.onion.FailureMessage;
-import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.onion.PayloadResult;
 import lnhub.protocol.onion.PeelResult;
-import lnhub.protocol.onion.PeeledOnion;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
 /** What the onion of an incoming HTLC leads to. */
@@ -39,15 +35,12 @@ sealed interface Admission {
 
     /** For an HTLC that nobody has been asked to carry yet. @param busy whether it is to be refused for now */
     static Admission of(Htlc.Received htlc, boolean busy, Funded funded, Link link, Context context) {
-        if (htlc.pathKey().isPresent()) {
-            // Peers send these without asking whether we can read them (BOLT 4, "Returning Errors").
-            return new Reject(new Settlement.FailedMalformed(FailureMessage.INVALID_ONION_BLINDING,
-                    Hashes.sha256(htlc.onion().unsafeArray())));
-        }
-        return switch (context.nodeKey().peel(funded.params().ref(), htlc.id(), htlc.onion(), htlc.paymentHash())) {
-            case PeelResult.BadOnion bad ->
-                    new Reject(new Settlement.FailedMalformed(bad.failureCode(), bad.sha256OfOnion()));
-            case PeelResult.Peeled peeled -> admit(htlc, peeled.onion(), busy, funded, link, context);
+        return switch (context.nodeKey().peel(funded.params().ref(), htlc.id(), htlc.onion(), htlc.paymentHash(),
+                htlc.pathKey())) {
+            case PeelResult.BadOnion bad -> new Reject(htlc.pathKey().isPresent() ? ReturnPath.insideBlindedPath(htlc)
+                    : new Settlement.FailedMalformed(bad.failureCode(), bad.sha256OfOnion()));
+            case PeelResult.Peeled peeled ->
+                    admit(htlc, IncomingOnion.of(htlc, peeled.onion(), context), busy, funded, link, context);
         };
     }
 
@@ -56,38 +49,35 @@ sealed interface Admission {
      * known: he may have paid for it. Neither want of room, nor a shutdown, an outage or a copy of its onion ends it.
      */
     static Admission waiting(Htlc.Received htlc, boolean busy, Funded funded, Link link, Context context) {
-        boolean waits = context.relay().mayHoldAgain() && htlc.pathKey().isEmpty()
-                && !Holding.isOver(htlc, context.blockHeight(), context);
-        if (waits && context.nodeKey().peelAccepted(htlc.onion(), htlc.paymentHash()) instanceof PeelResult.Peeled known
-                && HopPayload.decode(known.onion().payload(), known.onion().last()) instanceof PayloadResult.Valid valid
-                && valid.payload() instanceof HopPayload.Forward forward) {
-            return new Wait(Holding.question(htlc, known.onion(), forward, funded, context));
+        boolean waits = context.relay().mayHoldAgain() && !Holding.isOver(htlc, context.blockHeight(), context);
+        if (waits && IncomingOnion.accepted(htlc, context).orElse(null) instanceof IncomingOnion known
+                && known.result() instanceof PayloadResult.Valid(HopPayload.Forward forward)) {
+            return new Wait(Holding.question(htlc, known.peeled(), forward, funded, context));
         }
         return of(htlc, busy, funded, link, context);
     }
 
-    private static Admission admit(Htlc.Received htlc, PeeledOnion onion, boolean busy, Funded funded, Link link,
+    private static Admission admit(Htlc.Received htlc, IncomingOnion onion, boolean busy, Funded funded, Link link,
             Context context) {
-        return switch (HopPayload.decode(onion.payload(), onion.last())) {
-            case PayloadResult.Invalid invalid -> reject(onion.sharedSecret(), invalid.failure());
-            // For any other code lnd would avoid the whole node, though the payee has chosen it, not the payer.
-            case PayloadResult.Blinded blinded -> reject(onion.sharedSecret(),
-                    new FailureMessage.InvalidOnionBlinding(Hashes.sha256(htlc.onion().unsafeArray())));
+        ReturnPath back = ReturnPath.of(htlc, onion, link);
+        return switch (onion.result()) {
+            case PayloadResult.Invalid invalid -> reject(back, invalid.failure());
+            case PayloadResult.Blinded unusable -> reject(back, Forwarding.BUSY);
             case PayloadResult.Valid valid -> switch (valid.payload()) {
                 // Or it has crossed our shutdown. A permanent failure would make senders avoid the whole node.
                 case HopPayload.Forward forward when busy || funded.localShutdown().isPresent() ->
-                        reject(onion.sharedSecret(), context.relay().busy(forward.shortChannelId()));
+                        reject(back, context.relay().busy(forward.shortChannelId()));
                 case HopPayload.Forward forward when !context.relay().isHolding() ->
                         forward(htlc, onion, forward, List.of(), funded, link, context);
                 case HopPayload.Forward forward when Holding.isOver(htlc, context.heightForDeadlines(), context) ->
-                        reject(onion.sharedSecret(), context.relay().busy(forward.shortChannelId()));
+                        reject(back, context.relay().busy(forward.shortChannelId()));
                 case HopPayload.Forward forward ->
-                        new Wait(Holding.question(htlc, onion, forward, funded, context));
+                        new Wait(Holding.question(htlc, onion.peeled(), forward, funded, context));
                 // BOLT 4 has no code for a payee without room, and for others lnd avoids the node for all payments.
                 case HopPayload.Final here when busy || isLateKeysend(htlc, here, context) ->
-                        reject(onion.sharedSecret(), new FailureMessage
+                        reject(back, new FailureMessage
                                 .IncorrectOrUnknownPaymentDetails(htlc.amountMsat(), context.blockHeight()));
-                case HopPayload.Final here -> new Here(new Assignment.ToPayee(onion.sharedSecret()),
+                case HopPayload.Final here -> new Here(new Assignment.ToPayee(back.sharedSecret(), context.nowMs()),
                         deliver(htlc, here));
             };
         };
@@ -102,14 +92,17 @@ sealed interface Admission {
                 && htlc.cltvExpiry() < (long) context.heightForDeadlines() + ChannelPolicy.LEAST_FINAL_BLOCKS;
     }
 
-    private static Admission forward(Htlc.Received htlc, PeeledOnion onion, HopPayload.Forward payload,
+    private static Admission forward(Htlc.Received htlc, IncomingOnion onion, HopPayload.Forward payload,
             List<ChannelRef> refused, Funded funded, Link link, Context context) {
-        return switch (context.relay().choose(htlc, payload, refused, context.heightForDeadlines())) {
+        // What the BOLT's rounding takes off our fee is not held against the payment.
+        HopPayload.Forward judged = payload.carrying(payload.amountToForwardMsat() - onion.roundingMsat());
+        return switch (context.relay().choose(htlc, judged, refused, context.heightForDeadlines())) {
             case Relay.Choice.Decline decline ->
-                    reject(onion.sharedSecret(), told(decline.failure(), payload, context));
+                    reject(ReturnPath.of(htlc, onion, link), told(decline.failure(), payload, context));
             case Relay.Choice.Via via -> new Forward(
-                    new Assignment.ToChannel(onion.sharedSecret(), via.outgoing(), payload.amountToForwardMsat(),
-                            refused),
+                    new Assignment.ToChannel(onion.peeled().sharedSecret(), via.outgoing(),
+                            payload.amountToForwardMsat(), refused,
+                            htlc.assignment().map(Assignment::sinceMs).orElse(context.nowMs()), onion.isBlinded()),
                     offer(htlc, onion, payload, via.outgoing(), funded, link));
         };
     }
@@ -126,20 +119,20 @@ sealed interface Admission {
     /** For an HTLC that has waited and may go on. @param amountMsat what the next node gets; 0: as the sender asks */
     static Admission resumed(Htlc.Received htlc, long amountMsat, boolean busy, Funded funded, Link link,
             Context context) {
-        PeeledOnion onion = peelAgain(htlc, context);
-        HopPayload.Forward asked = (HopPayload.Forward) payload(onion);
+        IncomingOnion onion = peelAgain(htlc, context);
+        HopPayload.Forward asked = (HopPayload.Forward) onion.payload();
         return busy || funded.localShutdown().isPresent()
-                ? reject(onion.sharedSecret(), context.relay().busy(asked.shortChannelId()))
+                ? reject(ReturnPath.of(htlc, onion, link), context.relay().busy(asked.shortChannelId()))
                 : forward(htlc, onion, amountMsat == 0 ? asked : asked.carrying(amountMsat), List.of(), funded, link,
                         context);
     }
 
     /** How an HTLC ends that has waited, as the upstream peer must be told it. */
-    static Settlement ended(Htlc.Received htlc, Settlement outcome, Context context) {
-        PeeledOnion onion = peelAgain(htlc, context);
-        return outcome instanceof Settlement.Rejected rejected && payload(onion) instanceof HopPayload.Forward asked
-                ? reject(onion.sharedSecret(), told(FailureMessage.decode(rejected.failure()), asked, context))
-                        .settlement() : encrypted(outcome, onion.sharedSecret());
+    static Settlement ended(Htlc.Received htlc, Settlement outcome, Link link, Context context) {
+        IncomingOnion onion = peelAgain(htlc, context);
+        ReturnPath back = ReturnPath.of(htlc, onion, link);
+        return outcome instanceof Settlement.Rejected rejected && onion.payload() instanceof HopPayload.Forward asked
+                ? back.failure(told(FailureMessage.decode(rejected.failure()), asked, context)) : back.answer(outcome);
     }
 
     /** After a refusal: another channel, or back with the refusal's reason. */
@@ -148,20 +141,21 @@ sealed interface Admission {
         Assignment.ToChannel before = (Assignment.ToChannel) htlc.assignment().orElseThrow();
         List<ChannelRef> refused = new ArrayList<>(before.refused());
         refused.add(before.outgoing());
-        PeeledOnion onion = peelAgain(htlc, context);
-        HopPayload.Forward payload = ((HopPayload.Forward) payload(onion)).carrying(before.amountOutMsat());
+        IncomingOnion onion = peelAgain(htlc, context);
+        HopPayload.Forward payload = ((HopPayload.Forward) onion.payload()).carrying(before.amountOutMsat());
         if (refused.size() < MOST_CHANNELS_TRIED
                 && forward(htlc, onion, payload, refused, funded, link, context) instanceof Admission next
                 && !(next instanceof Reject)) {
             return next;
         }
-        return reject(before.sharedSecret(), told(FailureMessage.decode(refusal.failure()), payload, context));
+        return reject(ReturnPath.of(htlc, before, link, context),
+                told(FailureMessage.decode(refusal.failure()), payload, context));
     }
 
     /** The offer or delivery of an assigned HTLC once more. Without the peer the offer only asks for the outcome. */
     static Optional<Effect.Unbinding> repeat(Htlc.Received htlc, Funded funded, Link link, Context context) {
-        PeeledOnion onion = peelAgain(htlc, context);
-        return switch (payload(onion)) {
+        IncomingOnion onion = peelAgain(htlc, context);
+        return switch (onion.payload()) {
             case HopPayload.Final here -> Optional.of(deliver(htlc, here));
             case HopPayload.Forward forward when htlc.assignment().orElseThrow() instanceof Assignment.ToChannel to -> {
                 Effect.OfferTo again = offer(htlc, onion, forward.carrying(to.amountOutMsat()), to.outgoing(), funded,
@@ -172,12 +166,12 @@ sealed interface Admission {
         };
     }
 
-    private static Effect.OfferTo offer(Htlc.Received htlc, PeeledOnion onion, HopPayload.Forward payload,
+    private static Effect.OfferTo offer(Htlc.Received htlc, IncomingOnion onion, HopPayload.Forward payload,
             ChannelRef outgoing, Funded funded, Link link) {
         Origin origin = new Origin.Forwarded(funded.params().ref(), htlc.id());
         return new Effect.OfferTo(outgoing, new Offer(origin, floor(funded, link, htlc.id(), outgoing),
-                payload.amountToForwardMsat(), htlc.paymentHash(), payload.outgoingCltv(), onion.nextOnion(),
-                Long.MAX_VALUE, htlc.cltvExpiry()));
+                payload.amountToForwardMsat(), htlc.paymentHash(), payload.outgoingCltv(), onion.peeled().nextOnion(),
+                Long.MAX_VALUE, htlc.cltvExpiry(), onion.nextPathKey()));
     }
 
     /**
@@ -203,34 +197,12 @@ sealed interface Admission {
     }
 
     /** An assigned HTLC's onion was good once. */
-    private static PeeledOnion peelAgain(Htlc.Received htlc, Context context) {
-        PeelResult result = context.nodeKey().peelAccepted(htlc.onion(), htlc.paymentHash());
-        if (result instanceof PeelResult.Peeled peeled) {
-            return peeled.onion();
-        }
-        throw new IllegalStateException("the onion of assigned HTLC " + htlc.id() + " cannot be peeled any more");
+    private static IncomingOnion peelAgain(Htlc.Received htlc, Context context) {
+        return IncomingOnion.accepted(htlc, context).orElseThrow(() ->
+                new IllegalStateException("the onion of assigned HTLC " + htlc.id() + " cannot be peeled any more"));
     }
 
-    private static HopPayload payload(PeeledOnion onion) {
-        if (HopPayload.decode(onion.payload(), onion.last()) instanceof PayloadResult.Valid valid) {
-            return valid.payload();
-        }
-        throw new IllegalStateException("the payload of an assigned HTLC cannot be read any more");
-    }
-
-    private static Reject reject(Bytes32 sharedSecret, FailureMessage failure) {
-        return new Reject(new Settlement.Failed(FailureOnion.create(sharedSecret, failure)));
-    }
-
-    /** An outcome as the upstream peer must be told it (BOLT 4, "Returning Errors"). */
-    static Settlement encrypted(Settlement downstream, Bytes32 secret) {
-        return switch (downstream) {
-            case Settlement.Fulfilled fulfilled -> fulfilled;
-            case Settlement.Failed failed -> new Settlement.Failed(FailureOnion.wrap(secret, failed.reason()));
-            case Settlement.FailedMalformed malformed -> new Settlement.Failed(FailureOnion.create(secret,
-                    FailureMessage.ofMalformed(malformed.failureCode(), malformed.sha256OfOnion())));
-            case Settlement.Rejected rejected -> new Settlement.Failed(FailureOnion.create(secret,
-                    FailureMessage.decode(rejected.failure())));
-        };
+    private static Reject reject(ReturnPath back, FailureMessage failure) {
+        return new Reject(back.failure(failure));
     }
 }

@@ -17,6 +17,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OpenChannel;
 
 /** What can be asked of a channel or told to it. */
@@ -261,11 +262,16 @@ public sealed interface Command {
     record PayDebts() implements Command {
     }
 
-    /** What the peer's init offers that matters to a channel. */
-    record PeerFeatures(boolean anySegwit, boolean upfrontShutdown, boolean largeChannels, boolean anchors) {
+    /** What the peer's init offers that matters to a channel. @param others that both sides offer */
+    record PeerFeatures(boolean anySegwit, boolean upfrontShutdown, boolean largeChannels, boolean anchors,
+            Features others) {
+        public PeerFeatures(boolean anySegwit, boolean upfrontShutdown, boolean largeChannels, boolean anchors) {
+            this(anySegwit, upfrontShutdown, largeChannels, anchors, Features.EMPTY);
+        }
+
         /** A channel that is opened with these sends an empty upfront_shutdown_script, which binds us to none. */
         public PeerFeatures withoutUpfrontShutdown() {
-            return new PeerFeatures(anySegwit, false, largeChannels, anchors);
+            return new PeerFeatures(anySegwit, false, largeChannels, anchors, others);
         }
     }
 }

@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
+import lnhub.protocol.blinding.Unblinder;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.channel.limits.LimitContext;
@@ -96,13 +97,14 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
     }
 
     /** What only the holder of the node's secret can do. */
-    public interface NodeKey {
+    public interface NodeKey extends Unblinder {
 
         /** Peels an onion. One that was seen before, on another HTLC, is refused as a bad one (BOLT 4, replays). */
-        PeelResult peel(ChannelRef incoming, long htlcId, Bytes onion, Bytes32 paymentHash);
+        PeelResult peel(ChannelRef incoming, long htlcId, Bytes onion, Bytes32 paymentHash,
+                Optional<PublicKey> pathKey);
 
         /** The same for an HTLC whose onion was accepted: whatever others have brought since, it is no replay. */
-        PeelResult peelAccepted(Bytes onion, Bytes32 paymentHash);
+        PeelResult peelAccepted(Bytes onion, Bytes32 paymentHash, Optional<PublicKey> pathKey);
 
         /** Signs gossip with the node id's secret. */
         Signature sign(Bytes32 hash);

@@ -189,7 +189,7 @@ final class Enforcement {
     }
 
     Decision settled(Command.Settle settle) {
-        Forwarding.settle(state, settle, draft);
+        Forwarding.settle(state, settle, draft, context);
         state = (OnChain) draft.applyTo(state);
         return advance();
     }

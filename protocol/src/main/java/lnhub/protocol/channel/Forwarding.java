@@ -17,6 +17,7 @@ import lnhub.protocol.channel.limits.SmallHtlcs;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.Features;
 
 /**
  * A channel's part in carrying HTLCs from one channel to another. An incoming HTLC is offered on once it is
@@ -54,14 +55,14 @@ final class Forwarding {
             return draft.decision();
         }
         if (!(state instanceof Normal normal) || !link.takesHtlcs() || normal.funded().isShuttingDown()
-                || offer.isLate(context)) {
+                || offer.isLate(context) || offer.pathKey().isPresent() && !link.has(Features.ROUTE_BLINDING)) {
             refuse(state, origin, BUSY, draft);
             return draft.decision();
         }
         Commitments commitments = state.funded().commitments();
         long id = commitments.nextOfferedId() + link.proposed().stream().filter(Update.Add.class::isInstance).count();
         Update.Add add = new Update.Add(id, offer.amountMsat(), offer.paymentHash(), offer.cltvExpiry(),
-                offer.onion(), Optional.of(origin), Optional.empty(), offer.upstreamExpiry());
+                offer.onion(), Optional.of(origin), offer.pathKey(), offer.upstreamExpiry());
         Link proposing = draft.link().proposing(add);
         if (state.funded().debts().revoked().isFull() || !context.room().carries(state, proposing)
                 || Limits.refusal(add, commitments, proposing, context).isPresent()) {
@@ -226,21 +227,21 @@ final class Forwarding {
     }
 
     /** How an incoming HTLC ends, as the outgoing channel or the payee has learned it. */
-    static Decision settle(Live state, Link link, Command.Settle settle) {
+    static Decision settle(Live state, Link link, Command.Settle settle, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        settle(state, settle, draft);
+        settle(state, settle, draft, context);
         return draft.decision();
     }
 
-    static void settle(Live state, Command.Settle settle, DecisionDraft draft) {
+    static void settle(Live state, Command.Settle settle, DecisionDraft draft, Context context) {
         Optional<Htlc.Received> found = state.funded().commitments().received().get(settle.htlcId());
         if (isDurable(found, settle, state.funded().commitments())) {
             settle.outgoing().ifPresent(outgoing -> draft.effect(new Effect.AckSettlement(outgoing, settle.htlcId())));
         } else if (found.isPresent() && found.get().isCommitted() && found.get().assignment().isPresent()
                 && !draft.link().isRemoving(settle.htlcId()) && !isAnothersFailure(state.funded(), settle)) {
-            Assignment assignment = found.get().assignment().get();
+            ReturnPath back = ReturnPath.of(found.get(), found.get().assignment().get(), draft.link(), context);
             draft.link(draft.link().taking(settle.htlcId()));
-            remove(state, settle.htlcId(), Admission.encrypted(settle.settlement(), assignment.sharedSecret()), draft);
+            remove(state, settle.htlcId(), back.answer(settle.settlement()), draft);
             requestSign(state.funded().commitments(), draft);
         }
     }
@@ -273,7 +274,7 @@ final class Forwarding {
         if (state instanceof Normal && draft.link().isUp()) {
             Update.Remove remove = new Update.Remove(htlcId, settlement);
             draft.link(draft.link().proposing(remove));
-            draft.effect(new Effect.Send(remove.toMessage(state.funded().params().channelId())));
+            draft.effect(new Effect.Send(draft.link().message(remove, state.funded().params().channelId())));
         } else {
             recordSettlement(state.funded(), htlcId, settlement, draft);
         }

@@ -33,7 +33,7 @@ final class PeerUpdates {
             case UpdateAddHtlc add -> add(state, link, add, context);
             case UpdateFulfillHtlc fulfill -> fulfill(state, link, fulfill);
             case UpdateFailHtlc fail -> fail(state, link, fail.id(),
-                    new Settlement.Failed(FailureOnion.bounded(fail.reason())));
+                    new Settlement.Failed(FailureOnion.bounded(fail.reason()), ChannelTlvs.attribution(fail.tlvs())));
             case UpdateFailMalformedHtlc malformed -> fail(state, link, malformed.id(),
                     new Settlement.FailedMalformed(malformed.failureCode(), malformed.sha256OfOnion()));
             case UpdateFee fee -> fee(state, link, fee);
@@ -61,8 +61,9 @@ final class PeerUpdates {
         Htlc.Offered htlc = removable(state, link, message.id());
         Violation.check(Hashes.sha256(message.preimage().unsafeArray()).equals(htlc.paymentHash()),
                 "payment_preimage does not match the payment_hash of HTLC " + message.id());
-        Settlement outcome = new Settlement.Fulfilled(message.preimage());
-        return Decision.of(link.receiving(new Update.Remove(message.id(), outcome)),
+        Settlement outcome = new Settlement.Fulfilled(message.preimage(), ChannelTlvs.attribution(message.tlvs()));
+        // Hold times are not worth a kilobyte in the journal: an outcome that is repeated goes without them.
+        return Decision.of(link.receiving(new Update.Remove(message.id(), outcome.withoutAttribution())),
                 new Effect.SettleUpstream(htlc.origin(), outcome));
     }
 

@@ -1,7 +1,9 @@
 package lnhub.protocol.channel;
 
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.ChannelRef;
@@ -15,6 +17,11 @@ public interface Relay {
      * @param blockHeight that the chain may have reached, by which deadlines are to be judged
      */
     Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused, int blockHeight);
+
+    /** One of our channels with this peer, for a blinded path that names the next node by its id. */
+    default Optional<ShortChannelId> channelWith(PublicKey peer) {
+        return Optional.empty();
+    }
 
     /** With fewer until its outgoing expiry an HTLC is declined. */
     default int minimumBlocksLeft() {

@@ -35,13 +35,18 @@ public final class FailureOnion {
      * @param sharedSecret of the onion that this failure answers
      */
     public static Bytes create(Bytes32 sharedSecret, FailureMessage failure) {
+        return wrap(sharedSecret, packet(sharedSecret, failure));
+    }
+
+    /** The same before it is {@linkplain #wrap wrapped}. */
+    public static Bytes packet(Bytes32 sharedSecret, FailureMessage failure) {
         byte[] message = failure.encode().unsafeArray();
         int padding = Math.max(0, PADDED_SIZE - message.length);
         Bytes content = new TlvWriter()
                 .fixed(message.length, 2).bytes(message)
                 .fixed(padding, 2).bytes(new byte[padding]).toBytes();
         byte[] hmac = Sphinx.mac(Sphinx.key(Sphinx.UM, sharedSecret)).doFinal(content.unsafeArray());
-        return wrap(sharedSecret, new TlvWriter().bytes(hmac).bytes(content.unsafeArray()).toBytes());
+        return new TlvWriter().bytes(hmac).bytes(content.unsafeArray()).toBytes();
     }
 
     /**

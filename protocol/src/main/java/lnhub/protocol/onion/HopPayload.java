@@ -9,8 +9,8 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 
 /**
- * What the sender tells one hop (BOLT 4, "payload format"). Route blinding is not offered, so its fields
- * (encrypted_recipient_data, current_path_key, total_amount_msat) are unknown even types here.
+ * What the sender tells one hop (BOLT 4, "payload format"). A payload of a blinded path comes to one of these when
+ * its data has been decrypted.
  */
 public sealed interface HopPayload {
 

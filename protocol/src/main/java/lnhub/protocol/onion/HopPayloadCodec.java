@@ -63,7 +63,7 @@ final class HopPayloadCodec {
         HopPayloadCodec fields = new HopPayloadCodec();
         TlvReader reader = new TlvReader(payload.unsafeArray());
         while (reader.next()) {
-            if (!last && reader.type() == ENCRYPTED_RECIPIENT_DATA) {
+            if (reader.type() == ENCRYPTED_RECIPIENT_DATA) {
                 return new PayloadResult.Blinded();
             }
             if (!fields.accept(reader, last)) {

@@ -32,10 +32,31 @@ public final class OnionBuilder {
     /** For onion messages, whose associated data is empty (BOLT 4, "Onion Messages"). */
     static BuiltOnion build(
             PrivateKey sessionKey, List<PublicKey> hops, List<Bytes> payloads, Bytes associatedData) {
-        check(hops, payloads);
+        return build(sessionKey, hops, payloads, associatedData, Sphinx.PAYLOADS_SIZE);
+    }
+
+    /**
+     * The packet of an onion_message: 1366 bytes if that is enough, else 32834.
+     *
+     * @throws IllegalArgumentException as {@link #build}, with room for 32768 bytes
+     */
+    public static Bytes message(PrivateKey sessionKey, List<PublicKey> hops, List<Bytes> payloads) {
+        return build(sessionKey, hops, payloads, Bytes.EMPTY,
+                fits(payloads) ? Sphinx.PAYLOADS_SIZE : Sphinx.LARGE_PAYLOADS_SIZE).onion();
+    }
+
+    /** Whether the onion of an HTLC has room for these. */
+    public static boolean fits(List<Bytes> payloads) {
+        return payloads.stream().mapToLong(payload -> PayloadFrame.sizeOf(payload.length())).sum()
+                <= Sphinx.PAYLOADS_SIZE;
+    }
+
+    private static BuiltOnion build(
+            PrivateKey sessionKey, List<PublicKey> hops, List<Bytes> payloads, Bytes associatedData, int size) {
+        check(hops, payloads, size);
         List<Bytes32> secrets = sharedSecrets(sessionKey, hops);
-        byte[] filler = filler(secrets, payloads);
-        byte[] mix = new byte[Sphinx.PAYLOADS_SIZE];
+        byte[] filler = filler(secrets, payloads, size);
+        byte[] mix = new byte[size];
         Sphinx.xorStream(Sphinx.key(Sphinx.PAD, sessionKey.unsafeArray()), mix);
         byte[] hmac = new byte[Sphinx.MAC_SIZE];
         for (int i = hops.size() - 1; i >= 0; i--) {
@@ -52,20 +73,21 @@ public final class OnionBuilder {
         return new BuiltOnion(packet(sessionKey.publicKey(), mix, hmac), secrets);
     }
 
-    private static void check(List<PublicKey> hops, List<Bytes> payloads) {
+    private static void check(List<PublicKey> hops, List<Bytes> payloads, int size) {
         if (hops.isEmpty() || hops.size() != payloads.size()) {
             throw new IllegalArgumentException("an onion needs one payload per hop and at least one hop, got "
                     + hops.size() + " hops and " + payloads.size() + " payloads");
         }
         int total = 0;
         for (Bytes payload : payloads) {
-            if (payload.length() < 2 || payload.length() > Sphinx.PAYLOADS_SIZE) {
-                throw new IllegalArgumentException("a hop's payload has 2 to 1300 bytes, got " + payload.length());
+            if (payload.length() < 2 || payload.length() > size) {
+                throw new IllegalArgumentException("a hop's payload has 2 to " + size + " bytes, got "
+                        + payload.length());
             }
             total = Math.addExact(total, PayloadFrame.sizeOf(payload.length()));
         }
-        if (total > Sphinx.PAYLOADS_SIZE) {
-            throw new IllegalArgumentException("payloads take " + total + " bytes of 1300");
+        if (total > size) {
+            throw new IllegalArgumentException("payloads take " + total + " bytes of " + size);
         }
     }
 
@@ -83,14 +105,14 @@ public final class OnionBuilder {
     }
 
     /** The tail that the hops before the last will have made from their streams (BOLT 4, "Filler Generation"). */
-    private static byte[] filler(List<Bytes32> secrets, List<Bytes> payloads) {
+    private static byte[] filler(List<Bytes32> secrets, List<Bytes> payloads, int size) {
         byte[] filler = new byte[0];
-        byte[] stream = new byte[2 * Sphinx.PAYLOADS_SIZE];
+        byte[] stream = new byte[2 * size];
         for (int i = 0; i < payloads.size() - 1; i++) {
             int grown = filler.length + PayloadFrame.sizeOf(payloads.get(i).length());
             Arrays.fill(stream, (byte) 0);
             // the filler ends where the hop's stream will: its own frame's length past the packet's payloads
-            int start = Sphinx.PAYLOADS_SIZE - filler.length;
+            int start = size - filler.length;
             System.arraycopy(filler, 0, stream, start, filler.length);
             Sphinx.xorStream(Sphinx.key(Sphinx.RHO, secrets.get(i)), stream);
             filler = Arrays.copyOfRange(stream, start, start + grown);
@@ -108,10 +130,10 @@ public final class OnionBuilder {
     }
 
     private static Bytes packet(PublicKey ephemeral, byte[] mix, byte[] hmac) {
-        byte[] packet = new byte[Sphinx.ONION_SIZE];
+        byte[] packet = new byte[Sphinx.FRAME_SIZE + mix.length];
         System.arraycopy(ephemeral.unsafeArray(), 0, packet, Sphinx.KEY_OFFSET, PublicKey.SIZE);
         System.arraycopy(mix, 0, packet, Sphinx.PAYLOADS_OFFSET, mix.length);
-        System.arraycopy(hmac, 0, packet, Sphinx.HMAC_OFFSET, hmac.length);
+        System.arraycopy(hmac, 0, packet, Sphinx.PAYLOADS_OFFSET + mix.length, hmac.length);
         return Bytes.wrap(packet);
     }
 }

@@ -2,6 +2,7 @@ package lnhub.protocol.onion;
 
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Optional;
 import javax.crypto.Mac;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
@@ -29,12 +30,33 @@ public final class OnionPeeler {
         return peel(nodeKey, onion, associatedData.toBytes());
     }
 
+    /** The same for an HTLC that may have come with a path_key (BOLT 4, "Onion Decryption"). */
+    public static PeelResult peel(PrivateKey nodeKey, Bytes onion, Bytes32 associatedData,
+            Optional<PublicKey> pathKey) {
+        if (pathKey.isEmpty()) {
+            return peel(nodeKey, onion, associatedData);
+        }
+        return Secp256k1.isValid(pathKey.get())
+                ? peel(RouteBlinding.blindedKey(nodeKey, pathKey.get()), onion, associatedData)
+                : bad(FailureMessage.INVALID_ONION_BLINDING, onion.unsafeArray());
+    }
+
     /** For onion messages, whose associated data is empty (BOLT 4, "Onion Messages"). */
     static PeelResult peel(PrivateKey nodeKey, Bytes onion, Bytes associatedData) {
         if (onion.length() != Sphinx.ONION_SIZE) {
             throw new IllegalArgumentException("an onion has 1366 bytes, got " + onion.length());
         }
-        byte[] raw = onion.unsafeArray();
+        return open(nodeKey, onion.unsafeArray(), associatedData);
+    }
+
+    /** The packet of an onion_message, which may have any size. */
+    public static Optional<PeeledOnion> peelMessage(PrivateKey blindedKey, Bytes packet) {
+        return packet.length() > Sphinx.FRAME_SIZE + Sphinx.MAC_SIZE
+                && open(blindedKey, packet.unsafeArray(), Bytes.EMPTY) instanceof PeelResult.Peeled(PeeledOnion onion)
+                ? Optional.of(onion) : Optional.empty();
+    }
+
+    private static PeelResult open(PrivateKey nodeKey, byte[] raw, Bytes associatedData) {
         if (raw[0] != 0) {
             return bad(FailureMessage.INVALID_ONION_VERSION, raw);
         }
@@ -58,17 +80,18 @@ public final class OnionPeeler {
 
     private static boolean authentic(byte[] raw, Bytes32 secret, Bytes associatedData) {
         Mac mac = Sphinx.mac(Sphinx.key(Sphinx.MU, secret));
-        mac.update(raw, Sphinx.PAYLOADS_OFFSET, Sphinx.PAYLOADS_SIZE);
+        mac.update(raw, Sphinx.PAYLOADS_OFFSET, raw.length - Sphinx.FRAME_SIZE);
         mac.update(associatedData.unsafeArray());
-        byte[] claimed = Arrays.copyOfRange(raw, Sphinx.HMAC_OFFSET, Sphinx.ONION_SIZE);
+        byte[] claimed = Arrays.copyOfRange(raw, raw.length - Sphinx.MAC_SIZE, raw.length);
         return MessageDigest.isEqual(mac.doFinal(), claimed);
     }
 
     private static PeeledOnion unwrap(byte[] raw, PublicKey ephemeral, Bytes32 secret) {
-        byte[] payloads = new byte[2 * Sphinx.PAYLOADS_SIZE];
-        System.arraycopy(raw, Sphinx.PAYLOADS_OFFSET, payloads, 0, Sphinx.PAYLOADS_SIZE);
+        int size = raw.length - Sphinx.FRAME_SIZE;
+        byte[] payloads = new byte[2 * size];
+        System.arraycopy(raw, Sphinx.PAYLOADS_OFFSET, payloads, 0, size);
         Sphinx.xorStream(Sphinx.key(Sphinx.RHO, secret), payloads);
-        PayloadFrame frame = PayloadFrame.first(payloads);
+        PayloadFrame frame = PayloadFrame.first(payloads, size);
         if (frame == null) {
             return new PeeledOnion(secret, Bytes.EMPTY, Bytes.EMPTY, true);
         }
@@ -83,10 +106,11 @@ public final class OnionPeeler {
     /** What follows the payload is the next HMAC, then the next hops' payloads, filled up from the stream. */
     private static Bytes nextOnion(byte[] payloads, int macAt, PublicKey ephemeral, Bytes32 secret) {
         PublicKey blinded = Secp256k1.multiply(ephemeral, Sphinx.blindingFactor(ephemeral, secret));
-        byte[] next = new byte[Sphinx.ONION_SIZE];
+        int size = payloads.length / 2;
+        byte[] next = new byte[Sphinx.FRAME_SIZE + size];
         System.arraycopy(blinded.unsafeArray(), 0, next, Sphinx.KEY_OFFSET, PublicKey.SIZE);
-        System.arraycopy(payloads, macAt + Sphinx.MAC_SIZE, next, Sphinx.PAYLOADS_OFFSET, Sphinx.PAYLOADS_SIZE);
-        System.arraycopy(payloads, macAt, next, Sphinx.HMAC_OFFSET, Sphinx.MAC_SIZE);
+        System.arraycopy(payloads, macAt + Sphinx.MAC_SIZE, next, Sphinx.PAYLOADS_OFFSET, size);
+        System.arraycopy(payloads, macAt, next, Sphinx.PAYLOADS_OFFSET + size, Sphinx.MAC_SIZE);
         return Bytes.wrap(next);
     }
 

@@ -12,6 +12,11 @@ record PayloadFrame(int start, int end) {
 
     /** The first frame, or null when the length is malformed, reserved, or leaves no room for payload and HMAC. */
     static PayloadFrame first(byte[] payloads) {
+        return first(payloads, Sphinx.PAYLOADS_SIZE);
+    }
+
+    /** @param size of the onion's payloads */
+    static PayloadFrame first(byte[] payloads, int size) {
         int first = payloads[0] & 0xFF;
         int start = 1;
         int length = first;
@@ -21,7 +26,7 @@ record PayloadFrame(int start, int end) {
         }
         // a longer BigSize could only announce more than 65535 bytes
         if (first > TWO_BYTES || length < 2 || first == TWO_BYTES && length < TWO_BYTES
-                || start + length + Sphinx.MAC_SIZE > Sphinx.PAYLOADS_SIZE) {
+                || start + length + Sphinx.MAC_SIZE > size) {
             return null;
         }
         return new PayloadFrame(start, start + length);

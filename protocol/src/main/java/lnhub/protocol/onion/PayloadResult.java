@@ -6,7 +6,7 @@ public sealed interface PayloadResult {
     record Valid(HopPayload payload) implements PayloadResult {
     }
 
-    /** It begins a blinded path here, which we do not offer. Its sender may not be the one who chose us for it. */
+    /** It has encrypted_recipient_data, and is read by the rules of blinded paths. */
     record Blinded() implements PayloadResult {
     }
 

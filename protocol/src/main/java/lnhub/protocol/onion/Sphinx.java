@@ -21,6 +21,10 @@ final class Sphinx {
     static final int MAC_SIZE = 32;
     static final int KEY_OFFSET = 1;
     static final int PAYLOADS_OFFSET = KEY_OFFSET + PublicKey.SIZE;
+    /** What an onion has beside its payloads. */
+    static final int FRAME_SIZE = PAYLOADS_OFFSET + MAC_SIZE;
+    /** The other size that BOLT 4 suggests for onion messages. */
+    static final int LARGE_PAYLOADS_SIZE = 32_768;
     static final int HMAC_OFFSET = PAYLOADS_OFFSET + PAYLOADS_SIZE;
 
     /** Key types: ASCII without a terminating zero. */
@@ -29,6 +33,7 @@ final class Sphinx {
     static final SecretKeySpec UM = keyType("756d");
     static final SecretKeySpec PAD = keyType("706164");
     static final SecretKeySpec AMMAG = keyType("616d6d6167");
+    static final SecretKeySpec AMMAGEXT = keyType("616d6d6167657874");
 
     private static final byte[] ZERO_NONCE = new byte[12];
     private static final ThreadLocal<Mac> HMAC = ThreadLocal.withInitial(() -> {

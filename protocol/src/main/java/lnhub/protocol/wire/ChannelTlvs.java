@@ -20,6 +20,8 @@ public final class ChannelTlvs {
     private static final long ALIAS = 1;
     private static final long PATH_KEY = 0;
     private static final long FEE_RANGE = 1;
+    private static final long ATTRIBUTION_DATA = 1;
+    private static final int ATTRIBUTION_SIZE = 920;
 
     /** {@code open_channel_tlvs} and {@code accept_channel_tlvs}. */
     static final TlvNamespace OPENING = new TlvNamespace(Map.of(
@@ -76,6 +78,16 @@ public final class ChannelTlvs {
             key[0] = (byte) (2 | key[0] & 1);
             return PublicKey.wrap(key);
         });
+    }
+
+    /** Empty also where its size is wrong: the preimage or the failure beside it counts all the same. */
+    public static Bytes attribution(TlvStream fulfillOrFail) {
+        return fulfillOrFail.get(ATTRIBUTION_DATA).filter(value -> value.length() == ATTRIBUTION_SIZE)
+                .orElse(Bytes.EMPTY);
+    }
+
+    public static TlvStream ofAttribution(Bytes attribution) {
+        return attribution.isEmpty() ? TlvStream.EMPTY : TlvStream.of(ATTRIBUTION_DATA, attribution);
     }
 
     public static TlvStream ofPathKey(PublicKey pathKey) {

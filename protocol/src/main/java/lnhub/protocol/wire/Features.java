@@ -25,7 +25,10 @@ public record Features(Bytes bits) {
     public static final int BASIC_MPP = 16;
     public static final int LARGE_CHANNELS = 18;
     public static final int ANCHORS = 22;
+    public static final int ROUTE_BLINDING = 24;
     public static final int SHUTDOWN_ANYSEGWIT = 26;
+    public static final int ATTRIBUTION_DATA = 36;
+    public static final int ONION_MESSAGES = 38;
     public static final int CHANNEL_TYPE = 44;
     public static final int SCID_ALIAS = 46;
     public static final int PAYMENT_METADATA = 48;
@@ -42,12 +45,12 @@ public record Features(Bytes bits) {
             Map.entry(BASIC_MPP, "basic_mpp"),
             Map.entry(LARGE_CHANNELS, "option_support_large_channel"),
             Map.entry(ANCHORS, "option_anchors"),
-            Map.entry(24, "option_route_blinding"),
+            Map.entry(ROUTE_BLINDING, "option_route_blinding"),
             Map.entry(SHUTDOWN_ANYSEGWIT, "option_shutdown_anysegwit"),
             Map.entry(28, "option_dual_fund"),
             Map.entry(34, "option_quiesce"),
-            Map.entry(36, "option_attribution_data"),
-            Map.entry(38, "option_onion_messages"),
+            Map.entry(ATTRIBUTION_DATA, "option_attribution_data"),
+            Map.entry(ONION_MESSAGES, "option_onion_messages"),
             Map.entry(42, "option_provide_storage"),
             Map.entry(CHANNEL_TYPE, "option_channel_type"),
             Map.entry(SCID_ALIAS, "option_scid_alias"),

@@ -43,6 +43,7 @@ public final class MessageCodec {
             case Warning warning -> SetupCodec.write(warning, writer);
             case Ping ping -> SetupCodec.write(ping, writer);
             case Pong pong -> SetupCodec.write(pong, writer);
+            case OnionMessage onion -> onion.write(writer);
             case UnknownMessage unknown -> writer.bytes(unknown.payload());
         }
         return writer.toArray();
@@ -94,6 +95,7 @@ public final class MessageCodec {
             case QueryChannelRange.TYPE -> GossipCodec.readQueryChannelRange(reader);
             case ReplyChannelRange.TYPE -> GossipCodec.readReplyChannelRange(reader);
             case GossipTimestampFilter.TYPE -> GossipCodec.readGossipTimestampFilter(reader);
+            case OnionMessage.TYPE -> OnionMessage.read(reader);
             default -> new UnknownMessage(type, reader.rest());
         };
     }

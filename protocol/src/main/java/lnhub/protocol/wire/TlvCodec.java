@@ -31,10 +31,15 @@ public final class TlvCodec {
     /** The same whatever the records mean; empty when these are none. */
     public static Optional<TlvStream> records(Bytes bytes) {
         try {
-            return Optional.of(read(WireReader.of(bytes), (type, value) -> { }, false));
+            return Optional.of(anyRecords(bytes));
         } catch (MalformedMessage noStream) {
             return Optional.empty();
         }
+    }
+
+    /** The same, but what is wrong is thrown. */
+    public static TlvStream anyRecords(Bytes bytes) throws MalformedMessage {
+        return read(WireReader.of(bytes), (type, value) -> { }, false);
     }
 
     /** Everything the reader has left, as a stream. */

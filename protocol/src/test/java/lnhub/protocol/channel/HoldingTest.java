@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -255,7 +256,7 @@ class HoldingTest {
     @Test
     void aCopyOfItsOnionDoesNotEndIt() {
         pair.bob.node.forgetOnions();
-        pair.bob.node.context(next).nodeKey().peel(next, 5, onion.onion(), Onions.hash(1));
+        pair.bob.node.context(next).nodeKey().peel(next, 5, onion.onion(), Onions.hash(1), Optional.empty());
         requireItIsStillHis();
     }
 

@@ -3,12 +3,16 @@ package lnhub.protocol.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import lnhub.protocol.blinding.BlindedPayloadCodec;
+import lnhub.protocol.blinding.RecipientData;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.BuiltOnion;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.onion.OnionBuilder;
+import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -49,5 +53,43 @@ final class Onions {
             payloads.add(hop.payload().encode());
         }
         return OnionBuilder.build(session, nodes, payloads, hash(payment));
+    }
+
+    /**
+     * The same route, blinded from one hop on.
+     *
+     * @param amountMsat what the first hop is offered
+     * @param change of what the hops between are told
+     */
+    static BuiltOnion blinded(long payment, List<Hop> hops, int introduction, long amountMsat, long cltvExpiry,
+            UnaryOperator<RecipientData> change) {
+        List<Bytes> payloads = new ArrayList<>();
+        List<Bytes> data = new ArrayList<>();
+        long inMsat = amountMsat;
+        long inCltv = cltvExpiry;
+        for (Hop hop : hops.subList(0, hops.size() - 1)) {
+            HopPayload.Forward on = (HopPayload.Forward) hop.payload();
+            if (payloads.size() < introduction) {
+                payloads.add(on.encode());
+            } else {
+                data.add(change.apply(new RecipientData(
+                        Optional.of(new RecipientData.NextNode.Channel(on.shortChannelId())), Optional.empty(),
+                        Optional.empty(), Optional.of(new RecipientData.PaymentRelay(
+                                (int) (inCltv - on.outgoingCltv()), 0, inMsat - on.amountToForwardMsat())),
+                        Optional.of(new RecipientData.Constraints(inCltv, 1)))).encode());
+            }
+            inMsat = on.amountToForwardMsat();
+            inCltv = on.outgoingCltv();
+        }
+        data.add(RecipientData.last(Optional.of(hash(-payment).toBytes())).encode());
+        List<PublicKey> nodes = new ArrayList<>(hops.stream().map(Hop::node).toList());
+        RouteBlinding.BlindedRoute path = RouteBlinding.create(PrivateKey.wrap(hash(-payment).toArray()),
+                nodes.subList(introduction, nodes.size()), data);
+        for (int i = 1; i < path.hops().size(); i++) {
+            nodes.set(introduction + i, path.hops().get(i).blindedNodeId());
+        }
+        payloads.addAll(BlindedPayloadCodec.write(path.hops(), Optional.of(path.firstPathKey()), inMsat, inCltv,
+                inMsat));
+        return OnionBuilder.build(PrivateKey.wrap(preimage(-payment).toArray()), nodes, payloads, hash(payment));
     }
 }

@@ -1,12 +1,20 @@
 package lnhub.protocol.channel;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.onion.Attribution;
+import lnhub.protocol.onion.BuiltOnion;
+import lnhub.protocol.onion.FailureMessage;
+import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
@@ -15,6 +23,7 @@ final class Payment {
     /** What every hop asks for. */
     static final long FEE_MSAT = 1_000;
     private static final int DELTA = 40;
+    private static final int NOT_BLINDED = Integer.MAX_VALUE;
     private static final long[] AMOUNTS_MSAT = {1_000, 200_000, 350_000, 700_000, 5_000_000, 20_000_000, 45_000_000,
         480_000_000};
     private static final ShortChannelId NOWHERE = ShortChannelId.of(1, 2, 3);
@@ -33,6 +42,9 @@ final class Payment {
     boolean taken;
     boolean refused;
     private Settlement outcome;
+    private List<Bytes32> secrets;
+    /** The hop at which its blinded path begins. */
+    private int introduction;
 
     /** @param amountMsat what the payee gets */
     private Payment(long number, boolean payeeFails, ChannelRef first, Offer offer, List<SimNode> route) {
@@ -76,11 +88,18 @@ final class Payment {
         if (wrong == 2) {
             garble(hops, schedule);
         }
-        Bytes onion = Onions.build(number, hops).onion();
+        int introduction = number % 2 == 0 ? (int) (number / 2 % hops.size()) : NOT_BLINDED;
+        BuiltOnion built = introduction == NOT_BLINDED ? Onions.build(number, hops)
+                : Onions.blinded(number, hops, introduction, amountMsat, cltv, UnaryOperator.identity());
+        Bytes onion = built.onion();
         Topology.Edge first = schedule.pick(topology.between(route.get(0).keys.index, route.get(1).keys.index));
         Offer offer = new Offer(new Origin.Local(Onions.hash(number), 0), 0, amountMsat, Onions.hash(number), cltv,
                 onion);
-        return new Payment(number, wrong == 3 || wrong == 4, route.getFirst().keys.ref(first.index()), offer, route);
+        Payment payment = new Payment(number, wrong == 3 || wrong == 4, route.getFirst().keys.ref(first.index()), offer,
+                route);
+        payment.secrets = built.sharedSecrets();
+        payment.introduction = introduction;
+        return payment;
     }
 
     /** One layer is made for a node that is not there: who gets it cannot read it. */
@@ -101,7 +120,24 @@ final class Payment {
         if (outcome != null && outcome.isFulfilled() != settlement.isFulfilled()) {
             throw new AssertionError("payment " + number + " had the outcome " + outcome + " and then " + settlement);
         }
+        if (settlement instanceof Settlement.Failed failed) {
+            checkFailure(failed);
+        }
         outcome = settlement;
+    }
+
+    /** Nothing shows from inside a blinded path, and every hop up to the one that failed has signed the answer. */
+    private void checkFailure(Settlement.Failed failed) {
+        FailureOnion.unwrap(secrets, failed.reason()).ifPresent(told -> {
+            assertThat(told.hopIndex()).as("the hop that fails %s", this).isLessThanOrEqualTo(introduction);
+            if (told.hopIndex() == introduction && introduction < secrets.size() - 1) {
+                assertThat(told.failure()).isInstanceOf(FailureMessage.InvalidOnionBlinding.class);
+            }
+            if (!failed.attribution().isEmpty()) {
+                assertThat(Attribution.holdTimesMs(secrets, failed.attribution(), failed.reason()))
+                        .hasSize(told.hopIndex() + 1);
+            }
+        });
     }
 
     Optional<Settlement> outcome() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
@@ -187,8 +188,10 @@ class RemovingTest {
     @Test
     void aMalformedHtlcIsReportedByUs() {
         Bytes32 secret = Hashes.sha256(new byte[] {3});
-        Settlement upstream = Admission.encrypted(new Settlement.FailedMalformed(FailureMessage.INVALID_ONION_HMAC,
-                Hashes.sha256(new byte[] {4})), secret);
+        Htlc.Received htlc = new Htlc.Received(0, 1_000, secret, 100, Bytes.EMPTY, 0, Optional.empty(),
+                Optional.empty(), Optional.empty(), 0, Optional.empty());
+        Settlement upstream = new ReturnPath(htlc, secret, false, 0, false).answer(new Settlement.FailedMalformed(
+                FailureMessage.INVALID_ONION_HMAC, Hashes.sha256(new byte[] {4})));
         assertThat(FailureOnion.unwrap(List.of(secret), ((Settlement.Failed) upstream).reason())
                 .orElseThrow().failure()).isEqualTo(new FailureMessage.InvalidOnionHmac(
                         Hashes.sha256(new byte[] {4})));

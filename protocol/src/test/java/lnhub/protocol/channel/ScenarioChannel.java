@@ -143,7 +143,7 @@ final class ScenarioChannel {
     }
 
     void toldUpstream(Settlement settlement, int block) {
-        if (settlement instanceof Settlement.Fulfilled(Bytes32 preimage)) {
+        if (settlement instanceof Settlement.Fulfilled(Bytes32 preimage, _)) {
             collected.putIfAbsent(Hashes.sha256(preimage.unsafeArray()), block);
         }
     }

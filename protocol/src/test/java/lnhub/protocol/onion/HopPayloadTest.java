@@ -68,7 +68,6 @@ class HopPayloadTest {
         "040102, true, 2, 0, no amount",
         "020101, true, 4, 0, no expiry",
         "020101040102, false, 6, 0, no channel for a hop between",
-        "0201010401020a0101, true, 10, 6, encrypted_recipient_data",
         "0201010401020c00, true, 12, 6, current_path_key",
         "020101040102120101, true, 18, 6, total_amount_msat",
         "0201010401021400, true, 20, 6, unknown even type",

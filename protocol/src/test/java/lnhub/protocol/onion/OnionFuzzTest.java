@@ -124,7 +124,7 @@ class OnionFuzzTest {
                 assertThat(valid.payload()).isInstanceOf(last ? HopPayload.Final.class : HopPayload.Forward.class);
                 assertThat(HopPayload.decode(valid.payload().encode(), last)).isEqualTo(valid);
             }
-            case PayloadResult.Blinded blinded -> assertThat(last).isFalse();
+            case PayloadResult.Blinded blinded -> assertThat(payload.toArray()).contains(10);
             case PayloadResult.Invalid invalid -> {
                 assertThat(invalid.failure().offset()).isBetween(0, payload.length());
                 assertThat(FailureMessage.decode(invalid.failure().encode())).isEqualTo(invalid.failure());

@@ -130,14 +130,12 @@ class OnionVectorsTest {
     }
 
     @Test
-    void blindedPayloadIsRefusedAndBetweenNodesNamedSo() {
+    void blindedPayloadIsNamedSo() {
         JsonNode hops = Vectors.read("blinded-payment-onion-test.json").get("generate").get("full_route").get("hops");
         List<Bytes> payloads = payloads(hops);
         assertThat(HopPayload.decode(payloads.get(0), false)).isInstanceOf(PayloadResult.Valid.class);
         assertThat(HopPayload.decode(payloads.get(1), false)).isEqualTo(new PayloadResult.Blinded());
-        // amt_to_forward takes 5 bytes, outgoing_cltv_value 5 more
-        assertThat(HopPayload.decode(payloads.get(4), true)).isEqualTo(
-                new PayloadResult.Invalid(new FailureMessage.InvalidOnionPayload(10, 10)));
+        assertThat(HopPayload.decode(payloads.get(4), true)).isEqualTo(new PayloadResult.Blinded());
     }
 
     @Test

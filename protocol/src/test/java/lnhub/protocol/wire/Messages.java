@@ -43,7 +43,9 @@ final class Messages {
                 Combinators.combine(bytes32(), bytes(0, 100)).as(ErrorMessage::new),
                 Combinators.combine(bytes32(), bytes(0, 100)).as(Warning::new),
                 Combinators.combine(u16(), Arbitraries.integers().between(0, 65529)).as(Ping::new),
-                Arbitraries.integers().between(0, 65531).map(Pong::new)));
+                Arbitraries.integers().between(0, 65531).map(Pong::new),
+                Combinators.combine(points(1), bytes(0, 1_400))
+                        .as((keys, packet) -> new OnionMessage(keys.getFirst(), packet))));
     }
 
     private static Arbitrary<Message> opening(Arbitrary<TlvStream> tlvs) {

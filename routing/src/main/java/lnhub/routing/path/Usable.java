@@ -12,7 +12,8 @@ final class Usable {
     private static final Features KNOWN = Features.of(Features.DATA_LOSS_PROTECT, Features.UPFRONT_SHUTDOWN_SCRIPT,
             Features.GOSSIP_QUERIES, Features.VAR_ONION_OPTIN, Features.STATIC_REMOTEKEY, Features.PAYMENT_SECRET,
             Features.BASIC_MPP, Features.LARGE_CHANNELS, Features.ANCHORS, Features.SHUTDOWN_ANYSEGWIT,
-            Features.CHANNEL_TYPE, Features.SCID_ALIAS, Features.PAYMENT_METADATA, Features.ZEROCONF);
+            Features.CHANNEL_TYPE, Features.SCID_ALIAS, Features.PAYMENT_METADATA, Features.ZEROCONF,
+            Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA, Features.ONION_MESSAGES);
 
     private Usable() {
     }

@@ -6,11 +6,17 @@ import lnhub.protocol.units.Bytes32;
 /** How an HTLC ends. */
 public sealed interface Settlement {
 
-    record Fulfilled(Bytes32 preimage) implements Settlement {
+    record Fulfilled(Bytes32 preimage, Bytes attribution) implements Settlement {
+        public Fulfilled(Bytes32 preimage) {
+            this(preimage, Bytes.EMPTY);
+        }
     }
 
     /** Failed by the peer we offered it to. @param reason the onion-encrypted failure as received (BOLT 4) */
-    record Failed(Bytes reason) implements Settlement {
+    record Failed(Bytes reason, Bytes attribution) implements Settlement {
+        public Failed(Bytes reason) {
+            this(reason, Bytes.EMPTY);
+        }
     }
 
     /** The peer we offered it to could not read its onion. @param failureCode as received; it should have BADONION */
@@ -23,7 +29,20 @@ public sealed interface Settlement {
 
     /** To be shown only, or where no peer is told any more. */
     default Settlement withoutOnion() {
-        return this instanceof Failed ? new Failed(Bytes.EMPTY) : this;
+        return this instanceof Failed ? new Failed(Bytes.EMPTY) : withoutAttribution();
+    }
+
+    /** Its attribution_data (BOLT 4, "Returning Errors"); empty if there is none. */
+    default Bytes attribution() {
+        return Bytes.EMPTY;
+    }
+
+    default Settlement withoutAttribution() {
+        return switch (this) {
+            case Fulfilled fulfilled -> new Fulfilled(fulfilled.preimage);
+            case Failed failed -> new Failed(failed.reason);
+            case FailedMalformed _, Rejected _ -> this;
+        };
     }
 
     default boolean isFulfilled() {

@@ -45,9 +45,10 @@ public sealed interface Update {
                     add.onion, add.pathKey.map(ChannelTlvs::ofPathKey).orElse(TlvStream.EMPTY));
             case Fee fee -> new UpdateFee(channelId, fee.feeratePerKw, TlvStream.EMPTY);
             case Remove remove -> switch (remove.settlement) {
-                case Settlement.Fulfilled f ->
-                        new UpdateFulfillHtlc(channelId, remove.id, f.preimage(), TlvStream.EMPTY);
-                case Settlement.Failed f -> new UpdateFailHtlc(channelId, remove.id, f.reason(), TlvStream.EMPTY);
+                case Settlement.Fulfilled f -> new UpdateFulfillHtlc(channelId, remove.id, f.preimage(),
+                        ChannelTlvs.ofAttribution(f.attribution()));
+                case Settlement.Failed f -> new UpdateFailHtlc(channelId, remove.id, f.reason(),
+                        ChannelTlvs.ofAttribution(f.attribution()));
                 case Settlement.FailedMalformed f -> new UpdateFailMalformedHtlc(channelId, remove.id,
                         f.sha256OfOnion(), f.failureCode(), TlvStream.EMPTY);
                 case Settlement.Rejected r -> throw new IllegalStateException("a rejection has no onion yet");
