@@ -17,8 +17,17 @@ public final class AcceptorRegistrations {
     private AcceptorRegistrations() {
     }
 
+    private record TermsV1(int toSelfDelay, long reserveSat, long maxHtlcValueInFlightMsat, int maxAcceptedHtlcs,
+            long htlcMinimumMsat, int minimumDepth) {
+        FundeeTerms now() {
+            return new FundeeTerms(toSelfDelay, reserveSat, maxHtlcValueInFlightMsat, maxAcceptedHtlcs, htlcMinimumMsat,
+                    minimumDepth);
+        }
+    }
+
     public static void register(KryoRegistry.Builder table) {
-        table.register(800, FundeeTerms.class, 1);
+        table.register(800, FundeeTerms.class, 2);
+        table.former(FundeeTerms.class, 1, TermsV1.class, TermsV1::now);
         table.register(801, AcceptorApi.Request.class, 1);
         table.register(802, AcceptorMessage.Question.class, 1);
         table.register(803, Verdict.Accepted.class, 2);

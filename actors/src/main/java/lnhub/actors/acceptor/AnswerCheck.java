@@ -29,8 +29,7 @@ record AnswerCheck(ChannelPolicy policy, Function<String, Bytes> scriptOf) {
         if (!answer.error().isEmpty()) {
             return Optional.of("it accepts the channel, and gives an error");
         }
-        return answer.impossible()
-                .or(() -> answer.terms().objection(request.fundingSat(), request.dustLimitSat(), policy))
+        return answer.terms().objection(request.fundingSat(), request.dustLimitSat(), policy)
                 .or(() -> answer.closeAddress().flatMap(this::unpayable));
     }
 

@@ -28,7 +28,7 @@ public interface AcceptorApi {
      *
      * @param id       the temporary one, which the answer repeats
      * @param anchors  whether the channel is one of this node's kind; the others are refused whatever the answer is
-     * @param zeroConf whether it is to be used before its funding confirms: such are refused, too
+     * @param zeroConf whether it is to be used before its funding confirms: only if an answer or a setting allows it
      */
     record Request(PublicKey nodeId, Bytes32 chainHash, Bytes32 id, long fundingSat, long pushMsat, long dustLimitSat,
             long maxInFlightMsat, long reserveSat, long minHtlcMsat, int feeratePerKw, int csvDelay,
@@ -41,9 +41,7 @@ public interface AcceptorApi {
      * @param error        told to the peer when it is refused; may be empty
      * @param closeAddress where a mutual close pays us; empty: the wallet's
      * @param terms        what the peer must agree to
-     * @param impossible   what it asks for beyond that, and why that is not possible
      */
-    record Answer(Bytes32 id, boolean accept, String error, Optional<String> closeAddress, FundeeTerms terms,
-            Optional<String> impossible) {
+    record Answer(Bytes32 id, boolean accept, String error, Optional<String> closeAddress, FundeeTerms terms) {
     }
 }

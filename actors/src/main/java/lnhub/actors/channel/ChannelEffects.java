@@ -30,6 +30,7 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ErrorMessage;
 
 /** Does what decisions want done. Nothing here decides anything. */
@@ -144,9 +145,16 @@ final class ChannelEffects {
         }
         if (before instanceof Live && !(after instanceof Live)) {
             services.chain().watcher().tell(new ChainWatcher.Forget(ref));
-            ((Live) before).funded().shortChannelId().ifPresent(id ->
-                    services.node().gossip().tell(new GossipCommand.LocalChannelClosed(id)));
+            ((Live) before).funded().routingId().ifPresent(this::endGossip);
+        } else if (before instanceof Live was && after instanceof Live is && was.funded().params().zeroConf()) {
+            // Its alias gives way to its short channel id.
+            was.funded().routingId().filter(id -> !is.funded().routingId().equals(Optional.of(id)))
+                    .ifPresent(this::endGossip);
         }
+    }
+
+    private void endGossip(ShortChannelId id) {
+        services.node().gossip().tell(new GossipCommand.LocalChannelClosed(id));
     }
 
     void sleeps(boolean asleep) {

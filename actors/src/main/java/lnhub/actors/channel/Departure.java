@@ -45,7 +45,7 @@ final class Departure extends BehaviorSignalInterceptor<ChannelCommand> {
     private void leaveGossip() {
         services.node().channels().seen(ref).ifPresent(seen -> {
             if (seen.state() instanceof Live live) {
-                live.funded().shortChannelId().ifPresent(id ->
+                live.funded().routingId().ifPresent(id ->
                         services.node().gossip().tell(new GossipCommand.LocalChannelLeft(id)));
             }
         });

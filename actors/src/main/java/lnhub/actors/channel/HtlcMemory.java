@@ -38,7 +38,7 @@ final class HtlcMemory {
     /** After each decision. A channel that nobody has funded yet has no part: anybody can open those. */
     void holds(ChannelRef ref, ChannelState state, Link link) {
         int now = state instanceof Live live ? HtlcRoom.held(live, link) : 0;
-        if (now == 0 && !(state instanceof Live live && live.funded().shortChannelId().isPresent())) {
+        if (now == 0 && !(state instanceof Live live && live.funded().routingId().isPresent())) {
             left(ref);
         } else {
             holds(ref, now);

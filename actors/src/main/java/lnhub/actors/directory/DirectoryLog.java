@@ -188,7 +188,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
 
     private void living(ChannelStateChanges.Change change, Live live) throws SQLException {
         ChannelParams params = live.funded().params();
-        Optional<ShortChannelId> id = live.funded().shortChannelId();
+        Optional<ShortChannelId> id = live.funded().routingId();
         Optional<CloseKind> kind = ClosingTransactions.expected(live);
         if (kind.isPresent()) {
             tables.closings().put(closing(change, params, id, kind.get(),
@@ -238,7 +238,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         Optional<ChannelClosings.Closing> expected = tables.closings().get(change.ref().toHex());
         Optional<Live> before = change.before().map(state -> state instanceof Live live ? live : null);
         CloseKind guess = expected.map(row -> CloseKind.valueOf(row.kind())).orElse(CloseKind.REMOTE_FORCE);
-        Optional<ShortChannelId> id = before.flatMap(live -> live.funded().shortChannelId())
+        Optional<ShortChannelId> id = before.flatMap(live -> live.funded().routingId())
                 .or(() -> expected.flatMap(ChannelClosings.Closing::shortChannelId));
         long recoveredSat = before.map(live -> recoveredSat(change.ref(), live))
                 .or(() -> expected.map(ChannelClosings.Closing::settledSat)).orElse(0L);

@@ -37,10 +37,8 @@ final class ChannelIndex {
 
     private void list(NodeChannel channel) {
         byId.put(channel.shortChannelId(), channel.ref());
-        channel.params().alias().ifPresent(alias -> {
-            byId.put(alias, channel.ref());
-            ids.put(alias, channel.shortChannelId());
-        });
+        byId.put(channel.params().alias(), channel.ref());
+        ids.put(channel.params().alias(), channel.shortChannelId());
         byPeer.compute(channel.peer(), (peer, refs) -> {
             Set<ChannelRef> all = refs == null ? ConcurrentHashMap.newKeySet() : refs;
             all.add(channel.ref());
@@ -50,7 +48,7 @@ final class ChannelIndex {
 
     private void unlist(NodeChannel channel) {
         byId.remove(channel.shortChannelId(), channel.ref());
-        channel.params().alias().ifPresent(alias -> byId.remove(alias, channel.ref()));
+        byId.remove(channel.params().alias(), channel.ref());
         byPeer.computeIfPresent(channel.peer(), (peer, refs) -> {
             refs.remove(channel.ref());
             return refs.isEmpty() ? null : refs;

@@ -68,7 +68,8 @@ public final class HubRelay implements Relay {
     @Override
     public Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused,
             int blockHeight) {
-        Optional<NodeChannel> named = channels.get(payload.shortChannelId());
+        Optional<NodeChannel> named = channels.get(payload.shortChannelId())
+                .filter(channel -> channel.answersTo(payload.shortChannelId()));
         if (named.isEmpty()) {
             return new Choice.Decline(unknown(payload.shortChannelId()));
         }
@@ -98,7 +99,7 @@ public final class HubRelay implements Relay {
 
     @Override
     public Optional<ShortChannelId> channelWith(PublicKey peer) {
-        return channels.with(peer).stream().findFirst().map(NodeChannel::shortChannelId);
+        return channels.with(peer).stream().findFirst().map(channel -> channel.params().alias());
     }
 
     @Override
@@ -127,7 +128,8 @@ public final class HubRelay implements Relay {
     }
 
     private Optional<Bytes> update(ShortChannelId named) {
-        return updates.apply(named).map(ours -> Bytes.wrap(MessageCodec.encode(ours)));
+        return updates.apply(named).filter(_ -> channels.get(named).stream().allMatch(it -> it.answersTo(named)))
+                .map(ours -> Bytes.wrap(MessageCodec.encode(ours)));
     }
 
     private Candidate candidate(NodeChannel channel) {

@@ -218,12 +218,13 @@ public final class NodeChannels {
                 state instanceof Normal normal ? channel(ref, normal, connected) : null));
         show(ref, state instanceof Closed);
         return now.isEmpty() ? Optional.ofNullable(before).map(NodeChannel::unusable)
-                : now.filter(channel -> before == null || before.usable() != channel.usable());
+                : now.filter(channel -> before == null || before.usable() != channel.usable()
+                        || !before.shortChannelId().equals(channel.shortChannelId()));
     }
 
     private NodeChannel channel(ChannelRef ref, Normal normal, boolean connected) {
         Capacity capacity = Capacity.of(normal);
-        return new NodeChannel(ref, normal.funded().params(), normal.funded().shortChannelId().orElseThrow(),
+        return new NodeChannel(ref, normal.funded().params(), normal.funded().routingId().orElseThrow(),
                 normal.funded().remoteAlias(), connected && capacity.open(), capacity.sendableMsat(),
                 capacity.freeSlots(), NodeChannel.possible(policy(ref), normal.funded().params()));
     }

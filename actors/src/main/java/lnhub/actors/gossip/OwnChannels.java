@@ -26,6 +26,8 @@ final class OwnChannels {
     /** Between them are the channels of the main chain. */
     private static final int FIRST_BLOCK = 1 << 18;
     private static final int NO_BLOCK_YET = 1 << 22;
+    /** More than a block holds. Core Lightning's aliases are random, and a quarter of them are at such heights. */
+    private static final int MOST_TRANSACTIONS = 1 << 15;
 
     private final GossipServices services;
     private final TimerScheduler<GossipCommand> timers;
@@ -320,6 +322,7 @@ final class OwnChannels {
      */
     private boolean mayBeAChannel(ShortChannelId name) {
         return name.blockHeight() >= FIRST_BLOCK && name.blockHeight() < NO_BLOCK_YET
+                && name.txIndex() < MOST_TRANSACTIONS
                 || channels.containsKey(name) || graph.get().channel(name).isPresent();
     }
 }

@@ -94,7 +94,7 @@ public final class HtlcReports {
     }
 
     private HtlcEvent.Htlc shown(long id, long amountMsat, long cltvExpiry) {
-        return new HtlcEvent.Htlc(funded.shortChannelId().orElse(UNKNOWN), id, amountMsat, cltvExpiry);
+        return new HtlcEvent.Htlc(funded.routingId().orElse(UNKNOWN), id, amountMsat, cltvExpiry);
     }
 
     // --- those that we offer ---

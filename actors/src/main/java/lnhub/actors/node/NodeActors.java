@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import lnhub.actors.Reconciler;
 import lnhub.actors.acceptor.Acceptors;
+import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.chain.Chain;
@@ -111,6 +112,7 @@ import lnhub.actors.wallet.WalletShare;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.commitment.LocalSigner;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.NodeSeed;
@@ -122,6 +124,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.OpenChannel;
 import lnhub.routing.fees.FeeSettings;
 import lnhub.routing.gossip.GossipRules;
 
@@ -309,7 +312,7 @@ public final class NodeActors {
     private void startPeers() throws SQLException {
         feeds.said().listen(PeerMessages.start(peerConnections, feeds.heard()::tell));
         PeerServices services = new PeerServices(outside.transport(), outside.wallet(), this::announced, secrets::next,
-                new Openings(acceptors::judge, outside.wallet()::closingScript, directory,
+                new Openings(this::judge, outside.wallet()::closingScript, directory,
                         node -> graph.graph().hasCheckedChannel(node), settings.clock(),
                         Runtime.getRuntime().maxMemory()).beside(tables.unconfirmed()),
                 MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
@@ -317,6 +320,11 @@ public final class NodeActors {
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->
                 PeerEntity.create(PublicKey.fromHex(entity.getEntityId()), services, entities,
                         self -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)))), moves));
+    }
+
+    private CompletionStage<Verdict> judge(PublicKey peer, OpenChannel open) {
+        return acceptors.judge(peer, open).thenApply(verdict -> settings.zeroConfPeers().contains(peer)
+                ? Verdict.both(verdict, new Verdict.Accepted(FundeeTerms.TRUSTED, Optional.empty())) : verdict);
     }
 
     /** Without onion addresses, unless there is a proxy for them. */

@@ -4,8 +4,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import lnhub.actors.api.NodePortrait;
 import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes32;
 import lnhub.routing.fees.FeeSettings;
@@ -22,18 +24,19 @@ import lnhub.routing.forward.RelayPolicy;
  *     zero: until its mailbox was read
  * @param gossipInterval how often gossip is passed on (BOLT 7 suggests 60 s)
  * @param feeClock of the fee engine, which a test may move without moving expiries and gossip timestamps
+ * @param zeroConfPeers whose channels may be used before their funding confirms
  */
 public record NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash,
         InvoiceNetwork network, ChannelPolicy channels, RelayPolicy relay, ForwardLimits forwardLimits,
         boolean interceptorRequired, Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval,
-        Clock clock, FeeSettings fees, InstantSource feeClock) {
+        Clock clock, FeeSettings fees, InstantSource feeClock, Set<PublicKey> zeroConfPeers) {
 
     /** With the fee engine off. */
     public NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash, InvoiceNetwork network,
             ChannelPolicy channels, RelayPolicy relay, ForwardLimits forwardLimits, boolean interceptorRequired,
             Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval, Clock clock) {
         this(alias, rgbColor, addresses, chainHash, network, channels, relay, forwardLimits, interceptorRequired, tick,
-                signDelay, heartbeat, gossipInterval, clock, FeeSettings.DEFAULT, clock);
+                signDelay, heartbeat, gossipInterval, clock, FeeSettings.DEFAULT, clock, Set.of());
     }
 
     /** What it says of itself until it is told otherwise. */

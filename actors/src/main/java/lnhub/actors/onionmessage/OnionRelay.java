@@ -99,7 +99,7 @@ public final class OnionRelay {
         return switch (named) {
             case RecipientData.NextNode.Id(PublicKey peer) -> Optional.of(peer);
             case RecipientData.NextNode.Channel(ShortChannelId id) -> channels.get(id)
-                    .filter(channel -> channel.params().announced() || !channel.shortChannelId().equals(id))
+                    .filter(channel -> channel.params().announced() || channel.params().alias().equals(id))
                     .map(NodeChannel::peer);
         };
     }

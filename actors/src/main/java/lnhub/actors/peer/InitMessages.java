@@ -15,14 +15,15 @@ public final class InitMessages {
             Features.GOSSIP_QUERIES, Features.VAR_ONION_OPTIN, Features.STATIC_REMOTEKEY, Features.PAYMENT_SECRET,
             Features.BASIC_MPP, Features.LARGE_CHANNELS, Features.ANCHORS, Features.SHUTDOWN_ANYSEGWIT,
             Features.CHANNEL_TYPE, Features.PAYMENT_METADATA, Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA,
-            Features.ONION_MESSAGES);
+            Features.ONION_MESSAGES, Features.SCID_ALIAS, Features.ZEROCONF);
 
     /** What this node offers: compulsory where a peer without it could not have a channel with us. */
     public static final Features OURS = Features.of(Features.DATA_LOSS_PROTECT, Features.UPFRONT_SHUTDOWN_SCRIPT + 1,
             Features.GOSSIP_QUERIES + 1, Features.VAR_ONION_OPTIN, Features.STATIC_REMOTEKEY,
             Features.PAYMENT_SECRET, Features.BASIC_MPP + 1, Features.LARGE_CHANNELS + 1, Features.ANCHORS + 1,
             Features.SHUTDOWN_ANYSEGWIT + 1, Features.CHANNEL_TYPE, Features.PAYMENT_METADATA + 1,
-            Features.ROUTE_BLINDING + 1, Features.ATTRIBUTION_DATA + 1, Features.ONION_MESSAGES + 1);
+            Features.ROUTE_BLINDING + 1, Features.ATTRIBUTION_DATA + 1, Features.ONION_MESSAGES + 1,
+            Features.SCID_ALIAS + 1, Features.ZEROCONF + 1);
 
     /** Four times as far as any feature of a real node lies. */
     private static final int KEPT_BYTES = 1_024;
@@ -54,7 +55,7 @@ public final class InitMessages {
         return new Command.PeerFeatures(both(theirs, ours, Features.SHUTDOWN_ANYSEGWIT),
                 both(theirs, ours, Features.UPFRONT_SHUTDOWN_SCRIPT), both(theirs, ours, Features.LARGE_CHANNELS),
                 both(theirs, ours, Features.ANCHORS),
-                Features.of(IntStream.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA)
+                Features.of(IntStream.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA, Features.SCID_ALIAS)
                         .filter(feature -> both(theirs, ours, feature)).toArray()));
     }
 

@@ -202,7 +202,7 @@ public final class Openings {
             givenUp.add(new GivenUp(closed.params().remoteNodeId(), clock.instant()));
             givenUpBy.merge(closed.params().remoteNodeId(), 1, Integer::sum);
         }
-        if (change.after() instanceof Live live && live.funded().shortChannelId().isPresent()) {
+        if (change.after() instanceof Live live && live.funded().routingId().isPresent()) {
             spare = spare.filter(script -> script.isCompletedExceptionally()
                     || !live.funded().params().closeScript().equals(script.getNow(null)));
         }

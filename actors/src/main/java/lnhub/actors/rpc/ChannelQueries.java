@@ -78,7 +78,7 @@ final class ChannelQueries {
         Map<ChannelRef, ShortChannelId> places = new HashMap<>();
         all.forEach(seen -> {
             if (seen.state() instanceof Live live) {
-                live.funded().shortChannelId().ifPresent(place -> places.put(seen.ref(), place));
+                live.funded().routingId().ifPresent(place -> places.put(seen.ref(), place));
             }
         });
         return places;
@@ -87,7 +87,7 @@ final class ChannelQueries {
     static Channel channel(ShownChannel seen, Normal state, Map<ChannelRef, ShortChannelId> places) {
         ChannelParams params = state.funded().params();
         Balances balances = Balances.of(state);
-        return new Channel(params.funding(), state.funded().shortChannelId(), params.remoteNodeId(), seen.connected(),
+        return new Channel(params.funding(), state.funded().routingId(), params.remoteNodeId(), seen.connected(),
                 params.announced(), params.funder(), params.capacitySat(), balances.localMsat(),
                 balances.remoteMsat(), balances.commitFeeSat(), params.format(), balances.commitWeight(),
                 balances.feeratePerKw(), balances.sentMsat(), balances.receivedMsat(), balances.commitmentNumber(),
@@ -218,7 +218,7 @@ final class ChannelQueries {
                 params.local().channelReserveSat(), params.funder(), params.announced(), params.format(),
                 balances.commitFeeSat(), balances.commitWeight(), balances.feeratePerKw(),
                 ClosingTransactions.known(state), ClosingTransactions.transaction(state),
-                opening && funded.shortChannelId().isEmpty() ? params.minimumDepth() : 0, onChain.limboSat(),
+                opening && !funded.localReady() ? params.minimumDepth() : 0, onChain.limboSat(),
                 onChain.recoveredSat(), onChain.maturityHeight(), onChain.htlcs().stream()
                         .map(htlc -> new PendingHtlc(htlc.incoming(), htlc.amountSat(), htlc.outPoint(),
                                 htlc.maturityHeight(), htlc.stage())).toList(), onChain.claims());

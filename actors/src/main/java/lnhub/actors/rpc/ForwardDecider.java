@@ -229,7 +229,7 @@ final class ForwardDecider implements Decider {
         NodeChannels all = services.channels().all();
         return all.get(id).map(NodeChannel::ref).or(() -> all.seen().stream()
                 .filter(seen -> seen.state() instanceof Live live
-                        && live.funded().shortChannelId().equals(Optional.of(id)))
+                        && live.funded().routingId().equals(Optional.of(id)))
                 .map(NodeChannels.Seen::ref).findFirst());
     }
 

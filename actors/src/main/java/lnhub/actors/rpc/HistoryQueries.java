@@ -103,7 +103,7 @@ final class HistoryQueries implements EarningsApi {
     private Optional<ShortChannelId> lookUp(ChannelRef ref) throws SQLException {
         Optional<ShortChannelId> living = services.channels().all().get(ref).map(NodeChannel::shortChannelId)
                 .or(() -> services.channels().all().seen(ref).map(NodeChannels.Seen::state).flatMap(state ->
-                        state instanceof Live live ? live.funded().shortChannelId() : Optional.empty()));
+                        state instanceof Live live ? live.funded().routingId() : Optional.empty()));
         return living.isPresent() ? living : services.tables().directory().get(ref.toHex())
                 .flatMap(ChannelDirectory.Listing::shortChannelId);
     }

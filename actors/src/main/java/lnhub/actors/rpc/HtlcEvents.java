@@ -69,7 +69,7 @@ final class HtlcEvents implements Source<HtlcEvent> {
         return channels.seen(from.incoming()).map(NodeChannels.Seen::state)
                 .flatMap(state -> state instanceof Live live ? Optional.of(live.funded()) : Optional.empty())
                 .flatMap(funded -> funded.commitments().received().get(from.htlcId()).map(htlc ->
-                        new Htlc(funded.shortChannelId().orElseThrow(), htlc.id(), htlc.amountMsat(),
+                        new Htlc(funded.routingId().orElseThrow(), htlc.id(), htlc.amountMsat(),
                                 htlc.cltvExpiry())));
     }
 

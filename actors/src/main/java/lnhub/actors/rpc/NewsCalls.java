@@ -103,7 +103,7 @@ final class NewsCalls implements NodeNews {
         ChannelParams params = state.funded().params();
         CloseKind kind = ClosingTransactions.expected(state).orElseThrow();
         ClosingTransactions.Spender spender = ClosingTransactions.spender(state).orElseThrow();
-        return new ClosedChannel(params.funding(), state.funded().shortChannelId(), params.remoteNodeId(),
+        return new ClosedChannel(params.funding(), state.funded().routingId(), params.remoteNodeId(),
                 params.capacitySat(), spender.transaction().txid(), spender.height(),
                 kind != CloseKind.COOPERATIVE ? 0
                         : ClosingTransactions.settledSat(spender.transaction(), state.funded().deliveryScript()),

@@ -77,7 +77,8 @@ final class PluginCalls implements PluginApi {
 
     @Override
     public List<Alias> aliases() {
-        return services.channels().all().all().stream().flatMap(channel -> channel.params().alias().stream()
-                .map(alias -> new Alias(channel.shortChannelId(), alias))).toList();
+        return services.channels().all().all().stream()
+                .filter(channel -> !channel.params().announced() || channel.params().zeroConf())
+                .map(channel -> new Alias(channel.shortChannelId(), channel.params().alias())).toList();
     }
 }

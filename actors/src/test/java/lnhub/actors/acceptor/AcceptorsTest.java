@@ -76,7 +76,7 @@ class AcceptorsTest {
             while (!request.id().equals(id)) {
                 request = asked.poll(60, TimeUnit.SECONDS);
             }
-            acceptor.answer(new Answer(id, accept, error, Optional.empty(), terms, Optional.empty()));
+            acceptor.answer(new Answer(id, accept, error, Optional.empty(), terms));
         }
     }
 

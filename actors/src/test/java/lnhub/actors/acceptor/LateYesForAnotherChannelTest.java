@@ -50,7 +50,7 @@ class LateYesForAnotherChannelTest {
 
     private static AcceptorMessage answered(boolean accept) {
         return new AcceptorMessage.Answered(
-                new Answer(ID, accept, "", Optional.empty(), FundeeTerms.AS_ALWAYS, Optional.empty()));
+                new Answer(ID, accept, "", Optional.empty(), FundeeTerms.AS_ALWAYS));
     }
 
     private static final class SlowProgram implements Updates<Request> {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
@@ -117,7 +118,7 @@ class HubRelayTest {
     @Test
     void aPayerMayNameAChannelByTheAliasThatItsPeerWasGiven() {
         channels.update(TestStates.ref(2), TestStates.notPublic(2), true, 1);
-        ShortChannelId alias = channels.get(TestStates.ref(2)).flatMap(channel -> channel.params().alias())
+        ShortChannelId alias = channels.get(TestStates.ref(2)).map(channel -> channel.params().alias())
                 .orElseThrow();
         Htlc.Received incoming = new Htlc.Received(0, OUT_MSAT, TestStates.bytes32(7), HEIGHT + 140, Bytes.EMPTY,
                 Stage.IRREVOCABLE, Optional.empty(), Optional.empty(), Optional.empty(), 0, Optional.empty());
@@ -126,6 +127,18 @@ class HubRelayTest {
         channels.left(TestStates.ref(2));
         assertThat(channels.get(alias)).isEmpty();
         assertThat(channels.idOf(alias)).as("on its way to another process").isEqualTo(TestStates.id(2));
+    }
+
+    @Test
+    void aChannelWithOptionScidAliasDoesNotShowUnderItsShortChannelId() {
+        channels.update(TestStates.ref(2), TestStates.aliasOnly(2), true, 1);
+        Htlc.Received incoming = new Htlc.Received(0, OUT_MSAT, TestStates.bytes32(7), HEIGHT + 140, Bytes.EMPTY,
+                Stage.IRREVOCABLE, Optional.empty(), Optional.empty(), Optional.empty(), 0, Optional.empty());
+
+        assertThat(Stream.of(TestStates.params(2).alias(), TestStates.id(2)).map(name ->
+                relay.choose(incoming, new HopPayload.Forward(name, OUT_MSAT, HEIGHT + 100), List.of(), HEIGHT)))
+                .containsExactly(new Choice.Via(TestStates.ref(2)),
+                        new Choice.Decline(new FailureMessage.UnknownNextPeer()));
     }
 
     private static FailureMessage failure(Choice choice) {

@@ -105,8 +105,7 @@ class OnionRelayTest {
         connected(PARTNER);
 
         relay.received(connected(STRANGER), message(new RecipientData.NextNode.Channel(
-                byAlias ? ((Live) TestStates.notPublic(1)).funded().params().alias().orElseThrow()
-                        : TestStates.id(1))));
+                byAlias ? ((Live) TestStates.notPublic(1)).funded().params().alias() : TestStates.id(1))));
 
         assertThat(passedOn).hasSize(sent);
     }

@@ -222,4 +222,12 @@ public final class TestStates {
     static Event revoked(int number) {
         return new Event.RevocationReceived(PerCommitment.secret(SEED, number), key(40 + number));
     }
+
+    /** Not public, and with option_scid_alias in its channel_type. */
+    public static ChannelState aliasOnly(int n) {
+        ChannelParams p = params(n, true, false);
+        return ChannelState.NEW.apply(new Event.Recorded(normalEvents(n, new ChannelParams(p.ref(), p.channelId(),
+                p.localNodeId(), p.remoteNodeId(), p.funder(), p.announced(), p.format(), p.funding(), p.capacitySat(),
+                p.local(), p.remote(), p.minimumDepth(), p.anySegwit(), p.closeScript(), true, false))));
+    }
 }

@@ -5,8 +5,10 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.actors.api.NodePortrait;
 import lnhub.actors.peer.Transport.Route;
@@ -20,8 +22,10 @@ import lnhub.protocol.wire.OnionNames;
  * How peers are found and reached: the sections hub.peers and hub.tor. No name is looked up while they are read.
  *
  * @param seeds empty when none are asked
+ * @param zeroConf those whose channels are used before their funding confirms
  */
-public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<DnsSeeds> seeds) {
+public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<DnsSeeds> seeds,
+        Set<PublicKey> zeroConf) {
     private static final Pattern ADDRESS =
             Pattern.compile("(?:\\[(?<ipv6>[0-9A-Fa-f:.]+)]|(?<host>[\\w.-]{1,255}))(?::(?<port>[0-9]{1,5}))?");
     private static final Pattern DOMAIN = Pattern.compile("(?=.{1,240}$)[\\w-]{1,63}(\\.[\\w-]{1,63})+\\.?");
@@ -41,7 +45,17 @@ public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<Dns
         TorProxy tor = tor(hub.section("tor"));
         Settings peers = hub.section("peers");
         return new PeerConfig(tor, peers.texts("permanent").stream().map(text -> permanent(peers, text, tor)).toList(),
-                seeds(peers, network, tor));
+                seeds(peers, network, tor),
+                peers.texts("zero-conf").stream().map(text -> nodeId(peers, text)).collect(Collectors.toSet()));
+    }
+
+    /** People paste a node's id with its address, too. */
+    private static PublicKey nodeId(Settings peers, String text) {
+        try {
+            return PublicKey.fromHex(text.strip().split("@", 2)[0]);
+        } catch (IllegalArgumentException wrong) {
+            throw peers.wrong("zero-conf", "a list of node ids of 66 hex digits, unlike " + text);
+        }
     }
 
     /** The setting hub.announce-addresses. */

@@ -68,6 +68,7 @@ class PeerConfigTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
         "peers.permanent = ['KEY'] | hub.peers.permanent must be a list of \"pubkey@host:port\", unlike 0211",
+        "peers.zero-conf = ['KEY', 'KEY@a.test', '02ab'] | node ids of 66 hex digits, unlike 02ab",
         "peers.permanent = ['02ab@a.test'] | unlike 02ab@a.test",
         "peers.permanent = ['a.test:9735'] | unlike a.test:9735",
         "peers.permanent = ['KEY@a.test:0'] | @a.test:0",

@@ -3,7 +3,6 @@ package lnhub.ops.api;
 import java.util.Optional;
 import lnhub.actors.api.AcceptorApi.Answer;
 import lnhub.actors.api.AcceptorApi.Request;
-import lnhub.actors.api.NodeApi.Refused;
 import lnhub.ops.lnrpc.ChannelAcceptRequest;
 import lnhub.ops.lnrpc.ChannelAcceptResponse;
 import lnhub.ops.lnrpc.CommitmentType;
@@ -35,20 +34,9 @@ final class AcceptorMessages {
         }
         FundeeTerms terms = new FundeeTerms(number(response.getCsvDelay()), number(response.getReserveSat()),
                 number(response.getInFlightMaxMsat()), number(response.getMaxHtlcCount()),
-                number(response.getMinHtlcIn()), number(response.getMinAcceptDepth()));
+                number(response.getMinHtlcIn()), number(response.getMinAcceptDepth()), response.getZeroConf());
         return Optional.of(new Answer(Requests.bytes32("pending_chan_id", response.getPendingChanId()),
-                response.getAccept(), response.getError(), Requests.optional(response.getUpfrontShutdown()), terms,
-                impossible(response)));
-    }
-
-    /** To end the stream for it would let every channel in. */
-    private static Optional<String> impossible(ChannelAcceptResponse response) {
-        try {
-            Requests.refuse(response, "zero_conf");
-            return Optional.empty();
-        } catch (Refused refused) {
-            return Optional.of(refused.getMessage());
-        }
+                response.getAccept(), response.getError(), Requests.optional(response.getUpfrontShutdown()), terms));
     }
 
     /** Those that are too large for us stay larger than what is allowed. */

@@ -74,11 +74,11 @@ class ChannelAcceptorTest extends ApiFixture {
         answers.onNext(accept().setCsvDelay(200).setReserveSat(2_000).setInFlightMaxMsat(-1).setMaxHtlcCount(30)
                 .setMinHtlcIn(7).setMinAcceptDepth(6).setUpfrontShutdown("bcrt1q").build());
         assertThat(answer()).isEqualTo(new Answer(FakeNode.SECRET, true, "", Optional.of("bcrt1q"),
-                new FundeeTerms(200, 2_000, Long.MAX_VALUE, 30, 7, 6), Optional.empty()));
+                new FundeeTerms(200, 2_000, Long.MAX_VALUE, 30, 7, 6)));
         answers.onNext(accept().setAccept(false).setError("too small").build());
         assertThat(answer().error()).isEqualTo("too small");
         answers.onNext(accept().setZeroConf(true).build());
-        assertThat(answer().impossible()).get().asString().contains("zero_conf is not supported");
+        assertThat(answer().terms()).isEqualTo(FundeeTerms.TRUSTED);
         answers.onCompleted();
         assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo(END);
         node.acceptors().left.get(60, TimeUnit.SECONDS);

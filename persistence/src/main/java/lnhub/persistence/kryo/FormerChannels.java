@@ -20,12 +20,14 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -253,7 +255,18 @@ final class FormerChannels {
     record ToPayeeV1(Bytes32 sharedSecret) {
     }
 
+    /** Before the variations of channel_type. */
+    record ParamsV1(ChannelRef ref, Bytes32 channelId, PublicKey localNodeId, PublicKey remoteNodeId, boolean funder,
+            boolean announced, CommitmentFormat format, OutPoint funding, long capacitySat, SideParams local,
+            SideParams remote, int minimumDepth, boolean anySegwit, Bytes closeScript) {
+        ChannelParams now() {
+            return new ChannelParams(ref, channelId, localNodeId, remoteNodeId, funder, announced, format, funding,
+                    capacitySat, local, remote, minimumDepth, anySegwit, closeScript);
+        }
+    }
+
     static void register(KryoRegistry.Builder table) {
+        table.former(ChannelParams.class, 1, ParamsV1.class, ParamsV1::now);
         table.former(Settlement.Fulfilled.class, 1, FulfilledV1.class, old -> new Settlement.Fulfilled(old.preimage));
         table.former(Settlement.Failed.class, 1, FailedV1.class, old -> new Settlement.Failed(old.reason));
         table.former(Assignment.ToChannel.class, 1, ToChannelV1.class, ToChannelV1::now);

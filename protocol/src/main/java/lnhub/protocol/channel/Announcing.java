@@ -44,7 +44,7 @@ final class Announcing {
     /** Sends our half where it may be sent, and the whole where the peer's half is known. */
     static void announce(Normal state, DecisionDraft draft, Context context) {
         Optional<AnnouncementSignatures> early = draft.link().half();
-        if (early.isPresent() && draft.link().isUp()) {
+        if (early.isPresent() && draft.link().isUp() && !state.funded().isOnTrust()) {
             draft.link(draft.link().forgettingHalf());
             send(takingEarly(state, early.get(), draft, context), draft, context);
         } else {
@@ -72,10 +72,13 @@ final class Announcing {
     }
 
     private static int depth(Normal state, int height) {
-        return height - state.funded().shortChannelId().orElseThrow().blockHeight() + 1;
+        return state.funded().shortChannelId().map(id -> height - id.blockHeight() + 1).orElse(0);
     }
 
     static Decision received(Normal state, Link link, AnnouncementSignatures message, Context context) {
+        if (state.funded().isOnTrust()) {
+            return Decision.none(link.keeping(message));
+        }
         DecisionDraft draft = new DecisionDraft(link);
         Normal after = taking(state, message, draft, context);
         if (after != state) {

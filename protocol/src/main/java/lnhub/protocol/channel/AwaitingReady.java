@@ -52,7 +52,7 @@ public record AwaitingReady(Funded funded) implements Live {
     public Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
         // To a peer that has our channel_ready the channel may be open, and have HTLCs.
         DecisionDraft draft = new DecisionDraft(
-                funded.shortChannelId().isPresent() ? EarlyShutdown.expect(funded, link) : link);
+                funded.localReady() ? EarlyShutdown.expect(funded, link) : link);
         effects.forEach(draft::effect);
         funded.missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
         return ShuttingDown.finish(this, draft, context);
@@ -60,8 +60,8 @@ public record AwaitingReady(Funded funded) implements Live {
 
     private Decision deep(Command.FundingDeep deep, Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        if (link.isUp() || link.phase() == Link.Phase.READY_FIRST) {
-            draft.effect(new Effect.Send(Reestablish.channelReady(funded.params(), context.signer())));
+        if (!funded.localReady() && (link.isUp() || link.phase() == Link.Phase.READY_FIRST)) {
+            draft.effect(new Effect.Send(Reestablish.channelReady(funded.params(), link, context.signer())));
         }
         return ready(draft, new Event.FundingConfirmed(deep.shortChannelId()), context);
     }
@@ -86,8 +86,8 @@ public record AwaitingReady(Funded funded) implements Live {
     /** The peer waits for our channel_ready before it says where it is: it gets it, now or when there is one. */
     Decision readyFirst(ChannelReady ready, Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        if (funded.shortChannelId().isPresent()) {
-            draft.effect(new Effect.Send(Reestablish.channelReady(funded.params(), context.signer())));
+        if (funded.localReady()) {
+            draft.effect(new Effect.Send(Reestablish.channelReady(funded.params(), link, context.signer())));
         }
         return received(ready, draft, context);
     }
@@ -96,7 +96,7 @@ public record AwaitingReady(Funded funded) implements Live {
     private Decision ready(DecisionDraft draft, Event event, Context context) {
         draft.event(event);
         if (apply(event) instanceof Normal open) {
-            draft.effect(new Effect.Answer(new Effect.Outcome.Ready(open.funded().shortChannelId().orElseThrow())));
+            draft.effect(new Effect.Answer(new Effect.Outcome.Ready(open.funded().routingId().orElseThrow())));
             Announcing.announce(open, draft, context);
         }
         return draft.decision();
@@ -116,7 +116,7 @@ public record AwaitingReady(Funded funded) implements Live {
     }
 
     private static ChannelState next(Funded funded) {
-        return funded.remoteReady() && funded.shortChannelId().isPresent()
+        return funded.remoteReady() && funded.localReady()
                 ? new Normal(funded) : new AwaitingReady(funded);
     }
 }

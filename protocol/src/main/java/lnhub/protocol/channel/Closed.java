@@ -33,8 +33,8 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
     static Closed withoutFunding(Live state, String how) {
         Funded funded = state.funded();
         boolean signed = how.equals(GIVEN_UP) && funded.params().funder() && !(state instanceof AwaitingSignature);
-        return new Closed(funded.params(), funded.debts(), how, state.isLost(), true,
-                signed ? Optional.of(funded.commitments()) : Optional.empty());
+        return new Closed(funded.params(), funded.debts().owing(OfferedOutcomes.withoutFunding(state)), how,
+                state.isLost(), true, signed ? Optional.of(funded.commitments()) : Optional.empty());
     }
 
     /** Whether our money may come all the same: anybody who has kept the funding transaction can publish it. */

@@ -166,8 +166,8 @@ final class Forwarding {
             return;
         }
         Funded funded = state.funded();
-        // What a channel brings in whose funding may never confirm again is not paid on.
-        boolean busy = funded.debts().isFull() || draft.link().chain().unfunded()
+        // What a channel brings in whose funding may never confirm again is not paid on, unless we trust it.
+        boolean busy = funded.debts().isFull() || draft.link().chain().unfunded() && !funded.params().zeroConf()
                 || !context.room().carries(state, draft.link());
         Tally ours = Limits.atHighestFeerate(funded.commitments(), View.LOCAL, draft.link());
         // HTLCs of ours that have crossed these are in the peer's commitment only, and enter ours when it likes.

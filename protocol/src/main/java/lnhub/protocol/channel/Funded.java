@@ -13,7 +13,7 @@ import lnhub.protocol.units.ShortChannelId;
  *
  * @param fundingTx signed, where we are the funder: see {@link #missingTx}. Empty where somebody else publishes
  *     what we fund the channel with
- * @param shortChannelId once the funding is deep enough for us: we have sent channel_ready
+ * @param shortChannelId once the funding is deep enough for us
  * @param remoteReady whether the peer has sent channel_ready
  * @param remoteHalf the peer's announcement_signatures
  * @param localShutdown the script of our shutdown, once we want to close; the peer may not have been told yet
@@ -122,9 +122,27 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
                 localShutdownFirst);
     }
 
-    /** A fundee has nothing but the peer's word that there will be a funding transaction. */
+    /**
+     * A fundee has nothing but the peer's word that there will be a funding transaction. Not so with zero-conf: the
+     * operator takes that word, and the channel counts as funded.
+     */
     public boolean awaitsFunding() {
-        return !params().funder() && shortChannelId.isEmpty();
+        return !params().funder() && !localReady();
+    }
+
+    /** Whether we have sent channel_ready. */
+    public boolean localReady() {
+        return shortChannelId.isPresent() || params().zeroConf();
+    }
+
+    /** What the node calls it once it is ready: its alias, until it has a short channel id. */
+    public Optional<ShortChannelId> routingId() {
+        return shortChannelId.isEmpty() && params().zeroConf() ? Optional.of(params().alias()) : shortChannelId;
+    }
+
+    /** Whether it is a zero-conf channel whose funding is not deep yet. */
+    boolean isOnTrust() {
+        return params().zeroConf() && shortChannelId.isEmpty();
     }
 
     /** No earlier block has its close. Since the height was recorded the blocks just below it may have given way. */

@@ -11,15 +11,23 @@ import lnhub.protocol.channel.limits.ChannelPolicy;
  * @param toSelfDelay blocks that the peer waits for its own outputs
  * @param reserveSat what the peer must keep
  * @param minimumDepth confirmations we wait for before channel_ready
+ * @param zeroConf whether the peer is trusted with a channel that is used at once, if it asks for that
  */
 public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInFlightMsat, int maxAcceptedHtlcs,
-        long htlcMinimumMsat, int minimumDepth) {
+        long htlcMinimumMsat, int minimumDepth, boolean zeroConf) {
     public static final FundeeTerms AS_ALWAYS = new FundeeTerms(0, 0, 0, 0, 0, 0);
+    public static final FundeeTerms TRUSTED = new FundeeTerms(0, 0, 0, 0, 0, 0, true);
 
     /** A slot is memory that the peer can fill and keep, see {@link HtlcRoom}: he locks up so much for each. */
     private static final long SAT_PER_SLOT = 2_000;
     /** lnd wants five. */
     private static final int FEWEST_SLOTS = 10;
+
+    /** For a peer that is not trusted. */
+    public FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInFlightMsat, int maxAcceptedHtlcs,
+            long htlcMinimumMsat, int minimumDepth) {
+        this(toSelfDelay, reserveSat, maxHtlcValueInFlightMsat, maxAcceptedHtlcs, htlcMinimumMsat, minimumDepth, false);
+    }
 
     /** What of it no peer would take, or BOLT 2 forbids, with what is allowed; empty: nothing. */
     public Optional<String> objection(long fundingSat, long peerDustLimitSat, ChannelPolicy policy) {
@@ -30,7 +38,9 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
                 .or(() -> outside("the smallest HTLC in millisatoshi", htlcMinimumMsat, 1, fundingSat * 10))
                 .or(() -> outside("what may be in HTLCs, in millisatoshi", maxHtlcValueInFlightMsat,
                         Math.max(htlcMinimumMsat, policy.htlcMinimumMsat()), fundingSat * 1000))
-                .or(() -> outside("the number of confirmations", minimumDepth, 1, ChannelPolicy.MAX_MINIMUM_DEPTH));
+                .or(() -> outside("the number of confirmations", minimumDepth, 1, ChannelPolicy.MAX_MINIMUM_DEPTH))
+                .or(() -> Optional.of("zero-conf and a number of confirmations exclude each other")
+                        .filter(_ -> zeroConf && minimumDepth > 0));
     }
 
     private static Optional<String> outside(String what, long value, long smallest, long largest) {
@@ -55,7 +65,7 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
         return asked == 0 ? usual : asked;
     }
 
-    /** Both demands in one; empty when they contradict each other. */
+    /** Both demands in one; empty when they contradict each other. Who asks for confirmations rules zero-conf out. */
     public Optional<FundeeTerms> and(FundeeTerms other) {
         FundeeTerms both = over(other);
         return both.equals(other.over(this)) ? Optional.of(both) : Optional.empty();
@@ -65,6 +75,7 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
         return new FundeeTerms((int) either(toSelfDelay, less.toSelfDelay), either(reserveSat, less.reserveSat),
                 either(maxHtlcValueInFlightMsat, less.maxHtlcValueInFlightMsat),
                 (int) either(maxAcceptedHtlcs, less.maxAcceptedHtlcs),
-                either(htlcMinimumMsat, less.htlcMinimumMsat), (int) either(minimumDepth, less.minimumDepth));
+                either(htlcMinimumMsat, less.htlcMinimumMsat), (int) either(minimumDepth, less.minimumDepth),
+                (zeroConf || less.zeroConf) && minimumDepth == 0 && less.minimumDepth == 0);
     }
 }

@@ -52,7 +52,7 @@ final class Holding {
     static Effect.Hold question(Htlc.Received htlc, PeeledOnion onion, HopPayload.Forward payload, Funded funded,
             Context context) {
         return new Effect.Hold(new HeldForward(new Origin.Forwarded(funded.params().ref(), htlc.id()),
-                funded.shortChannelId().orElse(new ShortChannelId(0)), htlc.amountMsat(), htlc.cltvExpiry(),
+                funded.routingId().orElse(new ShortChannelId(0)), htlc.amountMsat(), htlc.cltvExpiry(),
                 htlc.paymentHash(), payload.shortChannelId(), payload.amountToForwardMsat(), payload.outgoingCltv(),
                 HopPayload.custom(onion.payload()), onion.nextOnion(), failedAt(htlc, context)));
     }

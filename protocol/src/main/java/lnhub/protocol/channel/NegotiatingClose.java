@@ -132,7 +132,7 @@ public record NegotiatingClose(Funded funded) implements Live {
      * stopped waiting for that.
      */
     private boolean maySettleFeerate() {
-        return funded.remoteReady() && funded.shortChannelId().isPresent();
+        return funded.remoteReady() && funded.localReady();
     }
 
     /**

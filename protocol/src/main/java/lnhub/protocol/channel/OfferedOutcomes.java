@@ -36,6 +36,14 @@ final class OfferedOutcomes {
         return byOrigin;
     }
 
+    /** Of a zero-conf channel that is forgotten: nobody can claim what is left in it. */
+    static Map<Origin, Settlement> withoutFunding(Live state) {
+        Map<Origin, Settlement> dead = new LinkedHashMap<>();
+        state.funded().commitments().offered().htlcs().stream().filter(htlc -> isOpen(state, htlc.origin()))
+                .forEach(htlc -> dead.put(htlc.origin(), failure(htlc)));
+        return dead;
+    }
+
     /** Those whose origin does not know yet how they end. */
     static List<Htlc.Offered> open(OnChain state) {
         return state.funded().commitments().offered().htlcs().stream().filter(htlc -> isOpen(state, htlc)).toList();

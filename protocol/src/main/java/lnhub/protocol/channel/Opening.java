@@ -55,11 +55,11 @@ final class Opening {
         SideParams local = terms.local();
         Basepoints keys = local.basepoints();
         return new AcceptChannel(terms.temporaryChannelId(), local.dustLimitSat(), local.maxHtlcValueInFlightMsat(),
-                local.channelReserveSat(), local.htlcMinimumMsat(), terms.minimumDepth(), local.toSelfDelay(),
-                local.maxAcceptedHtlcs(), keys.funding(), keys.revocation(), keys.payment(), keys.delayedPayment(),
-                keys.htlc(), context.signer().commitmentPoint(0),
+                local.channelReserveSat(), local.htlcMinimumMsat(), terms.zeroConf() ? 0 : terms.minimumDepth(),
+                local.toSelfDelay(), local.maxAcceptedHtlcs(), keys.funding(), keys.revocation(), keys.payment(),
+                keys.delayedPayment(), keys.htlc(), context.signer().commitmentPoint(0),
                 ChannelTlvs.opening(Optional.of(local.upfrontShutdownScript().orElse(Bytes.EMPTY)),
-                        channelType(terms.format())));
+                        channelType(terms.format()).or(variations(terms.aliasOnly(), terms.zeroConf()))));
     }
 
     static SideParams theirs(OpenChannel m, boolean anySegwit) {
@@ -83,7 +83,7 @@ final class Opening {
         return named;
     }
 
-    /** What a channel of this format must, and may, say in channel_type. Variations with other bits are not ours. */
+    /** The basic channel_type of this format. Only a peer opens channels with variations. */
     static Features channelType(CommitmentFormat format) {
         return switch (format) {
             case STATIC_REMOTE_KEY -> Features.of(Features.STATIC_REMOTEKEY);
@@ -91,10 +91,16 @@ final class Opening {
         };
     }
 
-    static CommitmentFormat format(Optional<Features> channelType) {
+    static Features variations(boolean aliasOnly, boolean zeroConf) {
+        return (aliasOnly ? Features.of(Features.SCID_ALIAS) : Features.EMPTY)
+                .or(zeroConf ? Features.of(Features.ZEROCONF) : Features.EMPTY);
+    }
+
+    /** @param variations that it has beside the bits of its format */
+    static CommitmentFormat format(Optional<Features> channelType, Features variations) {
         Features type = channelType.orElseThrow(() -> Violation.warn("channel_type is missing"));
         for (CommitmentFormat format : CommitmentFormat.values()) {
-            if (channelType(format).equals(type)) {
+            if (channelType(format).or(variations).equals(type)) {
                 return format;
             }
         }

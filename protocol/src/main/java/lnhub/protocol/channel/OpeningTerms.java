@@ -19,16 +19,18 @@ import lnhub.protocol.units.ChannelRef;
  * @param minimumDepth for a fundee our own, for a funder what the peer asks for
  * @param fundingFeeratePerKw what the operator has chosen for the funding transaction that we make
  * @param coins that pay for it; empty: we make none, though we may be the funder: it comes from outside
+ * @param aliasOnly as in {@link ChannelParams}, and so is {@code zeroConf}
  */
 public record OpeningTerms(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, boolean funder,
         boolean announce, CommitmentFormat format, long fundingSat, long pushMsat, int feeratePerKw,
         SideParams local, Optional<SideParams> remote, Optional<PublicKey> remoteFirstPoint, int minimumDepth,
-        Bytes closeScript, OptionalInt fundingFeeratePerKw, Optional<CoinChoice> coins) {
+        Bytes closeScript, OptionalInt fundingFeeratePerKw, Optional<CoinChoice> coins, boolean aliasOnly,
+        boolean zeroConf) {
 
     OpeningTerms accepted(SideParams remote, PublicKey remoteFirstPoint, int minimumDepth, SideParams local) {
         return new OpeningTerms(ref, remoteNodeId, temporaryChannelId, funder, announce, format, fundingSat, pushMsat,
                 feeratePerKw, local, Optional.of(remote), Optional.of(remoteFirstPoint), minimumDepth, closeScript,
-                fundingFeeratePerKw, coins);
+                fundingFeeratePerKw, coins, aliasOnly, zeroConf);
     }
 
     long localMsat() {
@@ -41,7 +43,8 @@ public record OpeningTerms(ChannelRef ref, PublicKey remoteNodeId, Bytes32 tempo
 
     ChannelParams params(OutPoint funding, PublicKey localNodeId, boolean anySegwit) {
         return new ChannelParams(ref, ChannelParams.channelId(funding), localNodeId, remoteNodeId, funder, announce,
-                format, funding, fundingSat, local, remote.orElseThrow(), minimumDepth, anySegwit, closeScript);
+                format, funding, fundingSat, local, remote.orElseThrow(), minimumDepth, anySegwit, closeScript,
+                aliasOnly, zeroConf);
     }
 
     Event.Opened opened(int height) {

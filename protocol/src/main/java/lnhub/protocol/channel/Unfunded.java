@@ -20,6 +20,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AcceptChannel;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelTlvs;
+import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.FundingCreated;
 import lnhub.protocol.wire.FundingSigned;
 import lnhub.protocol.wire.OpenChannel;
@@ -108,7 +109,7 @@ public record Unfunded() implements ChannelState {
         OpeningTerms terms = new OpeningTerms(open.ref(), open.remoteNodeId(), open.temporaryChannelId(), true,
                 open.announce(), open.format(), open.fundingSat(), open.pushMsat(),
                 CommitmentFeerate.opening(open.format(), context), local,
-                Optional.empty(), Optional.empty(), 0, open.closeScript(), open.feeratePerKw(), coins);
+                Optional.empty(), Optional.empty(), 0, open.closeScript(), open.feeratePerKw(), coins, false, false);
         return Decision.of(link.with(Optional.of(terms)), new Effect.Send(Opening.open(terms, context)));
     }
 
@@ -116,7 +117,7 @@ public record Unfunded() implements ChannelState {
         OpeningTerms terms = link.negotiation().filter(n -> n.funder() && n.remote().isEmpty())
                 .orElseThrow(() -> Violation.warn("accept_channel without open_channel"));
         Command.PeerFeatures features = link.features().orElseThrow();
-        Violation.check(Opening.format(ChannelTlvs.channelType(accept.tlvs())) == terms.format(),
+        Violation.check(Opening.format(ChannelTlvs.channelType(accept.tlvs()), Features.EMPTY) == terms.format(),
                 "channel_type is not the one that open_channel asked for");
         SideParams remote = Opening.theirs(accept, features.anySegwit());
         Opening.check(remote, terms.fundingSat(), context.policy());
@@ -172,7 +173,7 @@ public record Unfunded() implements ChannelState {
         OpeningTerms unchecked = new OpeningTerms(accept.ref(), accept.remoteNodeId(), open.temporaryChannelId(), false,
                 (open.channelFlags() & 1) != 0, CommitmentFormat.ANCHORS, open.fundingSat(), open.pushMsat(),
                 open.feeratePerKw(), none, Optional.empty(), Optional.empty(), context.policy().minimumDepth(),
-                accept.closeScript(), OptionalInt.empty(), Optional.empty());
+                accept.closeScript(), OptionalInt.empty(), Optional.empty(), false, false);
         try {
             return acceptChecked(unchecked, accept, link, context);
         } catch (Violation violation) {
@@ -184,7 +185,13 @@ public record Unfunded() implements ChannelState {
         OpenChannel open = accept.message();
         Command.PeerFeatures features = link.features().orElseThrow();
         Opening.check(open, features, context);
-        CommitmentFormat format = Opening.format(ChannelTlvs.channelType(open.tlvs()));
+        Optional<Features> type = ChannelTlvs.channelType(open.tlvs());
+        boolean aliasOnly = link.has(Features.SCID_ALIAS) && type.orElse(Features.EMPTY).isSet(Features.SCID_ALIAS);
+        boolean zeroConf = type.orElse(Features.EMPTY).isSet(Features.ZEROCONF);
+        CommitmentFormat format = Opening.format(type, Opening.variations(aliasOnly, zeroConf));
+        Violation.check(!aliasOnly || !unchecked.announce(), "channel_type of a public channel has option_scid_alias");
+        Violation.check(!zeroConf || accept.terms().zeroConf(),
+                "channel_type has option_zeroconf, which this node does not accept from you");
         SideParams remote = Opening.theirs(open, features.anySegwit());
         SideParams local = accept.terms().in(Opening.ours(open.fundingSat(), remote.dustLimitSat(), features, context,
                 accept.closeScript()), open.fundingSat());
@@ -194,7 +201,7 @@ public record Unfunded() implements ChannelState {
                 unchecked.announce(), format, open.fundingSat(), open.pushMsat(), open.feeratePerKw(), local,
                 Optional.of(remote), Optional.of(open.firstPerCommitmentPoint()),
                 accept.terms().minimumDepth(context.policy()), accept.closeScript(), OptionalInt.empty(),
-                Optional.empty());
+                Optional.empty(), aliasOnly, zeroConf);
         Opening.checkFirstCommitment(terms);
         return Decision.of(link.with(Optional.of(terms)), new Effect.Send(Opening.accept(terms, context)));
     }
@@ -212,11 +219,13 @@ public record Unfunded() implements ChannelState {
         Commitment theirs = CommitmentTransactions.remote(first, opened.remoteFirstPoint(), 0, View.REMOTE);
         FundingSigned message = new FundingSigned(params.channelId(),
                 context.signer().signFunding(theirs.sighash()), TlvStream.EMPTY);
-        return Decision.recorded(link.with(Optional.empty()),
+        Decision signed = Decision.recorded(link.with(Optional.empty()),
                 new Event.FundingSignedSent(params, opened, created.signature()),
                 new Effect.ChannelIdAssigned(terms.temporaryChannelId(), params.channelId()),
                 new Effect.SendBinding(message),
                 Live.watch(funded(first, opened, Optional.empty())));
+        return params.zeroConf() ? signed.and(Decision.of(signed.link(),
+                new Effect.Send(Reestablish.channelReady(params, link, context.signer())))) : signed;
     }
 
     // --- from a backup ---

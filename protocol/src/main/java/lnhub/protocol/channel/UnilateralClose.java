@@ -206,6 +206,11 @@ final class UnilateralClose {
             return Decision.recorded(link, new Event.FundingAbandoned("no funding transaction for "
                     + FUNDING_TIMEOUT_BLOCKS + " blocks"));
         }
+        if (state.funded().isOnTrust() && isUnfundedFor(FUNDING_TIMEOUT_BLOCKS, state, link, height)
+                && state.mayForwardLater()) {
+            return fail(state, link, context, "the funding of this zero-conf channel has not confirmed in "
+                    + FUNDING_TIMEOUT_BLOCKS + " blocks");
+        }
         if (state instanceof OnChain || state instanceof Closing || state instanceof DataLost) {
             return Decision.none(link);
         }
@@ -223,9 +228,16 @@ final class UnilateralClose {
      * One that is in the last of those blocks is told of only when it is deep.
      */
     static boolean isNeverFunded(Live state, Link link, int height) {
-        return state.funded().awaitsFunding() && link.chainHeight().isPresent() && !state.isLost()
+        // A zero-conf channel is closed first, and forgotten when every HTLC that it may have had has expired.
+        return state.funded().isOnTrust()
+                ? !state.mayForwardLater() && isUnfundedFor(2 * FUNDING_TIMEOUT_BLOCKS, state, link, height)
+                : state.funded().awaitsFunding() && isUnfundedFor(FUNDING_TIMEOUT_BLOCKS, state, link, height);
+    }
+
+    private static boolean isUnfundedFor(int blocks, Live state, Link link, int height) {
+        return link.chainHeight().isPresent() && !state.isLost()
                 && !(state instanceof OnChain onChain && onChain.spend().isPresent())
-                && height - state.funded().openedAtHeight() - state.funded().awaitedDepth() >= FUNDING_TIMEOUT_BLOCKS;
+                && height - state.funded().openedAtHeight() - state.funded().awaitedDepth() >= blocks;
     }
 
     /**

@@ -18,7 +18,7 @@ class CannotResumeInOtherStatesTest {
         pair.connect();
         pair.alice.tell(new Command.FundingDeep(pair.scid));
         pair.bob.tell(new Command.FundingDeep(pair.scid));
-        pair.alice.receive(Reestablish.channelReady(pair.bob.commitments().params(),
+        pair.alice.receive(Reestablish.channelReady(pair.bob.commitments().params(), Link.DOWN,
                 pair.bob.node.signer(pair.bob.ref)));
         assertThat(pair.alice.entity.link.phase()).isEqualTo(Link.Phase.READY_FIRST);
 

@@ -269,7 +269,8 @@ class OutsideFundingTest {
         alice.journal.forgetLast();
         alice.crash();
         alice.tell(new Command.FundingFound(true));
-        var ready = Reestablish.channelReady(pair.bob.commitments().params(), pair.bob.node.signer(pair.bob.ref));
+        var ready = Reestablish.channelReady(pair.bob.commitments().params(), Link.DOWN,
+                pair.bob.node.signer(pair.bob.ref));
 
         for (boolean first : List.of(true, false)) {
             alice.wantsDisconnect = false;

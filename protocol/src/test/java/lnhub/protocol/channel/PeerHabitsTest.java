@@ -59,7 +59,7 @@ class PeerHabitsTest {
         Message reestablish = End.decode(pending.bob.wire.remove());
         pending.alice.wire.clear();
         pending.bob.tell(new Command.FundingDeep(pending.scid));
-        ChannelReady ready = Reestablish.channelReady(pending.bob.commitments().params(),
+        ChannelReady ready = Reestablish.channelReady(pending.bob.commitments().params(), Link.DOWN,
                 pending.bob.node.signer(pending.bob.ref));
         pending.alice.receive(ready);
         if (!deepBefore) {
@@ -83,7 +83,7 @@ class PeerHabitsTest {
         pending.disconnect();
         pending.connect();
         pending.alice.tell(new Command.FundingDeep(pending.scid));
-        pending.alice.receive(Reestablish.channelReady(pending.bob.commitments().params(),
+        pending.alice.receive(Reestablish.channelReady(pending.bob.commitments().params(), Link.DOWN,
                 pending.bob.node.signer(pending.bob.ref)));
         pending.alice.tell(new Command.PayDebts());
         pending.alice.node.nowMs += 120_000;
@@ -95,7 +95,7 @@ class PeerHabitsTest {
     void lndRepeatsChannelReadyWithAnAliasBeforeChannelReestablish() {
         pair.disconnect();
         pair.connect();
-        pair.alice.receive(Reestablish.channelReady(pair.bob.commitments().params(),
+        pair.alice.receive(Reestablish.channelReady(pair.bob.commitments().params(), Link.DOWN,
                 pair.bob.node.signer(pair.bob.ref)));
         pair.exchange();
         Expect.healthy(pair);

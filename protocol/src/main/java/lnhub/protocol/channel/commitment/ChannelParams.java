@@ -1,7 +1,6 @@
 package lnhub.protocol.channel.commitment;
 
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -15,16 +14,26 @@ import lnhub.protocol.units.ShortChannelId;
 /**
  * What never changes in a channel once its funding is known.
  *
- * @param minimumDepth confirmations before channel_ready
+ * @param minimumDepth confirmations before its place in the chain counts, and before channel_ready unless zeroConf
  * @param closeScript where a mutual close pays us
  * @param anySegwit whether shutdown scripts of any segwit version were negotiated (option_shutdown_anysegwit)
+ * @param aliasOnly whether no HTLC may name it by its short channel id (channel_type option_scid_alias)
+ * @param zeroConf whether it is used before its funding confirms (channel_type option_zeroconf): we trust its funder
  */
 public record ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNodeId, PublicKey remoteNodeId,
         boolean funder, boolean announced, CommitmentFormat format, OutPoint funding, long capacitySat,
         SideParams local, SideParams remote, int minimumDepth, boolean anySegwit,
-        Bytes closeScript) {
+        Bytes closeScript, boolean aliasOnly, boolean zeroConf) {
     /** The short channel ids from block 4,194,304 on. */
     private static final long NO_BLOCK_YET = 1L << 62;
+
+    /** With the basic channel_type of its format. */
+    public ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNodeId, PublicKey remoteNodeId,
+            boolean funder, boolean announced, CommitmentFormat format, OutPoint funding, long capacitySat,
+            SideParams local, SideParams remote, int minimumDepth, boolean anySegwit, Bytes closeScript) {
+        this(ref, channelId, localNodeId, remoteNodeId, funder, announced, format, funding, capacitySat, local, remote,
+                minimumDepth, anySegwit, closeScript, false, false);
+    }
 
     /** The channel_id of BOLT 2: the funding txid, its last two bytes exclusive-or'd with the output index. */
     public static Bytes32 channelId(OutPoint funding) {
@@ -35,15 +44,12 @@ public record ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNo
     }
 
     /**
-     * A name for the peer to give to its payers, if the channel is not public (BOLT 2, "The channel_ready Message"). It
-     * tells nothing of the funding, and for decades no block will be as high.
+     * A name for the peer to give to its payers while the channel is not public (BOLT 2, "The channel_ready Message").
+     * It tells nothing of the funding, and for decades no block will be as high.
      */
-    public Optional<ShortChannelId> alias() {
-        if (announced) {
-            return Optional.empty();
-        }
+    public ShortChannelId alias() {
         long random = ByteBuffer.wrap(Hashes.sha256(ref.value().toArray()).toArray()).getLong();
-        return Optional.of(new ShortChannelId(random >>> 2 | NO_BLOCK_YET));
+        return new ShortChannelId(random >>> 2 | NO_BLOCK_YET);
     }
 
     /** The shape of our commitments. */
