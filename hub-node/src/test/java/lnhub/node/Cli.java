@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.ops.command.Arguments;
 import lnhub.ops.command.Verbs;
 import picocli.CommandLine;
@@ -27,12 +30,16 @@ record Cli(HubNode node) {
 
     /** @param line words with single spaces between them */
     Result run(String line) {
+        return run(node.grpcAddress(), node.dataFolder(), line);
+    }
+
+    /** To a node in any process. */
+    static Result run(InetSocketAddress api, Path dataFolder, String line) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine hub = new CommandLine(new Root());
         Verbs.all().forEach(hub::addSubcommand);
-        Stream<String> target = Stream.of("--rpcserver=" + NodeFile.text(node.grpcAddress()),
-                "--data-folder=" + node.dataFolder());
+        Stream<String> target = Stream.of("--rpcserver=" + NodeFile.text(api), "--data-folder=" + dataFolder);
         int status = Arguments.readAsTyped(hub).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true))
                 .execute(Stream.concat(target, Arrays.stream(line.split(" "))).toArray(String[]::new));
         return new Result(status, out.toString(), err.toString());
@@ -40,7 +47,15 @@ record Cli(HubNode node) {
 
     /** The answer to a command that must succeed. */
     JsonNode ask(String line) {
-        Result result = run(line);
+        return json(line, run(line));
+    }
+
+    /** Of whichever process answers. */
+    static JsonNode ask(LocalCluster cluster, String line) {
+        return json(line, run(cluster.api(), cluster.folder(cluster.size() - 1), line));
+    }
+
+    static JsonNode json(String line, Result result) {
         assertThat(result.status()).as("%s: %s", line, result).isZero();
         try {
             return new ObjectMapper().readTree(result.out());

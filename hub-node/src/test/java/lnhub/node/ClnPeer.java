@@ -261,7 +261,7 @@ final class ClnPeer implements LivePeer {
         return call(method, JSON.createObjectNode());
     }
 
-    private JsonNode call(String method, ObjectNode parameters) {
+    JsonNode call(String method, ObjectNode parameters) {
         JsonNode answer = ask(method, parameters);
         if (!answer.has("result")) {
             throw new AssertionError("the peer refuses " + method + " " + parameters + ": " + answer.path("error"));

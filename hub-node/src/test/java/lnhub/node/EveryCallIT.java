@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import lnhub.ops.chainrpc.ChainNotifierGrpc;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.HubGrpc;
+import lnhub.ops.hubrpc.OffersGrpc;
 import lnhub.ops.invoicesrpc.InvoicesGrpc;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.StateGrpc;
@@ -53,7 +54,8 @@ class EveryCallIT {
         return Stream.of(LightningGrpc.getServiceDescriptor(), RouterGrpc.getServiceDescriptor(),
                 WalletKitGrpc.getServiceDescriptor(), InvoicesGrpc.getServiceDescriptor(),
                 ChainNotifierGrpc.getServiceDescriptor(), PeersGrpc.getServiceDescriptor(),
-                StateGrpc.getServiceDescriptor(), VersionerGrpc.getServiceDescriptor(), HubGrpc.getServiceDescriptor())
+                StateGrpc.getServiceDescriptor(), VersionerGrpc.getServiceDescriptor(), HubGrpc.getServiceDescriptor(),
+                OffersGrpc.getServiceDescriptor())
                 .map(ServiceDescriptor::getMethods).flatMap(methods -> methods.stream())
                 .filter(call -> call.getType().clientSendsOneMessage()
                         && !call.equals(LightningGrpc.getStopDaemonMethod()));

@@ -245,7 +245,7 @@ final class LndPeer implements LivePeer {
 
     // --- HTTP ---
 
-    private JsonNode get(String path) {
+    JsonNode get(String path) {
         return call(path, HttpRequest.newBuilder().GET());
     }
 
@@ -253,7 +253,7 @@ final class LndPeer implements LivePeer {
         return call(path, HttpRequest.newBuilder().DELETE());
     }
 
-    private JsonNode post(String path, JsonNode body) {
+    JsonNode post(String path, JsonNode body) {
         return call(path, HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofString(body.toString())));
     }
 

@@ -1,5 +1,6 @@
 package lnhub.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -377,5 +378,10 @@ final class OwnNode implements AutoCloseable {
     public void close() {
         client.close();
         process.close();
+    }
+
+    /** A command as it is typed, which must succeed. */
+    JsonNode ask(String line) {
+        return Cli.json(line, Cli.run(file.grpc(), folder, line));
     }
 }

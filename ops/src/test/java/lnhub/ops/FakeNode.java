@@ -20,6 +20,7 @@ import lnhub.actors.api.LedgerApi;
 import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.OfferApi;
 import lnhub.actors.api.OpeningApi;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.api.PsbtApi;
@@ -118,6 +119,11 @@ public final class FakeNode implements NodeApi {
         return (from, to) -> answer(from + " to " + to, List.of(
                 new EarningsApi.Flow(ShortChannelId.of(104, 1, 0), true, 1, 1_001_100, 1_100),
                 new EarningsApi.Flow(SCID, false, 1, 1_000_000, 1_100)));
+    }
+
+    @Override
+    public OfferApi offers() {
+        throw new UnsupportedOperationException("offers are tested with real nodes");
     }
 
     @Override

@@ -23,6 +23,8 @@ public interface NodeParts {
 
     FeeApi fees();
 
+    OfferApi offers();
+
     TransactionApi transactions();
     PluginApi plugins();
 

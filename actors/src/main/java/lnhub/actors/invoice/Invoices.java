@@ -14,6 +14,7 @@ import akka.cluster.sharding.typed.javadsl.EntityRef;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import lnhub.actors.cluster.PlacedById;
@@ -129,6 +130,19 @@ public final class Invoices {
      */
     public void receive(ChannelRef channel, Effect.Deliver delivery, int blockHeight, int tip, ShortChannelId name) {
         entity(delivery.paymentHash()).tell(new InvoiceCommand.Receive(channel, delivery, blockHeight, tip, name));
+    }
+
+    /**
+     * The same for an invoice that is stored only when it is paid, in one part: an HTLC that would fail leaves no
+     * record. If storing fails, the channel's next delivery tries again.
+     */
+    public void receive(StoredInvoice invoice, ChannelRef channel, Effect.Deliver delivery, int blockHeight, int tip,
+            ShortChannelId name) {
+        boolean pays = FinalNode.tampered(delivery).isEmpty() && !FinalNode.mismatches(invoice, delivery.payload())
+                && delivery.payload().amountMsat() >= delivery.payload().totalMsat()
+                && !FinalNode.isLate(invoice, delivery, blockHeight, clock.millis());
+        CompletionStage<?> stored = pays ? add(invoice) : CompletableFuture.completedStage(null);
+        stored.thenRun(() -> receive(channel, delivery, blockHeight, tip, name));
     }
 
     private static Bytes32 paymentHash(EntityContext<InvoiceCommand> entity) {

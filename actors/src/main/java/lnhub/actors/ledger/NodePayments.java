@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.AttemptStatus;
 import lnhub.actors.api.NodeApi.Subscription;
@@ -20,11 +21,15 @@ import lnhub.actors.payment.Payments;
 import lnhub.actors.payment.RouteFinder;
 import lnhub.actors.payment.RouteHop;
 import lnhub.actors.services.PaymentApi;
+import lnhub.actors.services.Refusals;
+import lnhub.protocol.blinding.BlindedTail;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
-/** The node's payments in the words of its API. */
-public record NodePayments(Payments payments, SecretSource secrets, LedgerList<PaymentView> list) implements PaymentApi {
+/** The node's payments in the words of its API. @param tails where a blinded path begins for us, if that is known */
+public record NodePayments(Payments payments, SecretSource secrets, LedgerList<PaymentView> list,
+        Function<PaymentPath, Optional<BlindedTail>> tails) implements PaymentApi {
 
     @Override
     public Subscription pay(Order order, Updates<NodeApi.Payment> updates) {
@@ -40,11 +45,14 @@ public record NodePayments(Payments payments, SecretSource secrets, LedgerList<P
     }
 
     private PaymentOrder wanted(Order order) {
+        List<BlindedTail> blinded = order.blindedPaths().stream().flatMap(path -> tails.apply(path).stream()).toList();
+        Refusals.check(blinded.isEmpty() == order.blindedPaths().isEmpty(),
+                "the invoice's blinded paths begin at channels that this node does not know, or end at this node");
         return new PaymentOrder(secrets.next(), order.paymentHash(), order.destination(),
                 order.amountMsat(), order.finalCltvExpiryDelta(), order.paymentSecret(), order.paymentMetadata(),
                 order.hints(), order.paymentRequest(), new PaymentOrder.Limits(order.maxFeeMsat(),
                         order.maxCltvExpiryDelta(), order.timeoutMs(), order.outgoingChannels(), order.maxParts(),
-                        order.lastHop(), order.maxPartMsat()), order.records());
+                        order.lastHop(), order.maxPartMsat()), order.records(), blinded);
     }
 
     @Override

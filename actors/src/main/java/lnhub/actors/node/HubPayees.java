@@ -5,6 +5,7 @@ import lnhub.actors.channel.Payees;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.invoice.Invoices;
+import lnhub.actors.offer.OfferInvoices;
 import lnhub.actors.payment.Payments;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.commitment.Origin;
@@ -14,13 +15,16 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /** Hands what channels tell of the node's own money to invoices and payments. */
-record HubPayees(Invoices invoices, Payments payments, ChainView chain, NodeChannels channels) implements Payees {
+record HubPayees(Invoices invoices, OfferInvoices ofOffers, Payments payments, ChainView chain, NodeChannels channels)
+        implements Payees {
     private static final ShortChannelId UNNAMED = new ShortChannelId(0);
 
     @Override
     public void deliver(ChannelRef channel, Effect.Deliver delivery) {
-        invoices.receive(channel, delivery, chain.likelyHeight(), chain.height(),
-                channels.get(channel).map(NodeChannel::shortChannelId).orElse(UNNAMED));
+        ShortChannelId name = channels.get(channel).map(NodeChannel::shortChannelId).orElse(UNNAMED);
+        ofOffers.of(delivery).ifPresentOrElse(
+                invoice -> invoices.receive(invoice, channel, delivery, chain.likelyHeight(), chain.height(), name),
+                () -> invoices.receive(channel, delivery, chain.likelyHeight(), chain.height(), name));
     }
 
     @Override

@@ -79,6 +79,11 @@ import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.news.Feed;
+import lnhub.actors.offer.IssuerReply;
+import lnhub.actors.offer.Messenger;
+import lnhub.actors.offer.OfferInvoices;
+import lnhub.actors.offer.Offers;
+import lnhub.actors.offer.PathEntrances;
 import lnhub.actors.onionmessage.AddressedMessage;
 import lnhub.actors.onionmessage.OnionRelay;
 import lnhub.actors.payment.GraphRouteFinder;
@@ -119,6 +124,7 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.invoice.InvoiceNetwork;
+import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -173,6 +179,9 @@ public final class NodeActors {
     private final FeeServices fees;
     private final PermanentPeers permanentPeers;
     private final OnionRelay onionMessages;
+    private final OfferInvoices offerInvoices;
+    private final PathEntrances entrances;
+    private final Offers offers;
     private final AtomicLong connections = new AtomicLong();
     private final Connections peerConnections = new Connections(peer -> !directory().with(peer).isEmpty());
 
@@ -216,7 +225,9 @@ public final class NodeActors {
         this.gossip = system.systemActorOf(GossipActor.create(gossipServices(codec)), "gossip", GossipMailbox.PROPS);
         new LedgerBackfill(outside.database(), codec).run();
         this.ledger = ledger(codec);
-        this.invoices = Invoices.start(system, new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets),
+        InvoiceIssuer issuer = new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets);
+        this.offerInvoices = new OfferInvoices(seed.secret("invoices of offers on " + settings.chainHash()), issuer);
+        this.invoices = Invoices.start(system, issuer,
                 this::tell, settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
         this.experience = LearnedPairs.open(outside.database(), system.dispatchers().lookup(ASKING), settings.clock());
         Set<ChannelRef> open = tables.open();
@@ -232,6 +243,11 @@ public final class NodeActors {
                 directory, missing);
         this.permanentPeers = new PermanentPeers(nodeId, tables.permanentPeers());
         this.onionMessages = onionMessages(codec);
+        this.entrances = new PathEntrances(nodeId, (pathKey, data) -> RouteBlinding.unblind(seed.nodeKey(), pathKey,
+                data), graph::graph, directory, onionMessages::reaches);
+        this.offers = new Offers(settings.chainHash(), seed.secret("offers"), offerInvoices,
+                new Messenger(entrances, onionMessages, secrets), settings.clock(), system.executionContext())
+                .listening(Feed.shared(system, "replies-of-issuers", IssuerReply.class, codec));
         startPeers();
         this.wakeUpCalls = new WakeUpCalls(system, outside.database(), outside.chain(), outside.view(), tables,
                 localEntities.waking(), localEntities.fallenAsleep(), directory, open);
@@ -347,8 +363,8 @@ public final class NodeActors {
                         () -> settings.interceptorRequired() || feeds.held().isWanted(),
                         () -> settings.interceptorRequired()
                                 || feeds.held().wasWantedWithin(HoldingRelay.BACK_WITHIN)),
-                        new HubPayees(invoices, payments, outside.view(), directory), directory, localEntities,
-                        gossip, feeds.held()::tell),
+                        new HubPayees(invoices, offerInvoices, payments, outside.view(), directory), directory,
+                        localEntities, gossip, feeds.held()::tell),
                 new ChannelServices.Tables(ChannelLogs.forwards(system, outside.database(), this::tell),
                         ChannelLogs.revoked(system, outside.database(), localEntities::tell), outside.lost()));
     }
@@ -398,10 +414,10 @@ public final class NodeActors {
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
                 new ApiServices.Network(graph::graph, graph::isSynced, graph.fundings(), graph::peerUpdate,
                         shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), portrait),
-                new NodePayments(payments, secrets, ledger.paid()),
+                new NodePayments(payments, secrets, ledger.paid(), entrances::tail),
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
-                keptBackup, hash -> Secp256k1.sign(hash, seed.nodeKey()), stop, new FeeCalls(fees)));
+                keptBackup, hash -> Secp256k1.sign(hash, seed.nodeKey()), stop, new FeeCalls(fees), offers));
     }
 
     /**

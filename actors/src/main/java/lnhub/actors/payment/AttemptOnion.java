@@ -2,10 +2,12 @@ package lnhub.actors.payment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import lnhub.actors.entity.SecretSource;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentEvent.AttemptStarted;
 import lnhub.actors.payment.PaymentEvent.PaymentStarted;
+import lnhub.protocol.blinding.BlindedPayloadCodec;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -17,6 +19,7 @@ import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.onion.OnionBuilder;
+import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -47,10 +50,32 @@ final class AttemptOnion {
         List<Bytes> payloads = new ArrayList<>(hops.size());
         for (int i = 0; i < hops.size(); i++) {
             nodeIds.add(hops.get(i).nodeId());
-            payloads.add((i == hops.size() - 1 ? last(order, hops.get(i)) : forward(hops.get(i + 1))).encode());
+            if (i > 0) {
+                payloads.add(forward(hops.get(i)).encode());
+            }
         }
+        order.tailOf(hops).ifPresentOrElse(tail -> blind(tail.route(), hops.getLast(), order, nodeIds, payloads),
+                () -> payloads.add(last(order, hops.getLast()).encode()));
         PrivateKey sessionKey = PrivateKey.wrap(attempt.sessionKey().toArray());
         return OnionBuilder.build(sessionKey, nodeIds, payloads, order.paymentHash());
+    }
+
+    /** The path's hops take the place of the introduction node and the payee (BOLT 4, "Route Blinding"). */
+    private static void blind(RouteBlinding.BlindedRoute path, RouteHop last, PaymentOrder order,
+            List<PublicKey> nodeIds, List<Bytes> payloads) {
+        nodeIds.removeLast();
+        path.hops().stream().skip(1).forEach(hop -> nodeIds.add(hop.blindedNodeId()));
+        payloads.removeLast();
+        payloads.addAll(BlindedPayloadCodec.write(path.hops(), Optional.of(path.firstPathKey()), last.amountMsat(),
+                last.cltvExpiry(), order.amountMsat()));
+    }
+
+    /** Who has failed, counted in the hops of the attempt: all of a blinded path but the payee is its first node. */
+    private static int source(PaymentOrder order, List<RouteHop> hops, int hopIndex) {
+        int introduction = hops.size() - 2;
+        return order.tailOf(hops).filter(_ -> hopIndex >= introduction)
+                .map(tail -> hopIndex - introduction == tail.route().hops().size() - 1 ? hops.size() : hops.size() - 1)
+                .orElse(hopIndex + 1);
     }
 
     private static HopPayload forward(RouteHop next) {
@@ -68,7 +93,8 @@ final class AttemptOnion {
         return switch (settlement) {
             case Settlement.Fulfilled paid -> throw new IllegalArgumentException("the attempt did not fail");
             case Settlement.Failed failed -> FailureOnion.unwrap(build(order, attempt).sharedSecrets(), failed.reason())
-                    .map(read -> failed(attempt, read.hopIndex() + 1, read.failure().code(), atMs))
+                    .map(read -> failed(attempt, source(order, attempt.hops(), read.hopIndex()),
+                            read.failure().code(), atMs))
                     .orElseGet(() -> failed(attempt, AttemptFailed.UNREADABLE, AttemptFailed.UNREADABLE, atMs));
             // A node reports what the next one could not read (BOLT 2, "Removing an HTLC"); here it is this one.
             case Settlement.FailedMalformed malformed -> failed(attempt, 0, malformed.failureCode(), atMs);

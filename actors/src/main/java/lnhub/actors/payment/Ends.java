@@ -3,10 +3,14 @@ package lnhub.actors.payment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 import lnhub.actors.forward.Circle;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.protocol.blinding.BlindedTail;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.RoutingHint;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.path.FirstHop;
 import lnhub.routing.path.HintedChannel;
@@ -20,7 +24,19 @@ import lnhub.routing.path.HintedChannel;
  */
 record Ends(List<FirstHop> local, PublicKey destination, List<HintedChannel> hints) {
     static Ends of(PaymentOrder order, List<FirstHop> local) {
-        return new Ends(local, order.destination(), hints(order.hints(), order.destination()));
+        return order.blindedTails().isEmpty()
+                ? new Ends(local, order.destination(), hints(order.hints(), order.destination()))
+                : blinded(order.blindedTails(), local);
+    }
+
+    /** They end at a key that no graph has: the payee may be in it, and takes nothing that comes another way. */
+    private static Ends blinded(List<BlindedTail> tails, List<FirstHop> local) {
+        return new Ends(local, Circle.OURSELVES, IntStream.range(0, tails.size()).mapToObj(i -> {
+            PaymentPath.Terms terms = tails.get(i).terms();
+            return new HintedChannel(tails.get(i).route().firstNodeId(), Circle.OURSELVES, new ShortChannelId(i),
+                    terms.feeBaseMsat(), terms.feeProportionalMillionths(), terms.cltvExpiryDelta(),
+                    terms.htlcMinimumMsat(), terms.htlcMaximumMsat());
+        }).toList());
     }
 
     /**

@@ -80,8 +80,9 @@ public final class GraphRouteFinder implements RouteFinder {
 
     private boolean isUnheardOf(PaymentOrder order) {
         Graph graph = paths.get().graph();
-        return Stream.concat(Stream.of(order.destination()),
-                order.hints().stream().map(hint -> hint.hops().getFirst().nodeId()))
+        return Stream.of(Stream.of(order.destination()),
+                order.hints().stream().map(hint -> hint.hops().getFirst().nodeId()),
+                order.blindedTails().stream().map(tail -> tail.route().firstNodeId())).flatMap(nodes -> nodes)
                 .allMatch(node -> graph.node(node).isEmpty());
     }
 
@@ -127,7 +128,9 @@ public final class GraphRouteFinder implements RouteFinder {
     }
 
     private static int finalDelta(PaymentOrder order) {
-        return Math.max(LEAST_BLOCKS, order.minFinalCltvExpiryDelta() + BLOCKS_BEHIND);
+        // A blinded path has the payee's blocks in it, and takes no HTLC that expires much later.
+        int ofPath = order.blindedTails().stream().mapToInt(tail -> tail.terms().cltvExpiryDelta()).min().orElse(0);
+        return Math.max(LEAST_BLOCKS - ofPath, order.minFinalCltvExpiryDelta() + BLOCKS_BEHIND);
     }
 
     /** Whether channels that can send so much could bring what is wanted, in as many parts as are allowed. */

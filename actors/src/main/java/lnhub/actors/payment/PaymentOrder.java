@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import lnhub.protocol.blinding.BlindedTail;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.Invoice;
 import lnhub.protocol.invoice.RoutingHint;
@@ -22,10 +23,12 @@ import lnhub.protocol.units.ShortChannelId;
  * @param paymentMetadata of the invoice, sent with the HTLC
  * @param paymentRequest the invoice, if there was one
  * @param records for applications of the payee, by type
+ * @param blindedTails if there are any, each route ends with one: its last hop stands for all of that
  */
 public record PaymentOrder(Bytes32 requestId, Bytes32 paymentHash, PublicKey destination, long amountMsat,
         int minFinalCltvExpiryDelta, Optional<Bytes32> paymentSecret, Optional<Bytes> paymentMetadata,
-        List<RoutingHint> hints, Optional<String> paymentRequest, Limits limits, Map<Long, Bytes> records) {
+        List<RoutingHint> hints, Optional<String> paymentRequest, Limits limits, Map<Long, Bytes> records,
+        List<BlindedTail> blindedTails) {
     static final int MAX_FINAL_DELTA = 2016;
     static final int MAX_HINTS = 20;
     public static final int MAX_PARTS = 50;
@@ -64,6 +67,7 @@ public record PaymentOrder(Bytes32 requestId, Bytes32 paymentHash, PublicKey des
 
     public PaymentOrder {
         hints = List.copyOf(hints);
+        blindedTails = List.copyOf(blindedTails);
         records = Collections.unmodifiableMap(new TreeMap<>(records));
         check(records.keySet().stream().allMatch(type ->
                 Long.compareUnsigned(type, HopPayload.Final.FIRST_CUSTOM) >= 0),
@@ -73,6 +77,20 @@ public record PaymentOrder(Bytes32 requestId, Bytes32 paymentHash, PublicKey des
         check(minFinalCltvExpiryDelta >= 0 && minFinalCltvExpiryDelta <= MAX_FINAL_DELTA,
                 "min_final_cltv_expiry_delta is 0 to " + MAX_FINAL_DELTA + ", got " + minFinalCltvExpiryDelta);
         check(hints.size() <= MAX_HINTS, "at most " + MAX_HINTS + " routing hints, got " + hints.size());
+    }
+
+    /** Without blinded paths. */
+    public PaymentOrder(Bytes32 requestId, Bytes32 paymentHash, PublicKey destination, long amountMsat,
+            int minFinalCltvExpiryDelta, Optional<Bytes32> paymentSecret, Optional<Bytes> paymentMetadata,
+            List<RoutingHint> hints, Optional<String> paymentRequest, Limits limits, Map<Long, Bytes> records) {
+        this(requestId, paymentHash, destination, amountMsat, minFinalCltvExpiryDelta, paymentSecret, paymentMetadata,
+                hints, paymentRequest, limits, records, List.of());
+    }
+
+    /** The blinded path that a route's last hop stands for: the number of its channel is the index. */
+    Optional<BlindedTail> tailOf(List<RouteHop> route) {
+        return blindedTails.isEmpty() ? Optional.empty()
+                : Optional.of(blindedTails.get((int) route.getLast().shortChannelId().value()));
     }
 
     /** Without records. */

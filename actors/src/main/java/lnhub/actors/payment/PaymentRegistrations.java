@@ -14,11 +14,15 @@ import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.PayingHtlc;
 import lnhub.actors.invoice.StoredInvoice;
+import lnhub.actors.offer.IssuerReply;
 import lnhub.persistence.kryo.KryoRegistry;
+import lnhub.protocol.blinding.BlindedTail;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -51,6 +55,16 @@ public final class PaymentRegistrations {
         PaymentOrder now() {
             return new PaymentOrder(requestId, paymentHash, destination, amountMsat, minFinalCltvExpiryDelta,
                     paymentSecret, paymentMetadata, hints, paymentRequest, limits);
+        }
+    }
+
+    private record OrderV2(Bytes32 requestId, Bytes32 paymentHash, PublicKey destination, long amountMsat,
+            int minFinalCltvExpiryDelta, Optional<Bytes32> paymentSecret, Optional<Bytes> paymentMetadata,
+            List<RoutingHint> hints, Optional<String> paymentRequest, PaymentOrder.Limits limits,
+            Map<Long, Bytes> records) {
+        PaymentOrder now() {
+            return new PaymentOrder(requestId, paymentHash, destination, amountMsat, minFinalCltvExpiryDelta,
+                    paymentSecret, paymentMetadata, hints, paymentRequest, limits, records);
         }
     }
 
@@ -163,8 +177,9 @@ public final class PaymentRegistrations {
     }
 
     private static void payments(KryoRegistry.Builder table) {
-        table.register(530, PaymentOrder.class, 2);
+        table.register(530, PaymentOrder.class, 3);
         table.former(PaymentOrder.class, 1, OrderV1.class, OrderV1::now);
+        table.former(PaymentOrder.class, 2, OrderV2.class, OrderV2::now);
         table.register(531, PaymentOrder.Limits.class, 3);
         table.former(PaymentOrder.Limits.class, 1, LimitsV1.class, LimitsV1::now);
         table.former(PaymentOrder.Limits.class, 2, LimitsV2.class, LimitsV2::now);
@@ -207,6 +222,11 @@ public final class PaymentRegistrations {
         table.register(592, Effect.Deliver.class, 1);
         table.register(593, HopPayload.Final.class, 2);
         table.former(HopPayload.Final.class, 1, FinalV1.class, FinalV1::now);
+        table.register(594, BlindedTail.class, 1);
+        table.register(595, RouteBlinding.BlindedRoute.class, 1);
+        table.register(596, RouteBlinding.BlindedHop.class, 1);
+        table.register(597, PaymentPath.Terms.class, 1);
+        table.register(598, IssuerReply.class, 1);
     }
 
     private static int number(PaymentFailure failure) {

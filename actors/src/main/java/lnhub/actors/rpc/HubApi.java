@@ -23,6 +23,7 @@ import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.NodeNews;
+import lnhub.actors.api.OfferApi;
 import lnhub.actors.api.OpeningApi;
 import lnhub.actors.api.PluginApi;
 import lnhub.actors.api.PortraitApi;
@@ -138,6 +139,11 @@ public final class HubApi implements NodeApi {
     @Override
     public EarningsApi earnings() {
         return history;
+    }
+
+    @Override
+    public OfferApi offers() {
+        return services.offers();
     }
 
     @Override

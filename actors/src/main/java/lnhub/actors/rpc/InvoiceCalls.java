@@ -15,6 +15,7 @@ import lnhub.actors.api.NodeApi.DecodedInvoice;
 import lnhub.actors.api.NodeApi.Invoice;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Live;
@@ -24,9 +25,11 @@ import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.invoice.InvoiceText;
 import lnhub.protocol.invoice.MalformedInvoice;
 import lnhub.protocol.invoice.RoutingHint;
+import lnhub.protocol.offer.Bolt12Invoice;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.protocol.wire.MalformedMessage;
 
 /** Invoices: ours, and those we are shown (BOLT 11). */
 final class InvoiceCalls implements HoldInvoiceApi {
@@ -109,8 +112,12 @@ final class InvoiceCalls implements HoldInvoiceApi {
 
     // --- others' ---
 
-    static lnhub.protocol.invoice.Invoice read(String pasted, InvoiceNetwork network) {
+    static lnhub.protocol.invoice.Invoice read(String pasted, NodeFacts node) {
         String text = InvoiceText.bare(pasted);
+        InvoiceNetwork network = node.network();
+        if (Bolt12Invoice.isPrefixOf(text)) {
+            return ofOffer(text, node).payable(network);
+        }
         Refusals.check(text.length() <= MAX_TEXT, "an invoice has at most " + MAX_TEXT + " characters, got "
                 + text.length());
         try {
@@ -124,14 +131,25 @@ final class InvoiceCalls implements HoldInvoiceApi {
         }
     }
 
+    private static Bolt12Invoice ofOffer(String text, NodeFacts node) {
+        try {
+            Bolt12Invoice invoice = Bolt12Invoice.decode(text);
+            Refusals.check(invoice.request().chain().equals(node.chainHash()),
+                    "the invoice is for another network, this node is on " + node.network());
+            return invoice;
+        } catch (MalformedMessage malformed) {
+            throw Refusals.invalid("not an invoice: " + malformed.getMessage());
+        }
+    }
+
     DecodedInvoice decode(String text) {
-        var invoice = read(text, services.facts().network());
+        var invoice = read(text, services.facts());
         return new DecodedInvoice(invoice.payee(), invoice.paymentHash(), invoice.amountMsat().orElse(0),
                 Instant.ofEpochSecond(invoice.timestamp()), Duration.ofSeconds(invoice.expirySeconds()),
                 invoice.description().orElse(""), invoice.descriptionHash(),
                 InvoiceFields.fallbackAddress(invoice),
                 (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
                 InvoiceFields.routeHints(invoice),
-                Optional.of(invoice.paymentSecret()), invoice.features());
+                Optional.of(invoice.paymentSecret()).filter(_ -> invoice.blindedPaths().isEmpty()), invoice.features());
     }
 }

@@ -82,7 +82,7 @@ final class PaymentCalls {
     }
 
     private Invoice read(PaymentTarget.ToInvoice target) {
-        return InvoiceCalls.read(target.paymentRequest(), services.facts().network());
+        return InvoiceCalls.read(target.paymentRequest(), services.facts());
     }
 
     /** A payee that does not say that it takes parts would refuse each. */
@@ -92,6 +92,10 @@ final class PaymentCalls {
 
     private PaymentApi.Order toInvoice(PaymentTarget.ToInvoice target, SendPayment request, int cltvLimit) {
         Invoice invoice = read(target);
+        boolean blinded = !invoice.blindedPaths().isEmpty();
+        Refusals.check(!blinded || request.records().isEmpty(), "custom records cannot be sent over blinded paths");
+        Refusals.check(!blinded || !invoice.payee().equals(services.facts().nodeId()),
+                "the invoice is for an offer of this node itself, which cannot be paid from here");
         if (invoice.amountMsat().isPresent()) {
             Refusals.check(target.amountMsat() == 0 || target.amountMsat() == invoice.amountMsat().getAsLong(),
                     "the invoice says what to pay: " + invoice.amountMsat().getAsLong() + " msat");
@@ -100,12 +104,13 @@ final class PaymentCalls {
         }
         return new PaymentApi.Order(invoice.paymentHash(), invoice.payee(),
                 invoice.amountMsat().orElse(target.amountMsat()),
-                (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
-                Optional.of(invoice.paymentSecret()), invoice.paymentMetadata(),
+                blinded ? 0 : (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
+                Optional.of(invoice.paymentSecret()).filter(_ -> !blinded), invoice.paymentMetadata(),
                 invoice.routingHints().stream().limit(RouteHints.MAX).toList(),
                 Optional.of(InvoiceText.bare(target.paymentRequest())),
                 request.feeLimitMsat(), cltvLimit, request.timeout().toMillis(), request.outgoingChannels(),
-                parts(invoice.features(), request), request.lastHop(), request.records(), request.maxPartMsat());
+                parts(invoice.features(), request), request.lastHop(), request.records(), request.maxPartMsat(),
+                invoice.blindedPaths().stream().limit(RouteHints.MAX).toList());
     }
 
     private static PaymentApi.Order toNode(PaymentTarget.ToNode target, SendPayment request, int cltvLimit) {
@@ -113,7 +118,7 @@ final class PaymentCalls {
         return new PaymentApi.Order(target.paymentHash(), target.destination(), target.amountMsat(),
                 target.finalCltvExpiryDelta(), target.paymentSecret(), Optional.empty(), hints, Optional.empty(),
                 request.feeLimitMsat(), cltvLimit, request.timeout().toMillis(), request.outgoingChannels(), 1,
-                request.lastHop(), request.records(), request.maxPartMsat());
+                request.lastHop(), request.records(), request.maxPartMsat(), List.of());
     }
 
     private static Updates<Payment> onlyLast(Updates<Payment> updates) {

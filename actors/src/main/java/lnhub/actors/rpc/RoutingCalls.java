@@ -65,7 +65,7 @@ final class RoutingCalls implements RoutingApi {
         PaymentApi.Order order = new PaymentApi.Order(route.paymentHash(), last.nodeId(), last.amountMsat(),
                 MAX_CLTV_EXPIRY_DELTA, route.paymentSecret(), Optional.empty(), List.of(), Optional.empty(),
                 htlcs.getFirst().amountMsat() - last.amountMsat(), 1, BEGUN_WITHIN_MS, List.of(), 1, Optional.empty(),
-                route.records(), Long.MAX_VALUE);
+                route.records(), Long.MAX_VALUE, List.of());
         Ending ending = new Ending();
         services.payments().payOver(order, first.ref(), htlcs, ending);
         return ending.thenApply(payment -> {

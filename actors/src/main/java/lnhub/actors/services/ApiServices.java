@@ -16,6 +16,7 @@ import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.LedgerApi;
 import lnhub.actors.api.NodeApi.Invoice;
 import lnhub.actors.api.NodeApi.Payment;
+import lnhub.actors.api.OfferApi;
 import lnhub.actors.api.PeerMessage;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.backup.ChannelSeal;
@@ -57,7 +58,7 @@ import lnhub.routing.graph.Graph;
 public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables, Channels channels, ChainAccess chain,
         Network network, PaymentApi payments, InvoiceApi invoices, LedgerApi ledger, ExperienceApi experience,
         News news, ChannelSeal seal, Supplier<Bytes> keptBackup, Function<Bytes32, Signature> nodeKey,
-        Supplier<CompletionStage<Void>> stop, FeeApi fees) {
+        Supplier<CompletionStage<Void>> stop, FeeApi fees, OfferApi offers) {
     private static final Duration HEARD_WITHIN = Duration.ofSeconds(30);
 
     /** Fails unless the channel says that it has it: between processes an order may be lost. */

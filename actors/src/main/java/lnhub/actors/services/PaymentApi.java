@@ -7,6 +7,7 @@ import lnhub.actors.api.NodeApi.Payment;
 import lnhub.actors.api.NodeApi.Subscription;
 import lnhub.actors.api.NodeApi.Updates;
 import lnhub.actors.api.RoutingApi.RoutedHtlc;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes;
@@ -42,12 +43,13 @@ public interface PaymentApi {
      * @param lastHop with whom a payment to ourselves comes back; empty: with anybody
      * @param records for applications of the payee, by type
      * @param maxPartMsat the most that one part may bring
+     * @param blindedPaths of the invoice, over which alone it is paid
      */
     record Order(Bytes32 paymentHash, PublicKey destination, long amountMsat, int finalCltvExpiryDelta,
             Optional<Bytes32> paymentSecret, Optional<Bytes> paymentMetadata, List<RoutingHint> hints,
             Optional<String> paymentRequest, long maxFeeMsat, int maxCltvExpiryDelta, long timeoutMs,
             List<ShortChannelId> outgoingChannels, int maxParts, Optional<PublicKey> lastHop,
-            Map<Long, Bytes> records, long maxPartMsat) {
+            Map<Long, Bytes> records, long maxPartMsat, List<PaymentPath> blindedPaths) {
 
         public Order {
             hints = List.copyOf(hints);

@@ -137,7 +137,7 @@ class ShardThatIsHandedOverTest {
                 new Connections(_ -> true));
         MemberQueries queries = new MemberQueries(new ApiServices(oldest, null, null, new ApiServices.Channels(null,
                 alone, null, null, null, null, null, null), null, null, null, null, null, null, null, null, null,
-                null, null, null));
+                null, null, null, null));
         List<CompletableFuture<List<NodeMember>>> answers = IntStream.range(0, 200).mapToObj(i -> CompletableFuture
                 .supplyAsync(queries::list, CompletableFuture.delayedExecutor(7L * i, TimeUnit.MILLISECONDS))
                 .thenCompose(answer -> answer)).toList();

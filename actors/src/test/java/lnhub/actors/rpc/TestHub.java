@@ -160,7 +160,7 @@ public final class TestHub implements AutoCloseable {
                 feeds.forApi(false, _ -> CompletableFuture.completedFuture(7L)),
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
                 hash -> Secp256k1.sign(hash, PrivateKey.wrap(TestStates.bytes32(1).toArray())),
-                () -> CompletableFuture.completedFuture(null), null);
+                () -> CompletableFuture.completedFuture(null), null, null);
         api = new HubApi(services);
     }
 

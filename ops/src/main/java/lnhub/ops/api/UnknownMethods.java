@@ -14,6 +14,7 @@ import java.util.List;
 import lnhub.ops.chainrpc.ChainNotifierGrpc;
 import lnhub.ops.hubrpc.FeesGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
+import lnhub.ops.hubrpc.OffersGrpc;
 import lnhub.ops.hubrpc.PageGrpc;
 import lnhub.ops.invoicesrpc.InvoicesGrpc;
 import lnhub.ops.lnrpc.LightningGrpc;
@@ -32,7 +33,8 @@ final class UnknownMethods extends HandlerRegistry {
             VersionerGrpc.getServiceDescriptor(), InvoicesGrpc.getServiceDescriptor(),
             WalletKitGrpc.getServiceDescriptor(), ChainNotifierGrpc.getServiceDescriptor(),
             PeersGrpc.getServiceDescriptor(), SignerGrpc.getServiceDescriptor(),
-            HubGrpc.getServiceDescriptor(), FeesGrpc.getServiceDescriptor(), PageGrpc.getServiceDescriptor());
+            HubGrpc.getServiceDescriptor(), FeesGrpc.getServiceDescriptor(), PageGrpc.getServiceDescriptor(),
+            OffersGrpc.getServiceDescriptor());
 
     /** lndmon ends itself for any other answer, and cannot be told not to ask. */
     private static final String TOWERS = "wtclientrpc.WatchtowerClient/";

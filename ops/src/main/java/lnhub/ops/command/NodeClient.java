@@ -18,6 +18,7 @@ import lnhub.ops.access.AccessCheck;
 import lnhub.ops.access.ClientAccess;
 import lnhub.ops.hubrpc.FeesGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
+import lnhub.ops.hubrpc.OffersGrpc;
 import lnhub.ops.invoicesrpc.InvoicesGrpc;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.StateGrpc;
@@ -128,6 +129,10 @@ public final class NodeClient implements AutoCloseable {
 
     public WalletKitGrpc.WalletKitBlockingStub walletKit() {
         return WalletKitGrpc.newBlockingStub(channel);
+    }
+
+    public OffersGrpc.OffersBlockingStub offers() {
+        return OffersGrpc.newBlockingStub(channel);
     }
 
     public FeesGrpc.FeesBlockingStub fees() {

@@ -26,6 +26,7 @@ public final class Verbs {
                 new HoldInvoiceVerbs.AddHoldInvoice(), new HoldInvoiceVerbs.SettleInvoice(),
                 new HoldInvoiceVerbs.CancelInvoice(),
                 new PaymentVerbs.LookupInvoice(), new PaymentVerbs.DecodePayReq(), new PaymentVerbs.PayInvoice(),
+                new OfferVerbs.AddOffer(), new OfferVerbs.DecodeOffer(), new OfferVerbs.PayOffer(),
                 new PaymentVerbs.SendPayment(), new PaymentVerbs.TrackPayment(), new RoutingVerbs.QueryRoutes(),
                 new RouteVerbs.BuildRoute(), new RouteVerbs.SendToRoute(), new RouteVerbs.EstimateRouteFee(),
                 new RouteVerbs.UpdateChanStatus(),

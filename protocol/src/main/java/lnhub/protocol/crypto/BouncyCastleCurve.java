@@ -1,6 +1,8 @@
 package lnhub.protocol.crypto;
 
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
@@ -71,6 +73,39 @@ final class BouncyCastleCurve implements Curve {
         ECDSASigner verifier = new ECDSASigner();
         verifier.init(false, new ECPublicKeyParameters(point(point), DOMAIN));
         return verifier.verifySignature(hash, new BigInteger(1, signature, 0, 32), s);
+    }
+
+    @Override
+    public byte[] signSchnorr(byte[] hash, byte[] secret) {
+        BigInteger d = withEvenY(nonZero(secret));
+        byte[] x = xOf(generatorTimes(d));
+        BigInteger masked = d.xor(new BigInteger(1, Hashes.tagged("BIP0340/aux", new byte[32]).unsafeArray()));
+        BigInteger k = withEvenY(inRange(
+                taggedScalar("BIP0340/nonce", BigIntegers.asUnsignedByteArray(32, masked), x, hash)));
+        byte[] r = xOf(generatorTimes(k));
+        BigInteger s = k.add(taggedScalar("BIP0340/challenge", r, x, hash).multiply(d)).mod(N);
+        return ByteBuffer.allocate(64).put(r).put(BigIntegers.asUnsignedByteArray(32, s)).array();
+    }
+
+    @Override
+    public boolean verifySchnorr(byte[] hash, byte[] signature, byte[] x) {
+        byte[] r = Arrays.copyOf(signature, 32);
+        ECPoint key = point(ByteBuffer.allocate(33).put((byte) 2).put(x).array());
+        ECPoint nonce = generatorTimes(belowN(Arrays.copyOfRange(signature, 32, 64)))
+                .subtract(key.multiply(taggedScalar("BIP0340/challenge", r, x, hash))).normalize();
+        return !nonce.isInfinity() && !nonce.getAffineYCoord().testBitZero() && Arrays.equals(xOf(nonce), r);
+    }
+
+    private static BigInteger withEvenY(BigInteger secret) {
+        return generatorTimes(secret).normalize().getAffineYCoord().testBitZero() ? N.subtract(secret) : secret;
+    }
+
+    private static byte[] xOf(ECPoint point) {
+        return point.normalize().getAffineXCoord().getEncoded();
+    }
+
+    private static BigInteger taggedScalar(String tag, byte[]... parts) {
+        return new BigInteger(1, Hashes.tagged(tag, parts).unsafeArray()).mod(N);
     }
 
     /** SEC 1, section 4.1.6: Q = (s * R - hash * G) / r, where the recovery id tells which R has this r. */

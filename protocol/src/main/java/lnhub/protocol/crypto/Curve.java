@@ -19,6 +19,12 @@ interface Curve {
     /** A high s, as everything else that is wrong with the signature, is false or throws. */
     boolean verify(byte[] hash, byte[] signature, byte[] point);
 
+    /** BIP 340, without auxiliary randomness. */
+    byte[] signSchnorr(byte[] hash, byte[] secret);
+
+    /** @param x the key's 32 bytes */
+    boolean verifySchnorr(byte[] hash, byte[] signature, byte[] x);
+
     byte[] recover(byte[] hash, byte[] signature, int recoveryId);
 
     byte[] ecdh(byte[] secret, byte[] point);

@@ -1,7 +1,9 @@
 package lnhub.protocol.crypto;
 
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import lnhub.protocol.units.Bytes32;
@@ -60,5 +62,16 @@ public final class Hashes {
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every JDK has HmacSHA256", impossible);
         }
+    }
+
+    /** BIP 340's tagged hash. */
+    public static Bytes32 tagged(String tag, byte[]... parts) {
+        return tagged(sha256(tag.getBytes(StandardCharsets.UTF_8)), parts);
+    }
+
+    /** The same, given the SHA-256 of the tag. */
+    public static Bytes32 tagged(Bytes32 tagHash, byte[]... parts) {
+        return sha256(Stream.concat(Stream.of(tagHash.unsafeArray(), tagHash.unsafeArray()), Stream.of(parts))
+                .toArray(byte[][]::new));
     }
 }

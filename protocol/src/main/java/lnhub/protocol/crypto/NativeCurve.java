@@ -50,6 +50,16 @@ final class NativeCurve implements Curve {
     }
 
     @Override
+    public byte[] signSchnorr(byte[] hash, byte[] secret) {
+        return library.signSchnorr(hash, secret, null);
+    }
+
+    @Override
+    public boolean verifySchnorr(byte[] hash, byte[] signature, byte[] x) {
+        return library.verifySchnorr(signature, hash, x);
+    }
+
+    @Override
     public byte[] recover(byte[] hash, byte[] signature, int recoveryId) {
         return library.ecdsaRecover(signature, hash, recoveryId);
     }

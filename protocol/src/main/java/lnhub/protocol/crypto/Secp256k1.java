@@ -1,5 +1,6 @@
 package lnhub.protocol.crypto;
 
+import java.util.Arrays;
 import java.util.List;
 import lnhub.protocol.units.Bytes32;
 
@@ -76,6 +77,21 @@ public final class Secp256k1 {
     private static boolean verify(Bytes32 hash, Signature signature, byte[] point) {
         try {
             return curve.verify(hash.unsafeArray(), signature.unsafeArray(), point);
+        } catch (RuntimeException malformed) {
+            return false;
+        }
+    }
+
+    /** A deterministic BIP 340 signature. */
+    public static Signature signSchnorr(Bytes32 hash, PrivateKey key) {
+        return Signature.wrap(checked(() -> curve.signSchnorr(hash.unsafeArray(), key.unsafeArray())));
+    }
+
+    /** Only the key's x counts. A malformed signature is simply not valid. */
+    public static boolean verifySchnorr(Bytes32 hash, Signature signature, PublicKey key) {
+        try {
+            return curve.verifySchnorr(hash.unsafeArray(), signature.unsafeArray(),
+                    Arrays.copyOfRange(key.unsafeArray(), 1, PublicKey.SIZE));
         } catch (RuntimeException malformed) {
             return false;
         }

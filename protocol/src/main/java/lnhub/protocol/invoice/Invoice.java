@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -21,7 +22,8 @@ import lnhub.protocol.wire.Features;
  * @param minFinalCltvExpiryDelta blocks, unsigned 32-bit
  * @param fallbackAddresses most preferred first; unknown versions are left out
  * @param paymentMetadata to be sent with each HTLC; at most 639 bytes
- * @param payee the node that signed
+ * @param payee the node that signed; with blinded paths it may be no node's key
+ * @param blindedPaths if there are any, it is paid over them only, and has no payment secret (bLIP 39)
  */
 public record Invoice(
         InvoiceNetwork network,
@@ -37,20 +39,22 @@ public record Invoice(
         List<RoutingHint> routingHints,
         Features features,
         Optional<Bytes> paymentMetadata,
-        PublicKey payee) {
+        PublicKey payee,
+        List<PaymentPath> blindedPaths) {
 
     public static final long DEFAULT_EXPIRY_SECONDS = 3600;
     public static final long DEFAULT_MIN_FINAL_CLTV_EXPIRY_DELTA = 18;
     /** 21 million bitcoin */
     public static final long MAX_AMOUNT_MSAT = 2_100_000_000_000_000_000L;
     /** What a tagged field's 1023 five-bit groups hold. */
-    static final int MAX_FIELD_SIZE = 639;
+    public static final int MAX_FIELD_SIZE = 639;
     /** Far beyond any use, and small enough that timestamp plus expiry never overflows. */
     static final long MAX_EXPIRY_SECONDS = (1L << 60) - 1;
 
     public Invoice {
         fallbackAddresses = List.copyOf(fallbackAddresses);
         routingHints = List.copyOf(routingHints);
+        blindedPaths = List.copyOf(blindedPaths);
         if (amountMsat.isPresent() && (amountMsat.getAsLong() <= 0 || amountMsat.getAsLong() > MAX_AMOUNT_MSAT)) {
             throw new IllegalArgumentException("amount outside 1 msat to 21 million bitcoin: " + amountMsat);
         }
@@ -66,6 +70,15 @@ public record Invoice(
         checkSize("description", description.map(text -> text.getBytes(StandardCharsets.UTF_8).length).orElse(0));
         checkSize("payment metadata", paymentMetadata.map(Bytes::length).orElse(0));
         checkSize("features", features.bits().length());
+    }
+
+    /** Without blinded paths, as this node writes them. */
+    public Invoice(InvoiceNetwork network, OptionalLong amountMsat, long timestamp, Bytes32 paymentHash,
+            Bytes32 paymentSecret, Optional<String> description, Optional<Bytes32> descriptionHash, long expirySeconds,
+            long minFinalCltvExpiryDelta, List<FallbackAddress> fallbackAddresses, List<RoutingHint> routingHints,
+            Features features, Optional<Bytes> paymentMetadata, PublicKey payee) {
+        this(network, amountMsat, timestamp, paymentHash, paymentSecret, description, descriptionHash, expirySeconds,
+                minFinalCltvExpiryDelta, fallbackAddresses, routingHints, features, paymentMetadata, payee, List.of());
     }
 
     /** The first second at which it must not be paid or accepted any more, since the epoch. */

@@ -7,13 +7,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.blinding.BlindedPath;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.MalformedMessage;
+import lnhub.protocol.wire.WireReader;
 
 /**
  * Reads an invoice's timestamp and tagged fields. Fields of unknown type, and known ones of a wrong length, are
@@ -38,6 +43,7 @@ final class InvoiceReader {
     private Bytes paymentMetadata;
     private PublicKey payee;
     private boolean blinded;
+    private final List<PaymentPath> blindedPaths = new ArrayList<>();
 
     /** @param words without the signature */
     InvoiceReader(byte[] words) {
@@ -51,19 +57,19 @@ final class InvoiceReader {
     Invoice read(InvoicePrefix prefix, Bytes32 signedHash, byte[] signed) throws MalformedInvoice {
         readFields();
         require(paymentHash != null, "no payment hash");
-        require(!blinded || paymentSecret != null && (features == null || !features.isSet(BLINDED_PATHS_REQUIRED)),
-                "it must be paid over blinded paths, which this node cannot do: ask for an invoice without them");
-        require(paymentSecret != null, "no payment secret");
+        require(!blinded || !blindedPaths.isEmpty(), "all its blinded paths require unknown features");
+        require(paymentSecret != null || blinded, "no payment secret");
         require(description == null || descriptionHash == null, "both a description and a description hash");
         require(description != null || descriptionHash != null, "neither a description nor a description hash");
         checkFeatures();
         return new Invoice(prefix.network(), prefix.amountMsat(), Words.toNumber(words, 0, Field.TIMESTAMP_WORDS),
-                paymentHash, paymentSecret, Optional.ofNullable(description), Optional.ofNullable(descriptionHash),
+                paymentHash, paymentSecret == null ? Bytes32.ZEROES : paymentSecret,
+                Optional.ofNullable(description), Optional.ofNullable(descriptionHash),
                 expirySeconds == null ? Invoice.DEFAULT_EXPIRY_SECONDS : expirySeconds,
                 minFinalCltvExpiryDelta == null
                         ? Invoice.DEFAULT_MIN_FINAL_CLTV_EXPIRY_DELTA : minFinalCltvExpiryDelta,
                 fallbackAddresses, routingHints, features == null ? Features.EMPTY : features,
-                Optional.ofNullable(paymentMetadata), signer(signedHash, signed));
+                Optional.ofNullable(paymentMetadata), signer(signedHash, signed), blindedPaths);
     }
 
     private void readFields() throws MalformedInvoice {
@@ -96,7 +102,7 @@ final class InvoiceReader {
                     paymentMetadata == null ? Bytes.wrap(Words.toBytes(words, from, to)) : paymentMetadata;
             case Field.PAYEE -> payee = payee == null && to - from == Field.KEY_WORDS
                     ? key(Words.toBytes(words, from, to)) : payee;
-            case Field.BLINDED_PATH -> blinded = true;
+            case Field.BLINDED_PATH -> readBlindedPath(from, to);
             default -> { }
         }
     }
@@ -155,6 +161,26 @@ final class InvoiceReader {
         routingHints.add(new RoutingHint(hops));
     }
 
+    /** The first hop has its real node id in place of the blinded one, which no payer needs. */
+    private void readBlindedPath(int from, int to) throws MalformedInvoice {
+        blinded = true;
+        WireReader field = WireReader.of(Bytes.wrap(Words.toBytes(words, from, to)));
+        try {
+            Optional<PaymentPath.Terms> terms = PaymentPath.Terms.read(field);
+            PublicKey pathKey = field.point("first_ephemeral_blinding_point");
+            List<RouteBlinding.BlindedHop> hops = new ArrayList<>();
+            for (int left = field.u8("num_hops"); left > 0; left--) {
+                hops.add(new RouteBlinding.BlindedHop(field.point("blinded_node_pubkey"),
+                        field.bytes(Math.clamp(field.bigSize("cipher_text"), 0, Integer.MAX_VALUE), "cipher_text")));
+            }
+            require(!hops.isEmpty(), "one of its blinded paths has no hops");
+            terms.ifPresent(usable -> blindedPaths.add(new PaymentPath(BlindedPath.of(
+                    new RouteBlinding.BlindedRoute(hops.getFirst().blindedNodeId(), pathKey, hops)), usable)));
+        } catch (MalformedMessage malformed) {
+            throw new MalformedInvoice("one of its blinded paths is malformed: " + malformed.getMessage());
+        }
+    }
+
     private Features readFeatures(int from, int to) throws MalformedInvoice {
         checkMinimal(from, to);
         byte[] bits = new byte[((to - from) * 5 + 7) / 8];
@@ -172,7 +198,8 @@ final class InvoiceReader {
     private void checkFeatures() throws MalformedInvoice {
         for (int bit = 0; features != null && bit < features.bitLength(); bit += 2) {
             boolean known = bit == Features.VAR_ONION_OPTIN || bit == Features.PAYMENT_SECRET
-                    || bit == Features.BASIC_MPP || bit == Features.PAYMENT_METADATA;
+                    || bit == Features.BASIC_MPP || bit == Features.PAYMENT_METADATA
+                    || blinded && (bit == BLINDED_PATHS_REQUIRED || bit == Features.ROUTE_BLINDING);
             require(known || !features.isSet(bit), "feature bit " + bit + " is compulsory and unknown");
         }
     }

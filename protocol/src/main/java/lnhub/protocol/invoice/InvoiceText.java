@@ -13,7 +13,8 @@ public final class InvoiceText {
     private static final Pattern IN_BITCOIN_URI = Pattern.compile("(?i)bitcoin:[^?]*\\?(?:.*&)?lightning=([a-z0-9]+)");
     /** The first that fits; each is matched against the start of the text. */
     private static final List<Map.Entry<Pattern, String>> OTHER_KINDS = List.of(
-            kind("ln[oir]1", "a BOLT 12 offer or invoice, which this node cannot pay: ask for a BOLT 11 invoice"),
+            kind("lno1", "a BOLT 12 offer: pay it with payoffer"),
+            kind("lnr1", "a BOLT 12 invoice request, which this node does not answer"),
             kind("lnurl", "an LNURL, which this node does not resolve: ask for a BOLT 11 invoice"),
             kind("0[23][0-9a-f]{64}(@|$)", "a node id"),
             kind("[^@]+@", "a Lightning address, which this node does not resolve: ask for a BOLT 11 invoice"),

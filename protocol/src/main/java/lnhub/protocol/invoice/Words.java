@@ -1,20 +1,20 @@
 package lnhub.protocol.invoice;
 
 /** Five-bit groups, one per byte, and what they spell. */
-final class Words {
+public final class Words {
 
     private Words() {
     }
 
     /** The bytes as words, the last one filled up with zero bits. */
-    static byte[] ofBytes(byte[] bytes) {
+    public static byte[] ofBytes(byte[] bytes) {
         byte[] words = new byte[(bytes.length * 8 + 4) / 5];
         regroup(bytes, 0, bytes.length, 8, words, 5);
         return words;
     }
 
     /** Whole bytes only: the bits that fill up the last word are dropped. */
-    static byte[] toBytes(byte[] words, int from, int to) {
+    public static byte[] toBytes(byte[] words, int from, int to) {
         byte[] bytes = new byte[(to - from) * 5 / 8];
         regroup(words, from, to, 5, bytes, 8);
         return bytes;

@@ -106,6 +106,16 @@ public final class RememberingCurve implements Curve {
     }
 
     @Override
+    public byte[] signSchnorr(byte[] hash, byte[] secret) {
+        return REAL.signSchnorr(hash, secret);
+    }
+
+    @Override
+    public boolean verifySchnorr(byte[] hash, byte[] signature, byte[] x) {
+        return REAL.verifySchnorr(hash, signature, x);
+    }
+
+    @Override
     public byte[] recover(byte[] hash, byte[] signature, int recoveryId) {
         return REAL.recover(hash, signature, recoveryId);
     }

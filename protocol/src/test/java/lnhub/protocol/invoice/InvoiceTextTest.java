@@ -22,15 +22,14 @@ class InvoiceTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"lno1pgqq, BOLT 12", "LNI1QQGQ, BOLT 12", "lnurl1dp68, LNURL", "alice@example.org, Lightning address",
+    @CsvSource({"lno1pgqq, BOLT 12", "LNR1QQGQ, BOLT 12", "lnurl1dp68, LNURL", "alice@example.org, Lightning address",
         "bc1qw508, on-chain", "021111111111111111111111111111111111111111111111111111111111111111@host, node id"})
     void anotherKindIsNamed(String text, String kind) {
         assertThat(InvoiceText.otherKind(text)).get().asString().contains(kind);
     }
 
-    /** As lnd makes them: with a blinded path, and without a payment secret. */
     @Test
-    void aBlindedInvoiceIsNamed() {
+    void anEmptyBlindedPathIsNamed() {
         byte[] words = new byte[Field.TIMESTAMP_WORDS + 3 + Field.HASH_WORDS + 3];
         words[Field.TIMESTAMP_WORDS] = Field.PAYMENT_HASH;
         System.arraycopy(Words.ofNumber(Field.HASH_WORDS, 2), 0, words, Field.TIMESTAMP_WORDS + 1, 2);

@@ -9,6 +9,7 @@ import lnhub.protocol.units.ShortChannelId;
  *
  * @param from the entry's {@code pubkey}
  * @param to the next entry's {@code pubkey}, or the payee
+ * @param htlcMinimumMsat and the maximum: only a blinded path, which stands for one channel, has them
  */
 public record HintedChannel(
         PublicKey from,
@@ -16,7 +17,15 @@ public record HintedChannel(
         ShortChannelId shortChannelId,
         long feeBaseMsat,
         long feeProportionalMillionths,
-        int cltvExpiryDelta) {
+        int cltvExpiryDelta,
+        long htlcMinimumMsat,
+        long htlcMaximumMsat) {
+
+    /** For HTLCs of any size. */
+    public HintedChannel(PublicKey from, PublicKey to, ShortChannelId shortChannelId, long feeBaseMsat,
+            long feeProportionalMillionths, int cltvExpiryDelta) {
+        this(from, to, shortChannelId, feeBaseMsat, feeProportionalMillionths, cltvExpiryDelta, 0, Long.MAX_VALUE);
+    }
 
     /** @throws IllegalArgumentException when a number does not fit its field */
     public HintedChannel {

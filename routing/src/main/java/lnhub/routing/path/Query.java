@@ -109,7 +109,8 @@ final class Query {
         edges.feeBaseMsat[edge] = hint.feeBaseMsat();
         edges.feeProportionalMillionths[edge] = hint.feeProportionalMillionths();
         edges.cltvExpiryDelta[edge] = hint.cltvExpiryDelta();
-        edges.maximumMsat[edge] = Long.MAX_VALUE;
+        edges.minimumMsat[edge] = hint.htlcMinimumMsat();
+        edges.maximumMsat[edge] = hint.htlcMaximumMsat();
     }
 
     private void penalise(NodePair pair, long penaltyMsat) {

@@ -25,6 +25,7 @@ import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.NodeNews;
+import lnhub.actors.api.OfferApi;
 import lnhub.actors.api.OpeningApi;
 import lnhub.actors.api.PluginApi;
 import lnhub.actors.api.PortraitApi;
@@ -134,6 +135,11 @@ final class SimulatedNode implements NodeApi {
 
     @Override
     public AcceptorApi acceptors() {
+        throw notTold();
+    }
+
+    @Override
+    public OfferApi offers() {
         throw notTold();
     }
 

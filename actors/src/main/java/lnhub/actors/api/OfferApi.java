@@ -1,0 +1,28 @@
+package lnhub.actors.api;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import lnhub.protocol.offer.Bolt12Invoice;
+import lnhub.protocol.offer.Bolt12Offer;
+import lnhub.protocol.offer.InvoiceRequest;
+
+/** BOLT 12 offers. The invoice of one is paid like any other. A caller's mistake is thrown as a refusal. */
+public interface OfferApi {
+    /** The text of a new offer of this node. It is not stored, and is answered until it expires. */
+    String add(NewOffer wanted);
+
+    /** Also one that has expired, or is for another network. */
+    Decoded decode(String text);
+
+    CompletionStage<Bolt12Invoice> fetchInvoice(String offer, InvoiceRequest.Wanted wanted, Duration timeout);
+
+    /** @param amountMsat empty: the payer chooses */
+    record NewOffer(Optional<Long> amountMsat, String description, Optional<String> issuer,
+            Optional<Long> expirySeconds) {
+    }
+
+    /** @param own whether this node has made it */
+    record Decoded(Bolt12Offer offer, boolean expired, boolean own) {
+    }
+}

@@ -1,0 +1,74 @@
+package lnhub.actors.offer;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import lnhub.actors.invoice.InvoiceIssuer;
+import lnhub.actors.invoice.NewInvoice;
+import lnhub.actors.invoice.StoredInvoice;
+import lnhub.protocol.blinding.BlindedPath;
+import lnhub.protocol.blinding.PaymentPath;
+import lnhub.protocol.blinding.RecipientData;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.invoice.Invoice;
+import lnhub.protocol.offer.Bolt12Invoice;
+import lnhub.protocol.offer.InvoiceRequest;
+import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.WireWriter;
+
+/**
+ * The invoices for this node's offers. Anybody can ask for any number of them, so none is stored until it is paid: its
+ * path_id holds its terms, and its preimage is a keyed hash of those. An HTLC whose payment hash fits them is for an
+ * invoice that this node has made.
+ *
+ * @param key the same in all processes
+ */
+public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer) {
+    /** Paid invoices are stored: strangers could fill the disk for less. */
+    static final long LEAST_MSAT = 1_000;
+    private static final int FINAL_CLTV_DELTA = 80;
+    /** It travels in the payer's onion, beside the route. */
+    private static final int MAX_MEMO_BYTES = 128;
+    private static final int FIXED_BYTES = Bytes32.SIZE + 2 * Long.BYTES;
+
+    /** Signed, with a blinded path of this node alone. @param pathSecret fresh and random */
+    Bytes write(InvoiceRequest request, long amountMsat, long nowSeconds, PrivateKey pathSecret) {
+        Bytes pathId = new WireWriter(FIXED_BYTES).bytes(issuer.secrets().next()).u64(amountMsat).u64(nowSeconds)
+                .bytes(Bolt12Invoice.description(request.offer(), MAX_MEMO_BYTES).getBytes(StandardCharsets.UTF_8))
+                .toBytes();
+        BlindedPath path = BlindedPath.of(RouteBlinding.create(pathSecret, List.of(issuer.nodeKey().publicKey()),
+                List.of(RecipientData.last(Optional.of(pathId)).encode())));
+        return Bolt12Invoice.write(request,
+                new PaymentPath(path, new PaymentPath.Terms(0, 0, FINAL_CLTV_DELTA, 1, Invoice.MAX_AMOUNT_MSAT)),
+                nowSeconds, Hashes.sha256(preimage(pathId).unsafeArray()), amountMsat, issuer.nodeKey());
+    }
+
+    private Bytes32 preimage(Bytes pathId) {
+        return Hashes.hmacSha256(key.unsafeArray(), pathId.unsafeArray());
+    }
+
+    /** The invoice that an HTLC is for, if it is one of these. */
+    public Optional<StoredInvoice> of(Effect.Deliver delivery) {
+        return delivery.payload().paymentMetadata().filter(pathId -> pathId.length() >= FIXED_BYTES
+                && MessageDigest.isEqual(Hashes.sha256(preimage(pathId).unsafeArray()).unsafeArray(),
+                        delivery.paymentHash().unsafeArray())).map(this::stored);
+    }
+
+    /** In the operator's list it is like any other, with a BOLT 11 text that nobody was given. */
+    private StoredInvoice stored(Bytes pathId) {
+        ByteBuffer terms = ByteBuffer.wrap(pathId.toArray()).position(Bytes32.SIZE);
+        OptionalLong amountMsat = OptionalLong.of(terms.getLong());
+        long createdAt = terms.getLong();
+        return new InvoiceIssuer(issuer.network(), issuer.nodeKey(), () -> Hashes.sha256(pathId.unsafeArray()))
+                .issue(new NewInvoice(amountMsat, StandardCharsets.UTF_8.decode(terms).toString(), Optional.empty(),
+                        Optional.of(preimage(pathId)), Bolt12Invoice.DEFAULT_EXPIRY_SECONDS, FINAL_CLTV_DELTA,
+                        List.of(), List.of()), createdAt);
+    }
+}

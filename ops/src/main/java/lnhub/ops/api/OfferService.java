@@ -1,0 +1,79 @@
+package lnhub.ops.api;
+
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.OfferApi;
+import lnhub.ops.hubrpc.AddOfferRequest;
+import lnhub.ops.hubrpc.AddOfferResponse;
+import lnhub.ops.hubrpc.DecodeOfferRequest;
+import lnhub.ops.hubrpc.DecodeOfferResponse;
+import lnhub.ops.hubrpc.FetchInvoiceRequest;
+import lnhub.ops.hubrpc.FetchInvoiceResponse;
+import lnhub.ops.hubrpc.OfferPath;
+import lnhub.ops.hubrpc.OffersGrpc;
+import lnhub.protocol.blinding.BlindedPath;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.offer.Bolt12Offer;
+import lnhub.protocol.offer.InvoiceRequest;
+import lnhub.protocol.units.Bytes32;
+
+/** The calls for BOLT 12 offers. */
+final class OfferService extends OffersGrpc.OffersImplBase {
+    private static final long USUAL_TIMEOUT_SECONDS = 30;
+
+    private final NodeApi node;
+
+    OfferService(NodeApi node) {
+        this.node = node;
+    }
+
+    @Override
+    public void addOffer(AddOfferRequest request, StreamObserver<AddOfferResponse> caller) {
+        Answers.one(caller, () -> CompletableFuture.completedStage(node.offers().add(new OfferApi.NewOffer(
+                given(request.getAmountMsat()), request.getDescription(), Requests.optional(request.getIssuer()),
+                given(request.getExpiry())))), text -> AddOfferResponse.newBuilder().setOffer(text).build());
+    }
+
+    @Override
+    public void decodeOffer(DecodeOfferRequest request, StreamObserver<DecodeOfferResponse> caller) {
+        Answers.one(caller, () -> CompletableFuture.completedStage(node.offers().decode(request.getOffer())),
+                OfferService::decoded);
+    }
+
+    @Override
+    public void fetchInvoice(FetchInvoiceRequest request, StreamObserver<FetchInvoiceResponse> caller) {
+        Answers.one(caller, () -> node.offers().fetchInvoice(request.getOffer(), new InvoiceRequest.Wanted(
+                given(request.getAmountMsat()), given(request.getQuantity()),
+                Requests.optional(request.getPayerNote())),
+                Duration.ofSeconds(given(request.getTimeoutSeconds()).orElse(USUAL_TIMEOUT_SECONDS))),
+                invoice -> FetchInvoiceResponse.newBuilder().setInvoice(invoice.text())
+                        .setPaymentHash(invoice.paymentHash().toHex()).setAmountMsat(invoice.amountMsat()).build());
+    }
+
+    private static Optional<Long> given(long number) {
+        return number == 0 ? Optional.empty() : Optional.of(number);
+    }
+
+    private static DecodeOfferResponse decoded(OfferApi.Decoded decoded) {
+        Bolt12Offer offer = decoded.offer();
+        long amount = offer.amount().orElse(0L);
+        return DecodeOfferResponse.newBuilder().addAllChains(offer.chains().stream().map(Bytes32::toHex).toList())
+                .setAmountMsat(offer.currency().isEmpty() ? amount : 0).setCurrency(offer.currency().orElse(""))
+                .setCurrencyAmount(offer.currency().isEmpty() ? 0 : amount)
+                .setDescription(offer.description().orElse("")).setIssuer(offer.issuer().orElse(""))
+                .setIssuerId(offer.issuerId().map(PublicKey::toHex).orElse(""))
+                .setAbsoluteExpiry(offer.expiresAt().orElse(0L)).setExpired(decoded.expired())
+                .setHasQuantity(offer.quantityMax().isPresent()).setQuantityMax(offer.quantityMax().orElse(0L))
+                .addAllPaths(offer.paths().stream().map(OfferService::path).toList()).setOwn(decoded.own()).build();
+    }
+
+    private static OfferPath path(BlindedPath path) {
+        return OfferPath.newBuilder().setNumHops(path.hops().size()).setIntroductionNode(switch (path.introduction()) {
+            case BlindedPath.Introduction.Node first -> first.nodeId().toHex();
+            case BlindedPath.Introduction.ChannelEnd first -> first.channel() + "/" + first.end();
+        }).build();
+    }
+}

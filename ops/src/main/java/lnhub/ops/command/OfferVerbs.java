@@ -1,0 +1,105 @@
+package lnhub.ops.command;
+
+import lnhub.ops.hubrpc.AddOfferRequest;
+import lnhub.ops.hubrpc.DecodeOfferRequest;
+import lnhub.ops.hubrpc.FetchInvoiceRequest;
+import lnhub.ops.hubrpc.FetchInvoiceResponse;
+import lnhub.ops.routerrpc.SendPaymentRequest;
+import lnhub.protocol.invoice.Invoice;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** BOLT 12 offers. */
+final class OfferVerbs {
+    private OfferVerbs() {
+    }
+
+    /** An amount in either unit. */
+    static final class Amount {
+        @Option(names = "--amt", paramLabel = "SAT", description = "the amount in satoshi")
+        private long sat;
+
+        @Option(names = "--amt_msat", paramLabel = "MSAT", description = "the same in millisatoshi")
+        private long msat;
+
+        long msat(Verb verb) {
+            if (sat != 0 && msat != 0) {
+                throw verb.wrong("either --amt or --amt_msat can be given, and not both");
+            }
+            if (sat < 0 || msat < 0 || sat > Invoice.MAX_AMOUNT_MSAT / 1000) {
+                throw verb.wrong("the amount must be 0 to 21 million bitcoin");
+            }
+            return sat * 1000 + msat;
+        }
+    }
+
+    @Command(name = "addoffer", description = "Make a BOLT 12 offer, which can be paid any number of times; without"
+            + " an amount the payer chooses.")
+    static final class AddOffer extends Verb {
+        @Mixin
+        private Amount amount;
+
+        @Option(names = {"--description", "--memo"}, description = "what it is for",
+                converter = Arguments.Verbatim.class)
+        private String description = "";
+
+        @Option(names = "--issuer", description = "who offers it", converter = Arguments.Verbatim.class)
+        private String issuer = "";
+
+        @Option(names = "--expiry", paramLabel = "SECONDS", description = "default: never; an offer cannot be revoked")
+        private long expiry;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.offers().addOffer(AddOfferRequest.newBuilder().setAmountMsat(amount.msat(this))
+                    .setDescription(description).setIssuer(issuer).setExpiry(expiry).build()));
+        }
+    }
+
+    @Command(name = "decodeoffer", description = "Show what a BOLT 12 offer says.")
+    static final class DecodeOffer extends Verb {
+        @Parameters(paramLabel = "OFFER")
+        private String offer;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.offers().decodeOffer(DecodeOfferRequest.newBuilder().setOffer(offer).build()));
+        }
+    }
+
+    @Command(name = "payoffer", description = "Fetch an invoice for a BOLT 12 offer and pay it; exit status 0 once it"
+            + " is paid.")
+    static final class PayOffer extends PaymentVerbs.Pay {
+        @Parameters(paramLabel = "OFFER")
+        private String offer;
+
+        @Mixin
+        private Amount amount;
+
+        @Option(names = "--quantity", description = "how many items, if the offer counts them (default: 1)")
+        private long quantity;
+
+        @Option(names = "--payer_note", description = "for the payee", converter = Arguments.Verbatim.class)
+        private String note = "";
+
+        private String paymentHash;
+
+        /** Each invoice has a hash of its own, so the node would not notice a second payment. */
+        @Override
+        String beforeRepeating() {
+            return paymentHash == null ? "repeat it: nothing was paid"
+                    : "look with trackpayment " + paymentHash + " before you repeat it";
+        }
+
+        @Override
+        int ask(NodeClient node) {
+            FetchInvoiceResponse invoice = node.offers().fetchInvoice(FetchInvoiceRequest.newBuilder().setOffer(offer)
+                    .setAmountMsat(amount.msat(this)).setQuantity(quantity).setPayerNote(note).build());
+            paymentHash = invoice.getPaymentHash();
+            progress("should this be interrupted, " + beforeRepeating());
+            return payInvoice(node, SendPaymentRequest.newBuilder(), invoice.getInvoice(), 0);
+        }
+    }
+}
