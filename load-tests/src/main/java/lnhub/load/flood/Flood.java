@@ -303,7 +303,7 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
             measurements.wrong("the onion that " + payment.payee() + " got is not the one that was made for it");
         }
         switch (payment.kind()) {
-            case PAID -> channel.settle(htlc.id(), new Settlement.Fulfilled(payment.preimage()));
+            case PAID -> channel.settle(htlc.id(), payment.fulfilment());
             case HELD -> hold(channel, htlc.id(), payment, settings.failures().heldSeconds());
             default -> channel.settle(htlc.id(), payment.refusal(planner.height()));
         }

@@ -67,7 +67,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
         }
     }
 
-    record Surroundings(int leavingPerMinute, int awaySeconds, int blockSeconds) {
+    record Surroundings(int leavingPerMinute, int awaySeconds, int blockSeconds, int onionFlooders) {
     }
 
     /** The hub that is started for the flood, unless there is one that runs. */
@@ -170,7 +170,8 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
                 number(c, "held", 1), whole(c, "held-seconds", 1, MOST_SECONDS),
                 whole(c, "jammers", 0, MOST_PEERS));
         Surroundings surroundings = new Surroundings(whole(c, "leaving-per-minute", 0, MOST_PEERS),
-                whole(c, "away-seconds", 0, MOST_SECONDS), whole(c, "block-seconds", 0, MOST_SECONDS));
+                whole(c, "away-seconds", 0, MOST_SECONDS), whole(c, "block-seconds", 0, MOST_SECONDS),
+                whole(c, "onion-flooders", 0, MOST_PEERS));
         return new FloodSettings(length, arrival, crowd, amounts, failures, surroundings, c.getLong("seed"), hub(c),
                 byName(c));
     }
@@ -182,6 +183,8 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
                 "fail-at-payee, fail-at-hub and held are shares of all payments: together 1 at most");
         refuse(failures.jammers > crowd.senders, "jammers are some of the senders: at most " + crowd.senders
                 + ", not " + failures.jammers);
+        refuse(surroundings.onionFlooders > crowd.idle, "onion-flooders are some of the idle peers: at most "
+                + crowd.idle + ", not " + surroundings.onionFlooders);
         refuse(arrival.inTurn && crowd.popularity > 0, "in-turn makes all receivers alike: popularity must be 0");
         refuse(heldBlocks() > MOST_HELD_BLOCKS, "held-seconds must be at most " + MOST_HELD_BLOCKS
                 + " times block-seconds: no HTLC may last longer");

@@ -6,9 +6,11 @@ import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.peer.SyntheticPeer;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.onion.Attribution;
 import lnhub.protocol.onion.BuiltOnion;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.FailureOnion;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -84,6 +86,12 @@ record Payment(Kind kind, SyntheticPeer payer, List<SyntheticChannel> over, Synt
     String describe(Settlement settlement) {
         return payer + " to " + payee + ", " + amountMsat + " msat, " + kind + ": "
                 + failure(settlement).map(Object::toString).orElse(settlement.toString());
+    }
+
+    /** What the payee answers when it takes the payment: with its hold time, which the hub must pass on. */
+    Settlement fulfilment() {
+        return new Settlement.Fulfilled(preimage,
+                Attribution.add(onion.sharedSecrets().getLast(), Bytes.EMPTY, Bytes.EMPTY, 0));
     }
 
     /** What the payee answers to a payment that it does not know. */

@@ -9,10 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import lnhub.load.peer.Coins;
 import lnhub.load.peer.SyntheticPeer;
+import lnhub.protocol.wire.OnionMessage;
 
-/** What goes on while payments are made: blocks come, and peers leave and come back. */
+/** What goes on while payments are made: blocks come, peers leave and come back, and some flood. */
 public final class Surroundings implements AutoCloseable {
     private static final long MINUTE_MS = 60_000;
+    private static final long REFILL_MS = 5;
 
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
     private final Set<SyntheticPeer> away = ConcurrentHashMap.newKeySet();
@@ -31,6 +33,10 @@ public final class Surroundings implements AutoCloseable {
         if (wanted.blockSeconds() > 0) {
             timer.scheduleWithFixedDelay(this::mine, wanted.blockSeconds(), wanted.blockSeconds(),
                     TimeUnit.SECONDS);
+        }
+        for (SyntheticPeer flooder : peers.subList(peers.size() - wanted.onionFlooders(), peers.size())) {
+            OnionMessage message = flooder.onionMessageFor(peers.getFirst());
+            timer.scheduleWithFixedDelay(() -> flooder.fillWith(message), 0, REFILL_MS, TimeUnit.MILLISECONDS);
         }
         if (wanted.leavingPerMinute() > 0) {
             SplittableRandom chance = new SplittableRandom(seed + 2);

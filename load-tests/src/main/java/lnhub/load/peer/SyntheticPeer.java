@@ -21,6 +21,7 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.onionmessage.MessageOnion;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -33,6 +34,7 @@ import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.OnionMessage;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
 import lnhub.protocol.wire.TlvStream;
@@ -43,7 +45,10 @@ public final class SyntheticPeer {
     /** Compulsory where a node without it has no channel with anybody; no gossip_queries, so nobody asks for it. */
     private static final Features FEATURES = Features.of(Features.DATA_LOSS_PROTECT, Features.VAR_ONION_OPTIN,
             Features.STATIC_REMOTEKEY, Features.PAYMENT_SECRET, Features.LARGE_CHANNELS + 1, Features.ANCHORS + 1,
-            Features.SHUTDOWN_ANYSEGWIT + 1, Features.CHANNEL_TYPE);
+            Features.SHUTDOWN_ANYSEGWIT + 1, Features.ATTRIBUTION_DATA + 1, Features.ONION_MESSAGES + 1,
+            Features.CHANNEL_TYPE);
+    /** What a peer that floods keeps queued. */
+    private static final int FLOOD_BYTES = 1 << 18;
     static final Command.PeerFeatures CHANNEL_FEATURES = new Command.PeerFeatures(true, false, true, true);
 
     /** The hub spreads payments over a peer's channels, but not evenly; and what has ended is gone a moment later. */
@@ -162,6 +167,21 @@ public final class SyntheticPeer {
         } else {
             send(new Ping(1, 0));
         }
+    }
+
+    /** One that the hub is to relay. */
+    public OnionMessage onionMessageFor(SyntheticPeer other) {
+        return MessageOnion.build(key, MessageOnion.path(key, List.of(crowd.hubId(), other.nodeId()), Optional.empty()),
+                new TlvStream.Tlv(1, Bytes.EMPTY), Optional.empty());
+    }
+
+    /** Queues copies until much waits for the hub to read it. */
+    public void fillWith(OnionMessage message) {
+        link.connection.ifPresent(connection -> {
+            for (long room = FLOOD_BYTES - connection.unflushedBytes(); room > 0; room -= message.packet().length()) {
+                connection.send(message);
+            }
+        });
     }
 
     void send(Message message) {
