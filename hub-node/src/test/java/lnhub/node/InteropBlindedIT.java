@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1800)
 class InteropBlindedIT {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration WITHIN = Duration.ofSeconds(240);
+    private static final Duration WITHIN = Duration.ofSeconds(120);
     private static final long CAPACITY_SAT = 2_000_000;
     private static final long AMOUNT_MSAT = 20_000_000;
 
@@ -125,8 +125,11 @@ class InteropBlindedIT {
         // lnd begins no blinded path at a node with one channel.
         carol.open(hub, CAPACITY_SAT, CAPACITY_SAT / 2);
         carol.open(hub, CAPACITY_SAT, CAPACITY_SAT / 2);
-        mine(6);
-        Await.until("the channels to open", WITHIN, () -> channelsOfTheHub().size() == 3);
+        // With six blocks at once lnd may refuse our updates of its channel from then on, see interop.md.
+        mine(3);
+        Await.until("the channels to open", WITHIN, () -> channelsOfTheHub().size() == 3
+                && lnd.get("/v1/graph?include_unannounced=true").findValues("time_lock_delta").size() >= 2);
+        mine(3);
     }
 
     private void zeroConfOfCoreLightning() {
@@ -180,7 +183,7 @@ class InteropBlindedIT {
 
     private String blinded(int realHops, PublicKey introduction) {
         String invoice = lnd.post("/v1/invoices", json("{'value_msat':%d,'is_blinded':true,'blinded_path_config':"
-                + "{'min_num_real_hops':%d,'num_hops':%d}}", AMOUNT_MSAT, realHops, realHops + realHops % 2))
+                + "{'min_num_real_hops':%d,'num_hops':%d}}", AMOUNT_MSAT, realHops, realHops))
                 .path("payment_request").asText();
         assertThat(lnd.get("/v1/payreq/" + invoice).findValuesAsText("introduction_node"))
                 .containsOnly(Base64.getEncoder().encodeToString(introduction.toArray()));

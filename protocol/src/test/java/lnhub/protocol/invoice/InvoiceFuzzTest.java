@@ -23,7 +23,8 @@ class InvoiceFuzzTest {
     private static final int MAX_WORDS = 6_900;
 
     static Stream<String> texts() {
-        return Stream.of("valid.json", "invalid.json").flatMap(InvoiceFuzzTest::examples);
+        return Stream.concat(Stream.of("valid.json", "invalid.json").flatMap(InvoiceFuzzTest::examples),
+                Stream.of(BlindedInvoiceTest.ofLnd()));
     }
 
     private static Stream<String> examples(String file) {
@@ -37,7 +38,7 @@ class InvoiceFuzzTest {
 
     /** What the examples sign: with the signature of {@link #KEY} instead of theirs. */
     static Stream<Arguments> signed() {
-        return examples("valid.json").map(text -> {
+        return Stream.concat(examples("valid.json"), Stream.of(BlindedInvoiceTest.ofLnd())).map(text -> {
             try {
                 Bech32 bech32 = Bech32.decode(text.toLowerCase(Locale.ROOT));
                 byte[] words = bech32.words();
@@ -91,7 +92,8 @@ class InvoiceFuzzTest {
             assertThat(refused).hasMessageMatching("(?s).{5,}");
             return;
         }
-        if (invoice.payee().equals(KEY.publicKey())) {
+        // Blinded paths are only read.
+        if (invoice.payee().equals(KEY.publicKey()) && invoice.blindedPaths().isEmpty()) {
             String written = InvoiceCodec.encode(invoice, KEY);
             assertThat(decoded(written)).isEqualTo(invoice);
             assertThat(InvoiceCodec.encode(decoded(written), KEY)).isEqualTo(written);
