@@ -19,6 +19,8 @@ final class ChannelIndex {
     private final Map<PublicKey, Set<ChannelRef>> byPeer = new ConcurrentHashMap<>();
     /** By alias. They stay, since a channel may only be on its way to another process; 100 bytes for each. */
     private final Map<ShortChannelId, ShortChannelId> ids = new ConcurrentHashMap<>();
+    /** The short channel ids of those with option_scid_alias. They stay, too. */
+    private final Set<ShortChannelId> hidden = ConcurrentHashMap.newKeySet();
 
     /**
      * Shows a channel as it is found now. Whoever has changed what is found calls this afterwards; of two that do so at
@@ -36,6 +38,9 @@ final class ChannelIndex {
     }
 
     private void list(NodeChannel channel) {
+        if (channel.params().aliasOnly() && !channel.shortChannelId().equals(channel.params().alias())) {
+            hidden.add(channel.shortChannelId());
+        }
         byId.put(channel.shortChannelId(), channel.ref());
         byId.put(channel.params().alias(), channel.ref());
         ids.put(channel.params().alias(), channel.shortChannelId());
@@ -65,6 +70,10 @@ final class ChannelIndex {
 
     ShortChannelId idOf(ShortChannelId name) {
         return ids.getOrDefault(name, name);
+    }
+
+    boolean isHidden(ShortChannelId name) {
+        return hidden.contains(name);
     }
 
     int size() {

@@ -69,7 +69,7 @@ public final class HubRelay implements Relay {
     public Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused,
             int blockHeight) {
         Optional<NodeChannel> named = channels.get(payload.shortChannelId())
-                .filter(channel -> channel.answersTo(payload.shortChannelId()));
+                .filter(_ -> !channels.isHidden(payload.shortChannelId()));
         if (named.isEmpty()) {
             return new Choice.Decline(unknown(payload.shortChannelId()));
         }
@@ -128,7 +128,7 @@ public final class HubRelay implements Relay {
     }
 
     private Optional<Bytes> update(ShortChannelId named) {
-        return updates.apply(named).filter(_ -> channels.get(named).stream().allMatch(it -> it.answersTo(named)))
+        return updates.apply(named).filter(_ -> !channels.isHidden(named))
                 .map(ours -> Bytes.wrap(MessageCodec.encode(ours)));
     }
 

@@ -22,11 +22,6 @@ public record NodeChannel(ChannelRef ref, ChannelParams params, ShortChannelId s
         return params.remoteNodeId();
     }
 
-    /** Whether an HTLC may ask for it by this one of its names (BOLT 2, "The channel_ready Message"). */
-    boolean answersTo(ShortChannelId name) {
-        return !params.aliasOnly() || name.equals(params.alias());
-    }
-
     /** As it is when its peer is there. */
     public NodeChannel back() {
         return with(true, sendableMsat, freeSlots);

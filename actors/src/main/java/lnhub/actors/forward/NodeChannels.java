@@ -432,4 +432,9 @@ public final class NodeChannels {
     public List<NodeChannel> with(PublicKey peer) {
         return index.with(peer);
     }
+
+    /** Whether no HTLC may use this name, nor learn that it is one of ours (BOLT 2, "The channel_ready Message"). */
+    boolean isHidden(ShortChannelId name) {
+        return index.isHidden(name);
+    }
 }

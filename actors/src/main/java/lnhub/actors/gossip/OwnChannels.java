@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import lnhub.actors.gossip.GossipCommand.LocalChannelUpdate;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.ShortChannelId;
@@ -309,7 +310,10 @@ final class OwnChannels {
      */
     private void tellPeer(OwnChannel channel, ChannelUpdate update) {
         channel.local().connection().ifPresent(to -> {
-            to.tell(new ConnectionCommand.Send(update));
+            // Our own alias, by which a zero-conf channel goes at first, is no name for this (BOLT 7).
+            if (!update.shortChannelId().equals(ChannelParams.aliasOf(channel.local().ref()))) {
+                to.tell(new ConnectionCommand.Send(update));
+            }
             channel.local().alias().filter(name -> !channel.isAnnounced() && !mayBeAChannel(name)).ifPresent(name ->
                     to.tell(new ConnectionCommand.Send(LocalGossip.signed(update, name, services.nodeKey()))));
         });

@@ -49,6 +49,12 @@ final class FinalNode {
                 && payload.totalMsat() <= delivery.amountMsat() && delivery.amountMsat() >= LEAST_KEYSEND_MSAT;
     }
 
+    /** Whether it pays all of an invoice that has not expired. */
+    static boolean paysAtOnce(StoredInvoice invoice, HopPayload.Final payload, long nowMs) {
+        return !mismatches(invoice, payload) && payload.amountMsat() >= payload.totalMsat()
+                && !invoice.isExpired(nowMs);
+    }
+
     /** Whether the HTLC never could pay this invoice, whenever it is looked at. */
     static boolean mismatches(StoredInvoice invoice, HopPayload.Final payload) {
         boolean secret = payload.paymentSecret().map(invoice::hasSecret).orElse(false);

@@ -85,4 +85,8 @@ public sealed interface InvoiceCommand {
     /** From its shard, once it asked to leave memory. */
     record Stop() implements InvoiceCommand {
     }
+
+    /** An HTLC for an invoice that is stored only once it is paid. */
+    record ReceiveUnstored(StoredInvoice invoice, Receive receive) implements InvoiceCommand {
+    }
 }

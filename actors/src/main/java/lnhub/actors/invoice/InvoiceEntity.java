@@ -41,6 +41,7 @@ import lnhub.actors.invoice.InvoiceEvent.InvoiceCanceled;
 import lnhub.actors.invoice.InvoiceEvent.InvoiceExpired;
 import lnhub.actors.invoice.InvoiceEvent.InvoiceSettled;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Effect.Deliver;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.units.Bytes;
@@ -121,7 +122,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             case Add add -> add(state, add);
             case Lookup lookup -> lookup(state, lookup);
             case Expire expire -> expire(state, expire.replyTo());
-            case Receive receive -> receive(state, receive);
+            case Receive receive -> receive(state, receive, Optional.empty());
+            case InvoiceCommand.ReceiveUnstored it -> receive(state, it.receive(), Optional.of(it.invoice()));
             case Settle order -> settle(state, order);
             case Cancel order -> cancel(state, order);
             case Look look -> look();
@@ -164,7 +166,8 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         return state.view().<InvoiceAnswer>map(InvoiceAnswer.Found::new).orElseGet(InvoiceAnswer.Unknown::new);
     }
 
-    private Effect<InvoiceEvent, InvoiceState> receive(InvoiceState state, Receive receive) {
+    private Effect<InvoiceEvent, InvoiceState> receive(InvoiceState state, Receive receive,
+            Optional<StoredInvoice> unstored) {
         Optional<Settlement> answered = answeredBefore(state, receive.htlc());
         if (answered.isPresent()) {
             if (answered.get().isFulfilled()) {
@@ -185,10 +188,13 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         }
         int height = receive.blockHeight();
         boolean unasked = state.invoice().isEmpty() && !state.isClosed();
-        if (unasked && FinalNode.isKeysend(receive.delivery())) {
+        Optional<StoredInvoice> paid = unstored
+                .filter(it -> FinalNode.paysAtOnce(it, receive.delivery().payload(), clock.millis()))
+                .or(() -> keysend(receive.delivery()));
+        if (unasked && paid.isPresent()) {
             // Recorded: another delivery may know of fewer blocks, or reckon with fewer, and would be taken.
             return FinalNode.isTooShort(receive.delivery(), height)
-                    ? refuse(List.of(receive), late -> unknown(late, height)) : accept(receive);
+                    ? refuse(List.of(receive), late -> unknown(late, height)) : accept(paid.get(), receive);
         }
         if (state.invoice().isEmpty() || state.isClosed()
                 || FinalNode.mismatches(state.invoice().get(), receive.delivery().payload())) {
@@ -203,14 +209,17 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         return parts.agree() && !parts.areAll() ? await() : conclude(invoice, height);
     }
 
-    private Effect<InvoiceEvent, InvoiceState> accept(Receive receive) {
+    private Optional<StoredInvoice> keysend(Deliver delivery) {
+        return delivery.payload().keysendPreimage().filter(_ -> FinalNode.isKeysend(delivery)).map(preimage ->
+                StoredInvoice.ofKeysend(delivery.paymentHash(), preimage, delivery.amountMsat(), clock.millis()));
+    }
+
+    private Effect<InvoiceEvent, InvoiceState> accept(StoredInvoice invoice, Receive receive) {
         if (listing.isFarBehind()) {
             // It keeps its slot, and is delivered again. A refusal would be a record that costs its payer nothing.
             return Effect().none().thenRun(this::leaveIfUnknown);
         }
-        Bytes32 preimage = receive.delivery().payload().keysendPreimage().orElseThrow();
-        StoredInvoice invoice = StoredInvoice.ofKeysend(receive.delivery().paymentHash(), preimage,
-                receive.delivery().amountMsat(), clock.millis());
+        Bytes32 preimage = invoice.preimage().orElseThrow();
         return Effect().persist(List.of(new InvoiceAdded(invoice), InvoiceSettled.of(receive, clock.millis())))
                 .thenRun(after -> {
                     settle(after, receive.htlc(), new Settlement.Fulfilled(preimage));

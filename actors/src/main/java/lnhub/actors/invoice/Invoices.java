@@ -14,7 +14,6 @@ import akka.cluster.sharding.typed.javadsl.EntityRef;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import lnhub.actors.cluster.PlacedById;
@@ -132,17 +131,11 @@ public final class Invoices {
         entity(delivery.paymentHash()).tell(new InvoiceCommand.Receive(channel, delivery, blockHeight, tip, name));
     }
 
-    /**
-     * The same for an invoice that is stored only when it is paid, in one part: an HTLC that would fail leaves no
-     * record. If storing fails, the channel's next delivery tries again.
-     */
+    /** The same for an invoice that is stored only when it is paid, in one part. */
     public void receive(StoredInvoice invoice, ChannelRef channel, Effect.Deliver delivery, int blockHeight, int tip,
             ShortChannelId name) {
-        boolean pays = FinalNode.tampered(delivery).isEmpty() && !FinalNode.mismatches(invoice, delivery.payload())
-                && delivery.payload().amountMsat() >= delivery.payload().totalMsat()
-                && !FinalNode.isLate(invoice, delivery, blockHeight, clock.millis());
-        CompletionStage<?> stored = pays ? add(invoice) : CompletableFuture.completedStage(null);
-        stored.thenRun(() -> receive(channel, delivery, blockHeight, tip, name));
+        entity(delivery.paymentHash()).tell(new InvoiceCommand.ReceiveUnstored(invoice,
+                new InvoiceCommand.Receive(channel, delivery, blockHeight, tip, name)));
     }
 
     private static Bytes32 paymentHash(EntityContext<InvoiceCommand> entity) {

@@ -62,8 +62,9 @@ public final class Offers implements OfferApi {
         messenger.relay().onArrival(arrived -> arrived.content().ifPresent(content -> {
             if (content.type() != MessageOnion.INVOICE_REQUEST) {
                 arrived.pathId().ifPresent(id -> replies.tell(new IssuerReply(id, content)));
-            } else if (arrived.pathId().isEmpty() && arrived.replyPath().isPresent() && answers.take()) {
-                executor.execute(() -> answer(content.value(), arrived.replyPath().get()));
+            } else if (arrived.pathId().isEmpty() && arrived.replyPath().isPresent()) {
+                forOwnOffer(content.value()).filter(_ -> answers.take())
+                        .ifPresent(request -> executor.execute(() -> answer(request, arrived.replyPath().get())));
             }
         }));
         return this;
@@ -73,7 +74,16 @@ public final class Offers implements OfferApi {
         return clock.instant().getEpochSecond();
     }
 
-    private void answer(Bytes request, BlindedPath replyPath) {
+    /** Anything else gets no answer, and so uses up nothing of what payers need. */
+    private Optional<InvoiceRequest> forOwnOffer(Bytes signed) {
+        try {
+            return Optional.of(InvoiceRequest.decode(signed)).filter(request -> request.offer().isSealedWith(key));
+        } catch (MalformedMessage unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private void answer(InvoiceRequest request, BlindedPath replyPath) {
         try {
             messenger.entrances().resolve(replyPath)
                     .ifPresent(path -> messenger.send(path, invoiceOrError(request), Optional.empty()));
@@ -82,12 +92,8 @@ public final class Offers implements OfferApi {
         }
     }
 
-    private TlvStream.Tlv invoiceOrError(Bytes signed) {
+    private TlvStream.Tlv invoiceOrError(InvoiceRequest request) {
         try {
-            InvoiceRequest request = InvoiceRequest.decode(signed);
-            if (!request.offer().isSealedWith(key)) {
-                return error("unknown offer");
-            }
             long amountMsat = request.amountMsat(chain, now());
             return amountMsat < OfferInvoices.LEAST_MSAT ? error("the amount must be at least 1000 msat")
                     : new TlvStream.Tlv(MessageOnion.INVOICE,

@@ -173,6 +173,7 @@ public final class PaymentRegistrations {
         table.register(520, InvoiceAnswer.Refused.class, 1);
         table.register(521, InvoiceCommand.Settle.class, 1);
         table.register(522, InvoiceCommand.Cancel.class, 1);
+        table.register(523, InvoiceCommand.ReceiveUnstored.class, 1);
         table.register(931, InvoiceCommand.Expire.class, 1);
     }
 

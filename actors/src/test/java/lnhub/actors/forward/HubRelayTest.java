@@ -139,6 +139,8 @@ class HubRelayTest {
                 relay.choose(incoming, new HopPayload.Forward(name, OUT_MSAT, HEIGHT + 100), List.of(), HEIGHT)))
                 .containsExactly(new Choice.Via(TestStates.ref(2)),
                         new Choice.Decline(new FailureMessage.UnknownNextPeer()));
+        channels.left(TestStates.ref(2));
+        assertThat(relay.busy(TestStates.id(2))).isEqualTo(new FailureMessage.TemporaryChannelFailure(Bytes.EMPTY));
     }
 
     private static FailureMessage failure(Choice choice) {

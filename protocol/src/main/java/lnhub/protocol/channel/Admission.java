@@ -74,7 +74,7 @@ sealed interface Admission {
                 case HopPayload.Forward forward ->
                         new Wait(Holding.question(htlc, onion.peeled(), forward, funded, context));
                 // BOLT 4 has no code for a payee without room, and for others lnd avoids the node for all payments.
-                case HopPayload.Final here when busy || isLateKeysend(htlc, here, context) ->
+                case HopPayload.Final here when busy || isLateAndUnasked(htlc, here, context) ->
                         reject(back, new FailureMessage
                                 .IncorrectOrUnknownPaymentDetails(htlc.amountMsat(), context.blockHeight()));
                 case HopPayload.Final here -> new Here(new Assignment.ToPayee(back.sharedSecret(), context.nowMs()),
@@ -85,10 +85,10 @@ sealed interface Admission {
 
     /**
      * The payee has to record whom it refuses for want of blocks, also of those that a silent chain may have: strangers
-     * could fill the disk with that for free.
+     * could fill the disk with that for free, by keysend or with the invoice of an offer, which alone has metadata.
      */
-    private static boolean isLateKeysend(Htlc.Received htlc, HopPayload.Final payload, Context context) {
-        return payload.keysendPreimage().isPresent()
+    private static boolean isLateAndUnasked(Htlc.Received htlc, HopPayload.Final payload, Context context) {
+        return (payload.keysendPreimage().isPresent() || payload.paymentMetadata().isPresent())
                 && htlc.cltvExpiry() < (long) context.heightForDeadlines() + ChannelPolicy.LEAST_FINAL_BLOCKS;
     }
 

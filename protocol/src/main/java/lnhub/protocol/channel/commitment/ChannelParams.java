@@ -48,6 +48,10 @@ public record ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNo
      * It tells nothing of the funding, and for decades no block will be as high.
      */
     public ShortChannelId alias() {
+        return aliasOf(ref);
+    }
+
+    public static ShortChannelId aliasOf(ChannelRef ref) {
         long random = ByteBuffer.wrap(Hashes.sha256(ref.value().toArray()).toArray()).getLong();
         return new ShortChannelId(random >>> 2 | NO_BLOCK_YET);
     }

@@ -1,0 +1,55 @@
+package lnhub.actors.invoice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Optional;
+import lnhub.actors.payment.Fixtures;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.onion.HopPayload;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The invoice of an offer comes with its HTLC, and is stored only if that pays it. */
+class UnstoredInvoiceTest extends InvoiceHarness {
+    private Settlement deliver(long amountMsat, long totalMsat, int height) {
+        long expiry = Fixtures.HEIGHT + 80;
+        entity.tell(new InvoiceCommand.ReceiveUnstored(invoice, new InvoiceCommand.Receive(CHANNEL,
+                new Effect.Deliver(0, invoice.paymentHash(), amountMsat, expiry, new HopPayload.Final(amountMsat,
+                        expiry, Optional.of(invoice.paymentSecret()), totalMsat, Optional.empty(), Map.of())),
+                height)));
+        return ((Command.Settle) channels.next().command()).settlement();
+    }
+
+    private InvoiceAnswer lookup() {
+        entity.tell(new InvoiceCommand.Lookup(answers.ref()));
+        return answers.receiveMessage();
+    }
+
+    @Test
+    void itIsPaidAndStaysSo() {
+        assertThat(deliver(AMOUNT, AMOUNT, Fixtures.HEIGHT)).isEqualTo(new Settlement.Fulfilled(preimage));
+        crash();
+
+        assertThat(deliver(AMOUNT, AMOUNT, Fixtures.HEIGHT + 79)).isEqualTo(new Settlement.Fulfilled(preimage));
+        assertThat(lookup()).isInstanceOf(InvoiceAnswer.Found.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50000, 100000", "99999, 99999", "200001, 200001"})
+    void aPartOrAWrongAmountStoresNoInvoice(long amountMsat, long totalMsat) {
+        assertThat(deliver(amountMsat, totalMsat, Fixtures.HEIGHT)).isInstanceOf(Settlement.Rejected.class);
+        assertThat(lookup()).isInstanceOf(InvoiceAnswer.Unknown.class);
+    }
+
+    @Test
+    void whatWasRefusedAsLateIsNotTakenWhenFewerBlocksAreReckonedWith() {
+        assertThat(deliver(AMOUNT, AMOUNT, Fixtures.HEIGHT + 79)).isInstanceOf(Settlement.Rejected.class);
+        crash();
+
+        assertThat(deliver(AMOUNT, AMOUNT, Fixtures.HEIGHT)).isInstanceOf(Settlement.Rejected.class);
+    }
+}
