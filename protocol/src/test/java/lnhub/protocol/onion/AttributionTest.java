@@ -1,6 +1,5 @@
 package lnhub.protocol.onion;
 
-import static lnhub.protocol.BoltVectors.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
