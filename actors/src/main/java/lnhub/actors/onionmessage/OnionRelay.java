@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.peer.Allowance;
+import lnhub.actors.peer.OnionMessages;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.protocol.blinding.RecipientData;
 import lnhub.protocol.crypto.PrivateKey;
@@ -18,7 +19,7 @@ import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OnionMessage;
 
 /** The onion messages of this process's connections. For all threads; never blocks. */
-public final class OnionRelay {
+public final class OnionRelay implements OnionMessages {
     /** A longer message counts for each so many bytes. */
     private static final int USUAL_BYTES = 1_366;
     private static final int PEER_AT_ONCE = 100;
@@ -55,6 +56,7 @@ public final class OnionRelay {
         receiver = next;
     }
 
+    @Override
     public void connected(PeerConnection connection, Features theirs) {
         if (theirs.supports(Features.ONION_MESSAGES)) {
             peers.put(connection.nodeId(), new Peer(connection, new Allowance(PEER_AT_ONCE, PEER_PER_SECOND),
@@ -62,6 +64,7 @@ public final class OnionRelay {
         }
     }
 
+    @Override
     public void closed(PeerConnection connection) {
         peers.computeIfPresent(connection.nodeId(), (_, peer) -> peer.connection == connection ? null : peer);
     }
@@ -71,7 +74,7 @@ public final class OnionRelay {
         return peers.containsKey(node);
     }
 
-    /** @return false if the peer sends more than it may, or has not offered the feature */
+    @Override
     public boolean received(PeerConnection from, OnionMessage message) {
         Peer peer = peers.get(from.nodeId());
         int count = Math.max(1, Math.ceilDiv(message.packet().length(), USUAL_BYTES));

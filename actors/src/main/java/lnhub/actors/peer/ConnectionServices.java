@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import lnhub.actors.gossip.GossipCommand;
-import lnhub.actors.onionmessage.OnionRelay;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
@@ -23,7 +22,7 @@ import lnhub.protocol.wire.Init;
  */
 public record ConnectionServices(Features features, Bytes32 chainHash, ActorRef<GossipCommand> gossip,
         Duration heartbeat, Connections connections, BiFunction<PublicKey, Runnable, Runnable> turn,
-        Optional<OnionRelay> onionMessages) {
+        Optional<OnionMessages> onionMessages) {
     public ConnectionServices(Features features, Bytes32 chainHash, ActorRef<GossipCommand> gossip, Duration heartbeat,
             Connections connections, BiFunction<PublicKey, Runnable, Runnable> turn) {
         this(features, chainHash, gossip, heartbeat, connections, turn, Optional.empty());
