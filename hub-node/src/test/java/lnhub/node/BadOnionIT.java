@@ -187,7 +187,7 @@ class BadOnionIT {
     void unreadablePayloadsAreRefused() {
         long expiry = height() + 200;
         for (String payload : List.of("0201ff", "020a", "0000", "0402ffff0201ff", "02010104010106080000000000000001"
-                + "0a0100")) {
+                + "0e0100")) {
             Bytes32 hash = fresh("hash");
             BuiltOnion onion = onion(hash, List.of(hostile.hub.nodeId()), List.of(Bytes.fromHex(payload)));
             assertThat(failure(hash, onion, AMOUNT_MSAT, expiry)).as(payload)
@@ -250,7 +250,8 @@ class BadOnionIT {
                 AMOUNT_MSAT, Optional.empty(), Optional.empty());
         BuiltOnion good = onion(invoice.paymentHash(), List.of(hostile.hub.nodeId()), List.of(payload.encode()));
         assertThat(peer.channel().outcome(peer.channel().offer(AMOUNT_MSAT, invoice.paymentHash(), expiry,
-                good.onion()))).isEqualTo(new Settlement.Fulfilled(invoice.preimage().orElseThrow()));
+                good.onion())).withoutAttribution())
+                .isEqualTo(new Settlement.Fulfilled(invoice.preimage().orElseThrow()));
         assertThat(pay(invoice.paymentHash(), invoice.paymentSecret(), AMOUNT_MSAT, AMOUNT_MSAT, expiry))
                 .isInstanceOf(FailureMessage.IncorrectOrUnknownPaymentDetails.class);
         assertThat(TestPayments.lookup(hostile.hub, invoice.paymentHash()).paidMsat()).isEqualTo(AMOUNT_MSAT);
