@@ -105,7 +105,7 @@ class GoldenFilesTest extends GoldenFilesContract {
         for (Path former : golden(FOLDER).files()) {
             String name = former.getFileName().toString();
             String type = name.substring(0, name.lastIndexOf("-v") + 2);
-            if (name.matches(".*-v\\d+\\.txt") && !Files.exists(folder.resolve(name)) && today.stream().anyMatch(file ->
+            if (!Files.exists(folder.resolve(name)) && today.stream().anyMatch(file ->
                     file.getFileName().toString().startsWith(type))) {
                 Files.copy(former, folder.resolve(name));
             }
