@@ -1,5 +1,7 @@
 package lnhub.load.command;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -7,6 +9,7 @@ import lnhub.load.drill.Action;
 import lnhub.load.drill.Drill;
 import lnhub.load.drill.DrillSettings;
 import lnhub.load.report.DrillReport;
+import lnhub.load.sweep.OtherBuild;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -35,6 +38,9 @@ public final class DrillCommand implements Callable<Integer> {
     @Option(names = "--actions", split = ",", paramLabel = "ACTION", converter = Actions.class,
             description = "what happens, in this order: ${COMPLETION-CANDIDATES} (default: each but none, once)")
     private List<Action> actions = Action.usual();
+    @Option(names = "--from", paramLabel = "COMMIT", description = "start on the build of this commit, which the action"
+            + " upgrade replaces by this one (default: start on this one, and upgrade to a release made for the drill)")
+    private String from;
     @Option(names = "--seed", paramLabel = "N", description = "chooses the victims; the report has it")
     private Long seed;
     @Option(names = "--json", description = "print the report as JSON in the last line")
@@ -72,7 +78,7 @@ public final class DrillCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         DrillSettings settings = terminal.settings(() -> new DrillSettings(nodes, idlePeers, rate, seconds, actions,
                 seed == null ? System.nanoTime() : seed));
-        Drill drill = new Drill(settings, terminal::tell);
+        Drill drill = new Drill(from == null ? settings : startingFrom(settings), terminal::tell);
         return LastWords.of(Thread.currentThread()::interrupt, () -> {
             DrillReport report = drill.run();
             terminal.print(report.text());
@@ -81,5 +87,18 @@ public final class DrillCommand implements Callable<Integer> {
             }
             return report.exitStatus();
         });
+    }
+
+    private DrillSettings startingFrom(DrillSettings settings) throws InterruptedException {
+        if (!actions.contains(Action.UPGRADE)) {
+            throw terminal.wrong("--from needs the action upgrade");
+        }
+        Path checkout = Path.of(System.getProperty("hub.checkout", "."));
+        try {
+            Path launcher = OtherBuild.of(from, checkout, checkout.resolve("load-tests/target/against"));
+            return terminal.settings(() -> settings.from(launcher));
+        } catch (IOException failed) {
+            throw terminal.wrong("--from " + from + ": " + failed.getMessage());
+        }
     }
 }

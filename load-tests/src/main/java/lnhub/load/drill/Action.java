@@ -134,7 +134,7 @@ public enum Action {
     UPGRADE {
         @Override
         void happen(Stage stage) throws IOException, InterruptedException {
-            new Upgrade(stage, stage.nextRelease()).run();
+            new Upgrade(stage, stage.releases()).run();
         }
     },
     /** For comparison: what gaps there are then come from the load and the machine alone. */

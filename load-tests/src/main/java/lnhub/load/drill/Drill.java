@@ -46,14 +46,14 @@ public final class Drill {
         Path folder = Files.createTempDirectory("drill-");
         progress.accept("a hub on " + settings.nodes() + " processes; seed " + settings.seed());
         boolean held = false;
-        try (flood; NextRelease next = settings.actions().contains(Action.UPGRADE)
-                        ? new NextRelease(folder.resolve("next-release")) : null;
+        try (flood; Releases releases = settings.actions().contains(Action.UPGRADE) ? releases(folder) : null;
                 FloodedHub hub = FloodedHub.open(settings.flood(), folder, flood)) {
             progress.accept("warming up");
             flood.warmUp();
             hub.settleIn();
-            Stage stage = new Stage(hub, gaps, flood.measurements(), settings, Optional.ofNullable(next), progress);
-            Reckoning reckoning = new Reckoning(hub, flood, next == null ? UnaryOperator.identity() : next::downcast);
+            Stage stage = new Stage(hub, gaps, flood.measurements(), settings, Optional.ofNullable(releases), progress);
+            Reckoning reckoning = new Reckoning(hub, flood,
+                    releases == null ? UnaryOperator.identity() : releases::readable);
             DrillReport report = reckoning.report(settings, perform(hub, stage), stage);
             held = report.held();
             return report;
@@ -64,6 +64,11 @@ public final class Drill {
                 progress.accept("the hub's data and logs are kept in " + folder);
             }
         }
+    }
+
+    private Releases releases(Path folder) throws IOException {
+        return settings.from().isPresent() ? new FormerRelease(settings.from().get())
+                : new NextRelease(folder.resolve("next-release"));
     }
 
     private List<DrillReport.Act> perform(FloodedHub hub, Stage stage) throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package lnhub.load.drill;
 
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,10 @@ import lnhub.node.sandbox.processes.HubProcess;
  * @param rate payments a second
  * @param seconds that the actions share evenly; one that the hub needs longer to get over has longer
  * @param seed chooses the victims
+ * @param from the bin/hub of an earlier commit's checkout, which the hub runs until it is upgraded to this build
  */
-public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, List<Action> actions, long seed) {
+public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, List<Action> actions, long seed,
+        Optional<Path> from) {
     /** A hub lets no peer open more of them at once. */
     public static final int CHANNELS_EACH = 8;
     private static final int MOST = 9;
@@ -47,7 +50,20 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
         if (!Action.possible().containsAll(actions)) {
             throw new IllegalArgumentException("here only these are possible: " + Action.possible());
         }
+        if (from.isPresent()) {
+            FormerRelease.requireCompatible(from.get());
+        }
         actions = List.copyOf(actions);
+    }
+
+    /** For a hub that starts on this build. */
+    public DrillSettings(int nodes, int idlePeers, int rate, int seconds, List<Action> actions, long seed) {
+        this(nodes, idlePeers, rate, seconds, actions, seed, Optional.empty());
+    }
+
+    /** The same for a hub that starts on another. */
+    public DrillSettings from(Path launcher) {
+        return new DrillSettings(nodes, idlePeers, rate, seconds, actions, seed, Optional.of(launcher));
     }
 
     /** Payments leave at their own times, whatever happens; in turn, or chance alone would leave gaps of a second. */
@@ -58,6 +74,7 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
                 "senders=" + (many ? 12 : 6), "receivers=" + (many ? 13 : 6), "idle=" + idlePeers,
                 "channels-each=" + (many ? CHANNELS_EACH : 1), "hub.journal=postgres", "hub.processes=" + nodes,
                 "hub.wired=" + actions.contains(Action.PARTITION),
+                "hub.launcher=" + HubProcess.quoted(from.map(Path::toString).orElse("")),
                 "hub.jvm=\"-Xmx" + (many ? 1024 : 512) + "m " + HubProcess.COLLECTOR + compiler() + "\""));
     }
 

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Method;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,17 +14,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import lnhub.actors.node.NodeRegistry;
 import lnhub.node.sandbox.processes.HubProcess;
+import lnhub.persistence.kryo.KryoCodec;
+import lnhub.persistence.kryo.StoredFormatException;
 
 /**
  * A release after this one, made for the drill: this build with the next cluster version, a migration, a message, and a
  * new version of a record that every forward stores and sends. A few sources of the checkout are changed as
  * ops/guide/recipes.md says, and compiled into a jar that goes first on the class path.
  */
-final class NextRelease implements AutoCloseable {
+final class NextRelease implements Releases {
     /** In the log of a process that has received the new message. */
-    static final String GREETED = "the next release's message has arrived";
+    private static final String GREETED = "the next release's message has arrived";
     private static final String OWN_FILES = "load-tests/src/next-release";
     private static final List<Edit> EDITS = List.of(
             new Edit("persistence/src/main/java/lnhub/persistence/tables/Release.java",
@@ -54,6 +55,7 @@ final class NextRelease implements AutoCloseable {
     private final URLClassLoader classes;
     private final Object downcast;
     private final Method apply;
+    private final KryoCodec former = new KryoCodec(NodeRegistry.create());
 
     /** @param file from the top of the checkout. @param pattern must occur in it once */
     private record Edit(String file, String pattern, String replacement) {
@@ -68,16 +70,12 @@ final class NextRelease implements AutoCloseable {
 
     /** Builds it in this folder, from the checkout that the property {@code hub.checkout} names. */
     NextRelease(Path folder) throws IOException {
-        List<Path> path = new ArrayList<>(expand(HubProcess.Program.own().classPath()));
+        List<Path> path = new ArrayList<>(ClassPaths.expand(HubProcess.Program.own().classPath()));
         Path checkout = Path.of(System.getProperty("hub.checkout", "."));
         path.addFirst(compile(checkout, Files.createDirectories(folder), path));
         program = new HubProcess.Program(joined(path),
                 HubProcess.classArchive().map(_ -> folder.resolve("next-release.jsa")));
-        List<URL> urls = new ArrayList<>();
-        for (Path entry : path) {
-            urls.add(entry.toUri().toURL());
-        }
-        classes = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        classes = ClassPaths.loader(path);
         try {
             downcast = classes.loadClass("lnhub.actors.node.Downcast").getConstructor().newInstance();
             apply = downcast.getClass().getMethod("apply", byte[].class);
@@ -116,31 +114,57 @@ final class NextRelease implements AutoCloseable {
         }
     }
 
-    /** Only Java's launcher knows "lib/*". */
-    private static List<Path> expand(String classPath) throws IOException {
-        List<Path> entries = new ArrayList<>();
-        for (String entry : classPath.split(File.pathSeparator)) {
-            if (entry.endsWith("*")) {
-                try (Stream<Path> jars = Files.list(Path.of(entry).getParent())) {
-                    entries.addAll(jars.sorted().toList());
-                }
-            } else {
-                entries.add(Path.of(entry));
-            }
-        }
-        return entries;
-    }
-
     private static String joined(List<Path> path) {
         return path.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    HubProcess.Program program() {
+    @Override
+    public HubProcess.Program former() {
+        return HubProcess.Program.own();
+    }
+
+    @Override
+    public HubProcess.Program next() {
         return program;
     }
 
-    /** A stored record of either release, in bytes that this one reads. */
-    byte[] downcast(byte[] stored) {
+    @Override
+    public boolean raisesClusterVersion() {
+        return true;
+    }
+
+    @Override
+    public boolean isReadByFormer(byte[] stored) {
+        try {
+            former.decode(stored);
+            return true;
+        } catch (StoredFormatException newer) {
+            return false;
+        }
+    }
+
+    @Override
+    public void awaitNewFormats(Upgrade upgrade, Stage stage) throws IOException, InterruptedException {
+        if (stage.until("the new version of a record to be stored", () -> !upgrade.isJournalReadByFormer())) {
+            stage.note("the journal has records of the next release");
+        }
+        int processes = stage.cluster().size();
+        if (processes > 1 && stage.until("the new message to arrive", () -> areGreeted(upgrade, processes))) {
+            stage.note("every process has received the new message");
+        }
+    }
+
+    private static boolean areGreeted(Upgrade upgrade, int processes) throws IOException {
+        for (int i = 0; i < processes; i++) {
+            if (!upgrade.log(i).contains(GREETED)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public byte[] readable(byte[] stored) {
         try {
             return (byte[]) apply.invoke(downcast, (Object) stored);
         } catch (ReflectiveOperationException failed) {

@@ -22,6 +22,7 @@ import lnhub.load.flood.Measurements;
 import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.peer.SyntheticPeer;
 import lnhub.load.report.DrillReport;
+import lnhub.node.NodeFile;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
@@ -46,18 +47,18 @@ final class Stage {
     private final Measurements payments;
     private final SplittableRandom chance;
     private final Timeline timeline;
-    private final Optional<NextRelease> next;
+    private final Optional<Releases> releases;
     private final List<String> wrong = new ArrayList<>();
     private Disturbance disturbance;
 
     /**
      * @param gaps are told of payments
-     * @param next if there is to be an upgrade
+     * @param releases if there is to be an upgrade
      * @param progress is told what happens, a line at a time
      */
-    Stage(FloodedHub hub, Gaps gaps, Measurements payments, DrillSettings settings, Optional<NextRelease> next,
+    Stage(FloodedHub hub, Gaps gaps, Measurements payments, DrillSettings settings, Optional<Releases> releases,
             Consumer<String> progress) {
-        this.next = next;
+        this.releases = releases;
         this.hub = hub.hub();
         this.cluster = this.hub.cluster().orElseThrow();
         this.members = this.hub::members;
@@ -108,8 +109,12 @@ final class Stage {
         return hub.client();
     }
 
-    NextRelease nextRelease() {
-        return next.orElseThrow();
+    NodeClient client(NodeFile process) {
+        return hub.client(process);
+    }
+
+    Releases releases() {
+        return releases.orElseThrow();
     }
 
     /** When it does not hold, that is wrong, and the drill goes on. */

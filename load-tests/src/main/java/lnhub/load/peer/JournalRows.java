@@ -8,12 +8,15 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.kryo.KryoRegistry;
+import lnhub.persistence.tables.Release;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 
@@ -33,6 +36,9 @@ public final class JournalRows {
             LEFT JOIN latest ON latest.persistence_id = e.persistence_id
             WHERE e.persistence_id LIKE 'channel|%' AND NOT e.deleted AND e.sequence_number > COALESCE(latest.upto, 0)
             ORDER BY 1, 2""";
+    private static final String PAYLOADS = "SELECT event_payload FROM event_journal WHERE event_ser_id = "
+            + AkkaKryoSerializer.IDENTIFIER + " UNION ALL SELECT snapshot_payload FROM snapshot WHERE snapshot_ser_id = "
+            + AkkaKryoSerializer.IDENTIFIER;
 
     private final LocalCluster.Database database;
     private final KryoCodec codec = new KryoCodec(NodeRegistry.create());
@@ -79,6 +85,19 @@ public final class JournalRows {
         return List.copyOf(states.values());
     }
 
+    /** Whether that holds for the bytes of every event and snapshot, of any entity. */
+    public boolean allMatch(Predicate<byte[]> test) throws SQLException {
+        try (Connection connection = connect(); PreparedStatement select = connection.prepareStatement(PAYLOADS);
+                ResultSet rows = select.executeQuery()) {
+            while (rows.next()) {
+                if (!test.test(rows.getBytes(1))) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
     private Connection connect() throws SQLException {
         return DriverManager.getConnection(database.url(), database.user(), database.password());
     }
@@ -86,16 +105,18 @@ public final class JournalRows {
     /** All or none. */
     void write(List<Row> rows) throws SQLException {
         long now = System.currentTimeMillis();
+        // The hub may still be the former release.
+        KryoCodec writer = new KryoCodec(NodeRegistry.create(new ClusterVersion(Release.OWN.oldestClusterVersion())));
         try (Connection connection = connect(); PreparedStatement insert = connection.prepareStatement(INSERT)) {
             connection.setAutoCommit(false);
             for (Row row : rows) {
-                KryoRegistry.Entry type = codec.registry().entry(row.event.getClass());
+                KryoRegistry.Entry type = writer.registry().entry(row.event.getClass());
                 insert.setString(1, row.persistenceId);
                 insert.setLong(2, row.number);
                 insert.setLong(3, now);
                 insert.setInt(4, AkkaKryoSerializer.IDENTIFIER);
-                insert.setString(5, type.id() + "." + type.version());
-                insert.setBytes(6, codec.encode(row.event));
+                insert.setString(5, type.id() + "." + writer.registry().writtenVersion(type));
+                insert.setBytes(6, writer.encode(row.event));
                 insert.addBatch();
             }
             insert.executeBatch();

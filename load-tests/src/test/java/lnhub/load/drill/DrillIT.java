@@ -2,8 +2,10 @@ package lnhub.load.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import lnhub.load.report.DrillReport;
+import lnhub.load.sweep.OtherBuild;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,11 +17,23 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(1_800)
 @Isolated("a process that starves beside another test is taken for dead")
 class DrillIT {
+    private static final String LATEST_RELEASE = "4c82e699";
     private static final long SEED = Long.getLong("proof.seed", System.nanoTime());
     /** 15 s without a database, up to 30 s until a connection finds that a channel does not know it, and some more. */
     private static final double BACK_WITHIN_MS = 60_000;
     /** Payments a second: more would leave a slow machine no time to start processes again. */
     private static final int RATE = 10;
+
+    /** It builds that commit, so the clone must have the history. */
+    @Test
+    void theLatestReleaseUpgradesWithoutAPause() throws Exception {
+        Path checkout = Path.of(System.getProperty("hub.checkout"));
+        DrillSettings settings = new DrillSettings(3, 0, RATE, 0, List.of(Action.UPGRADE), SEED)
+                .from(OtherBuild.of(LATEST_RELEASE, checkout, checkout.resolve("load-tests/target/against")));
+        DrillReport report = new Drill(settings, System.out::println).run();
+        assertThat(report.held()).as(report.text()).isTrue();
+        assertThat(report.actions()).singleElement().satisfies(act -> assertThat(act.failed()).isZero());
+    }
 
     @Test
     void nothingIsLostWhateverHappens() throws Exception {

@@ -28,8 +28,8 @@ class NextReleaseIT {
 
         try (NextRelease next = new NextRelease(folder)) {
             assertThatThrownBy(() -> own.decode(newer)).hasMessageContaining("newer than this build");
-            assertThat(next.downcast(newer)).isEqualTo(forward);
-            assertThat(next.downcast(forward)).isEqualTo(forward);
+            assertThat(next.readable(newer)).isEqualTo(forward);
+            assertThat(next.readable(forward)).isEqualTo(forward);
         }
     }
 }

@@ -81,7 +81,7 @@ public final class KryoRegistry {
     }
 
     /** The entry's version, or the one before while that is not committed. */
-    int writtenVersion(Entry entry) {
+    public int writtenVersion(Entry entry) {
         return forms.get(entry.type()) instanceof RecordForm<?> composed ? composed.written() : entry.version();
     }
 
