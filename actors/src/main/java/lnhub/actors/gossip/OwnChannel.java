@@ -128,7 +128,8 @@ final class OwnChannel {
     private boolean saysTheSame(ChannelUpdate last, boolean enabled) {
         return enabled == isEnabled()
                 && announced == isForAll(last)
-                && policy().equals(RelayPolicy.of(last));
+                && policy().equals(RelayPolicy.of(last))
+                && policy().inbound().encode().equals(last.extra());
     }
 
     /** Whether dont_forward is not set. */

@@ -64,7 +64,7 @@ class GossipInboxTest {
 
     @Test
     void theEndOfAnAnswerIsNotLostAndNotRepeated() {
-        GossipInbox inbox = new GossipInbox(4 << 10, 4 << 10);
+        GossipInbox inbox = new GossipInbox(4 * GossipSize.of(UPDATE), 4 * GossipSize.of(UPDATE));
         GossipPeer peer = peer();
         for (int i = 0; i < 10; i++) {
             inbox.offer(peer, UPDATE);

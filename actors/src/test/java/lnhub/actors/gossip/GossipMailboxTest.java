@@ -31,7 +31,7 @@ class GossipMailboxTest {
         for (int round = 0; round < 20; round++) {
             says(peer, UPDATE, 5_000);
             GossipCommand end = says(peer, new ReplyShortChannelIdsEnd(Party.CHAIN, true, TlvStream.EMPTY), 1);
-            assertThat(taken()).hasSize(4_097).endsWith(end);
+            assertThat(taken()).hasSize((4 << 20) / GossipSize.of(UPDATE) + 1).endsWith(end);
         }
     }
 

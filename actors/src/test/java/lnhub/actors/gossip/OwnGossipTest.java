@@ -18,6 +18,7 @@ import lnhub.protocol.wire.GossipSigning;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.NodeAnnouncement;
 import lnhub.protocol.wire.Warning;
+import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.gossip.LocalGossip;
 import lnhub.routing.graph.Direction;
@@ -25,6 +26,8 @@ import lnhub.routing.graph.Node;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("ci")
 class OwnGossipTest extends GossipFixture {
@@ -92,6 +95,20 @@ class OwnGossipTest extends GossipFixture {
         assertThat(us.graph().channel(ID).orElseThrow().direction(Direction.of(second)).orElseThrow().update())
                 .isEqualTo(second);
         assertThat(updates(flushed(third))).containsExactly(second);
+    }
+
+    /** lnd keeps the last inbound fee that it saw when an update has none. After a restart we know of no discount. */
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void noInboundFeeIsAnnouncedAsZeros(boolean announced, boolean afterADiscount) {
+        if (afterADiscount) {
+            usable(new RelayPolicy(2_000, 200, 80, 1_000, 900_000_000, new InboundFee(-5_000, -5_000)), announced);
+        }
+        usable(DEARER, announced);
+        Bytes zeros = Bytes.fromHex("fdd90308" + "00".repeat(8));
+        assertThat(updates(other.settled()).getLast().extra()).isEqualTo(zeros);
+        assertThat(us.graph.ownUpdate(ID, US.id())).as("the update in a failure").map(ChannelUpdate::extra)
+                .contains(zeros);
     }
 
     @Test

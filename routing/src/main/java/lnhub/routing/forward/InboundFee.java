@@ -29,9 +29,12 @@ public record InboundFee(int baseMsat, int proportionalMillionths) {
                 .map(value -> new InboundFee(value.getInt(), value.getInt())).orElse(NONE);
     }
 
-    /** What goes behind the fields of a channel_update. */
+    /**
+     * What goes behind the fields of a channel_update. Zeros are written too: when an update has no record, lnd keeps
+     * the last inbound fee that it saw, and after a restart we do not know which that was.
+     */
     public Bytes encode() {
-        return equals(NONE) ? Bytes.EMPTY : TlvCodec.encode(TlvStream.of(TYPE, Bytes.wrap(
+        return TlvCodec.encode(TlvStream.of(TYPE, Bytes.wrap(
                 ByteBuffer.allocate(SIZE).putInt(baseMsat).putInt(proportionalMillionths).array())));
     }
 

@@ -69,8 +69,9 @@ class LocalGossipTest {
         assertThat(update.extra().toHex()).isEqualTo("fdd90308" + "fffffc18" + "ffffff06");
         assertThat(GossipSignatures.isValid(update, A.id())).isTrue();
         assertThat(RelayPolicy.of(update)).isEqualTo(generous);
-        assertThat(A.updates(ID, B, Party.NOW, Party.POLICY, true).extra()).isEqualTo(Bytes.EMPTY);
-        for (String other : new String[] {"ff", "fdd90304fffffc18", "0100"}) {
+        assertThat(A.updates(ID, B, Party.NOW, Party.POLICY, true).extra().toHex())
+                .isEqualTo("fdd90308" + "00000000" + "00000000");
+        for (String other : new String[] {"", "ff", "fdd90304fffffc18", "0100"}) {
             assertThat(InboundFee.of(with(update, Bytes.fromHex(other)))).isEqualTo(InboundFee.NONE);
         }
     }
