@@ -49,6 +49,7 @@ public final class HubApi implements NodeApi {
     private final MemberQueries members;
     private final WalletCalls wallet;
     private final ChannelQueries channels;
+    private final PendingChannelQueries pendingChannels;
     private final GraphQueries graph;
     private final RouteQueries routes;
     private final RoutingApi routing;
@@ -76,6 +77,7 @@ public final class HubApi implements NodeApi {
         FundingAddresses addresses = new FundingAddresses();
         this.wallet = new WalletCalls(services, addresses);
         this.channels = new ChannelQueries(services);
+        this.pendingChannels = new PendingChannelQueries(services);
         this.graph = new GraphQueries(services);
         this.routes = new RouteQueries(services);
         this.routing = new RoutingCalls(services, routes);
@@ -278,12 +280,12 @@ public final class HubApi implements NodeApi {
 
     @Override
     public CompletionStage<List<PendingChannel>> pendingChannels() {
-        return answer(channels::pending);
+        return answer(pendingChannels::pending);
     }
 
     @Override
     public CompletionStage<List<ClosedChannel>> closedChannels() {
-        return answer(channels::closed);
+        return answer(pendingChannels::closed);
     }
 
     @Override
