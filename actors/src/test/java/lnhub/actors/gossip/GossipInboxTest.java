@@ -64,7 +64,7 @@ class GossipInboxTest {
 
     @Test
     void theEndOfAnAnswerIsNotLostAndNotRepeated() {
-        GossipInbox inbox = new GossipInbox(4 * GossipSize.of(UPDATE), 4 * GossipSize.of(UPDATE));
+        GossipInbox inbox = new GossipInbox(4 << 10, 4 << 10);
         GossipPeer peer = peer();
         for (int i = 0; i < 10; i++) {
             inbox.offer(peer, UPDATE);
@@ -72,7 +72,7 @@ class GossipInboxTest {
         for (int i = 0; i < 10; i++) {
             inbox.offer(peer, END);
         }
-        assertThat(peer.received).hasSize(5).last().isEqualTo(END);
+        assertThat(peer.received).hasSize((4 << 10) / GossipSize.of(UPDATE) + 1).last().isEqualTo(END);
         while (inbox.poll().isPresent()) {
             assertThat(inbox.totalBytes()).isNotNegative();
         }
