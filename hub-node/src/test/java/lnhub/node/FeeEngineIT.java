@@ -26,6 +26,7 @@ import lnhub.ops.hubrpc.FeeRebalance;
 import lnhub.ops.hubrpc.FeeRule;
 import lnhub.ops.hubrpc.ListFeesRequest;
 import lnhub.ops.hubrpc.ListFeesResponse;
+import lnhub.ops.hubrpc.PinFeesRequest;
 import lnhub.ops.lnrpc.AddInvoiceResponse;
 import lnhub.ops.lnrpc.ChanInfoRequest;
 import lnhub.ops.lnrpc.ChannelEdge;
@@ -35,6 +36,7 @@ import lnhub.ops.lnrpc.HTLCAttempt;
 import lnhub.ops.lnrpc.Hop;
 import lnhub.ops.lnrpc.Invoice;
 import lnhub.ops.lnrpc.MPPRecord;
+import lnhub.ops.lnrpc.PolicyUpdateRequest;
 import lnhub.ops.lnrpc.Route;
 import lnhub.ops.lnrpc.RoutingPolicy;
 import lnhub.ops.routerrpc.SendToRouteRequest;
@@ -90,11 +92,13 @@ class FeeEngineIT {
     }
 
     private List<FeeDecision> drain(NodeClient node) throws Exception {
+        node.lightning().updateChannelPolicy(PolicyUpdateRequest.newBuilder().setGlobal(true).setBaseFeeMsat(1_000)
+                .setFeeRatePpm(FIRST_PPM).setTimeLockDelta(80).build());
+        node.fees().unpinFees(PinFeesRequest.newBuilder().setAll(true).build());
         moveClock(2);
+        await("the first decision", () -> decisions(node).size() == 1);
         awaitGossip(FIRST_PPM);
         flood(PAYMENTS);
-        assertThat(pay(1_000_000_000, FIRST_PPM).getFailure().getCode())
-                .isEqualTo(Failure.FailureCode.TEMPORARY_CHANNEL_FAILURE);
         await("the history", () -> node.lightning().forwardingHistory(ForwardingHistoryRequest.newBuilder()
                 .setNumMaxEvents(2 * PAYMENTS).build()).getForwardingEventsCount() == PAYMENTS);
 
@@ -136,7 +140,6 @@ class FeeEngineIT {
         assertThat(next.getBefore()).isEqualTo(decided.getLast().getAfter());
         assertThat(next.getInputs().getLasting().getOutMsat()).as("the flood, remembered")
                 .isGreaterThan(decided.getLast().getInputs().getLasting().getOutMsat() / 2);
-        assertThat(next.getInputs().getLasting().getRefusedMsat()).isPositive();
         awaitGossip(next.getAfter().getFeeRatePpm());
     }
 

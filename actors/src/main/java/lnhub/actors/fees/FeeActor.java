@@ -13,8 +13,8 @@ import lnhub.actors.cluster.OldestMember;
 import lnhub.actors.entity.SecretSource;
 
 /**
- * Drives the fee engine. The actor in the oldest process runs the rounds for the whole node; the others only report
- * refused HTLCs and follow the policies. If two take themselves for the oldest, the database lets one round through.
+ * Drives the fee engine. The actor in the oldest process runs the rounds for the whole node; the others only follow
+ * the policies. If two take themselves for the oldest, the database lets one round through.
  */
 public final class FeeActor {
     private static final int TICKS_AFTER_A_FAILURE = 6;

@@ -173,7 +173,8 @@ public final class FeeCalls implements FeeApi {
                         + " decision; set the policy that you want with updatechanpolicy");
             }
             RelayPolicy before = applied.getLast().before();
-            boolean byEngine = applied.stream().anyMatch(decision -> decision.after().equals(before));
+            boolean byEngine = applied.subList(0, applied.size() - 1).stream()
+                    .anyMatch(decision -> decision.after().equals(before));
             RelayPolicy restored = byEngine ? StoredPolicy.withoutEngine(before) : before;
             RelayPolicy now = channels.policy(ref);
             tables.storePolicies(channels, Map.of(ref, new RelayPolicy(now.feeBaseMsat(),

@@ -33,10 +33,13 @@ final class Rounds {
     private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
     /** After a longer pause, and at first, older forwards would pass for the present flow. */
     private static final Duration HISTORY_READ = Duration.ofDays(1);
+    /** Bounded, since some peers never answer gossip queries. */
+    static final Duration GRAPH_AWAITED_FOR = Duration.ofMinutes(5);
 
     private final FeeServices services;
     private final Tables tables;
     private final Rebalancer rebalancer;
+    private final long startedMs;
     /** That of the policies which this process has. Steps do not overlap. */
     private volatile long loadedRevision = -1;
 
@@ -44,20 +47,24 @@ final class Rounds {
         this.services = services;
         this.tables = services.tables();
         this.rebalancer = rebalancer;
+        this.startedMs = services.clock().millis();
     }
 
     /** What every process does now and then. @param leads whether this one is to run a round that is due */
     CompletionStage<Void> step(boolean leads) {
-        return tables.ask(this::synchronize).thenCompose(last -> leads
+        return tables.ask(this::synchronize).thenCompose(last -> leads && !awaitsGraph()
                 && FeeEngine.isOver(FeeEngine.INTERVAL.toMillis(), last.atMs(), services.clock().millis())
                 ? round(last) : CompletableFuture.completedFuture(null));
     }
 
+    /** A channel without a policy of its own starts from what others ask, which a graph that still loads lacks. */
+    private boolean awaitsGraph() {
+        return !services.graph().isSynced()
+                && !FeeEngine.isOver(GRAPH_AWAITED_FOR.toMillis(), startedMs, services.clock().millis())
+                && services.channels().all().stream().anyMatch(one -> services.channels().stored(one.ref()).isEmpty());
+    }
+
     private FeeRounds.Last synchronize() throws SQLException {
-        Map<PublicKey, Long> refused = services.channels().forwards().takeRefusedMsat();
-        if (!refused.isEmpty()) {
-            tables.feeRounds().addRefused(refused);
-        }
         FeeRounds.Last last = tables.feeRounds().last();
         // The process that has stored them tells the others, unless it dies first.
         if (last.revision() != loadedRevision) {
@@ -82,22 +89,20 @@ final class Rounds {
         Map<ChannelRef, Traffic> traffic = Signals.traffic(tables.history().finalFlows(
                 Math.max(last.historyToMs(), historyToMs - HISTORY_READ.toMillis()), historyToMs));
         Map<PublicKey, PeerState> known = new HashMap<>();
-        Map<PublicKey, Long> refused = new HashMap<>();
         for (FeeRounds.Peer peer : tables.feeRounds().peers()) {
             known.put(peer.id(), services.codec().decode(peer.record(), PeerState.class));
-            refused.put(peer.id(), peer.refusedMsat());
         }
         List<Signals.Open> open = Signals.open(states, services.channels());
         RebalanceCosts costs = Rebalancer.costs(tables.feeHistory().rebalances(), services.codec(), nowMs);
 
         FeeEngine.Round round = FeeEngine.round(new FeeEngine.State(last.atMs(), known),
-                Signals.peers(open, traffic, refused, costs, services.graph()), costs, services.settings(), nowMs);
+                Signals.peers(open, traffic, costs, services.graph()), costs, services.settings(), nowMs);
 
         boolean auto = services.settings().mode() == FeeSettings.Mode.AUTO;
         List<Rebalancer.Order> orders = round.rebalances().stream().map(rebalancer::order).toList();
         FeeRounds.Round rows = new FeeRounds.Round(last.revision(), nowMs, historyToMs,
                 round.state().peers().entrySet().stream().map(peer -> new FeeRounds.Peer(peer.getKey(),
-                        services.codec().encode(peer.getValue()), refused.getOrDefault(peer.getKey(), 0L))).toList(),
+                        services.codec().encode(peer.getValue()))).toList(),
                 new FeeHistory.Entries(round.decisions().stream().map(decision -> new FeeHistory.Decision(
                         decision.channel().value(), nowMs, auto, services.codec().encode(decision))).toList(),
                         samples(open, traffic, round.decisions(), auto, nowMs),

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.forward.StoredPolicy;
 import lnhub.actors.gossip.GraphView;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.protocol.channel.Balances;
@@ -43,11 +45,14 @@ final class Signals {
                 channels.get(shown.ref()).ifPresent(channel -> open.add(new Open(channel, new PeerSignals.Channel(
                         channel.ref(), channel.params().capacitySat() * 1000, balanceMsat(normal),
                         NodeChannel.largestHtlcMsat(channel.params()), channel.policy(),
-                        channels.stored(channel.ref()).map(stored -> stored.pinned() ? Control.PINNED : Control.ENGINE)
-                                .orElse(Control.DEFAULT)))));
+                        channels.stored(channel.ref()).map(Signals::control).orElse(Control.DEFAULT)))));
             }
         }
         return open;
+    }
+
+    private static Control control(StoredPolicy stored) {
+        return stored.pinned() ? Control.PINNED : stored.isByEngine() ? Control.ENGINE : Control.UNPINNED;
     }
 
     private static long balanceMsat(Normal state) {
@@ -60,23 +65,23 @@ final class Signals {
 
     static Map<ChannelRef, Traffic> traffic(List<ForwardingHistory.Flow> flows) {
         return flows.stream().collect(Collectors.toMap(flow -> new ChannelRef(flow.channel()), flow -> flow.incoming()
-                ? new Traffic(flow.amountMsat(), 0, 0, 0, 0)
-                : new Traffic(0, flow.amountMsat(), flow.forwards(), flow.feeMsat(), 0), Traffic::plus));
+                ? new Traffic(flow.amountMsat(), 0, 0, 0)
+                : new Traffic(0, flow.amountMsat(), flow.forwards(), flow.feeMsat()), Traffic::plus));
     }
 
-    static List<PeerSignals> peers(List<Open> open, Map<ChannelRef, Traffic> traffic, Map<PublicKey, Long> refusedMsat,
-            RebalanceCosts costs, GraphView graph) {
+    static List<PeerSignals> peers(List<Open> open, Map<ChannelRef, Traffic> traffic, RebalanceCosts costs,
+            GraphView graph) {
         List<PeerSignals> peers = new ArrayList<>();
         open.stream().collect(Collectors.groupingBy(one -> one.channel.peer())).forEach((peer, ours) -> peers.add(
                 new PeerSignals(peer, ours.stream().anyMatch(one -> one.channel.usable()),
                         ours.stream().map(Open::signals).toList(),
                         ours.stream().map(one -> traffic.getOrDefault(one.ref(), Traffic.NONE))
-                                .reduce(new Traffic(0, 0, 0, 0, refusedMsat.getOrDefault(peer, 0L)), Traffic::plus),
+                                .reduce(Traffic.NONE, Traffic::plus),
                         othersPpm(peer, ours, graph), returnPpm(peer, ours, graph), costs.paidPpm(peer))));
         return peers;
     }
 
-    private static long othersPpm(PublicKey peer, List<Open> ours, GraphView graph) {
+    private static OptionalLong othersPpm(PublicKey peer, List<Open> ours, GraphView graph) {
         List<ShortChannelId> own = ours.stream().map(one -> one.channel.shortChannelId()).toList();
         List<PeerSignals.Offer> offers = new ArrayList<>();
         for (ShortChannelId id : graph.graph().node(peer).map(Node::channels).orElse(List.of())) {

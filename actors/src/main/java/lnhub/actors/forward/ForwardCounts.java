@@ -3,7 +3,6 @@ package lnhub.actors.forward;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,6 @@ import lnhub.actors.api.FiguresApi.Carried;
 import lnhub.actors.api.FiguresApi.Failure;
 import lnhub.actors.api.FiguresApi.Fault;
 import lnhub.persistence.journal.Durations;
-import lnhub.persistence.tables.FeeRounds;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.ForwardRecord;
@@ -28,7 +26,6 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
-import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -52,7 +49,6 @@ public final class ForwardCounts {
     private final Durations durations = new Durations();
     private final Map<Origin.Forwarded, Long> began = bounded();
     private final Map<Asked, Reason> refused = bounded();
-    private final Map<PublicKey, Long> refusedMsat = new ConcurrentHashMap<>();
 
     /** An HTLC as far as a relay knows it. */
     private record Asked(Bytes32 paymentHash, long htlcId) {
@@ -61,14 +57,8 @@ public final class ForwardCounts {
         }
     }
 
-    /**
-     * @param wanted the channel that it was to go out by, if that is one of ours
-     * @param lacking the peer of that channel, if our balance was too low
-     */
-    private record Reason(Failure failure, Optional<ChannelRef> wanted, Optional<PublicKey> lacking) {
-        Reason(Failure failure, Optional<ChannelRef> wanted) {
-            this(failure, wanted, Optional.empty());
-        }
+    /** @param wanted the channel that it was to go out by, if that is one of ours */
+    private record Reason(Failure failure, Optional<ChannelRef> wanted) {
     }
 
     /** @param nanoTime a clock that only goes forward */
@@ -96,8 +86,7 @@ public final class ForwardCounts {
             Optional<NodeChannel> wanted = channels.apply(named);
             Fault fault = fault(decline.failure(), wanted);
             refused.put(Asked.of(htlc), new Reason(new Failure(fault, code(decline.failure())),
-                    wanted.map(NodeChannel::ref), wanted.filter(channel -> fault == Fault.HUB
-                            && htlc.amountMsat() > channel.sendableMsat()).map(NodeChannel::peer)));
+                    wanted.map(NodeChannel::ref)));
         } else {
             refused.remove(Asked.of(htlc));
         }
@@ -163,8 +152,6 @@ public final class ForwardCounts {
                 Reason reason = reason(htlc, settlement);
                 failures.computeIfAbsent(reason.failure(), first -> new LongAdder()).increment();
                 reason.wanted().map(carried::of).orElse(carried.others()).failed(reason.failure().fault());
-                reason.lacking().ifPresent(peer -> refusedMsat.merge(peer, htlc.amountMsat(),
-                        (sum, more) -> Math.min(sum + more, FeeRounds.MAX_REFUSED_MSAT)));
             });
         }
     }
@@ -202,11 +189,6 @@ public final class ForwardCounts {
     public Map<Failure, Long> failures() {
         return failures.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, count -> count.getValue().sum()));
-    }
-
-    /** What could not go to each peer for lack of balance since this was asked last; for one caller. */
-    public Map<PublicKey, Long> takeRefusedMsat() {
-        return List.copyOf(refusedMsat.keySet()).stream().collect(Collectors.toMap(peer -> peer, refusedMsat::remove));
     }
 
     public Durations durations() {

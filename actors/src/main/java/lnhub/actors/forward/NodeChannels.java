@@ -304,7 +304,7 @@ public final class NodeChannels {
 
     /** The channel as the operator takes it over: nobody would move the fee engine's valve and discount any more. */
     public NodeChannel withoutEngine(NodeChannel channel) {
-        return stored(channel.ref()).isEmpty() || isPinned(channel.ref()) ? channel
+        return stored(channel.ref()).filter(StoredPolicy::isByEngine).isEmpty() ? channel
                 : channel.with(StoredPolicy.withoutEngine(channel.policy()));
     }
 

@@ -38,12 +38,20 @@ public record StoredPolicy(RelayPolicy policy, boolean pinned, Former former) {
                 policy.htlcMinimumMsat(), Long.MAX_VALUE);
     }
 
-    /** A channel that is not pinned must not miss a cltv_expiry_delta that the operator has raised for all. */
+    /**
+     * Whether the engine has set it; an unpinned policy is the operator's until then. Only the engine stores the rates
+     * that a policy has replaced, and it always does.
+     */
+    public boolean isByEngine() {
+        return !pinned && former.untilMs != 0;
+    }
+
+    /** A policy of the engine must not miss a cltv_expiry_delta that the operator has raised for all. */
     StoredPolicy inForce(RelayPolicy defaults, boolean engineApplies) {
         RelayPolicy kept = engineApplies ? policy : withoutEngine(policy);
-        return pinned ? this : new StoredPolicy(new RelayPolicy(kept.feeBaseMsat(), kept.feeProportionalMillionths(),
-                Math.max(kept.cltvExpiryDelta(), defaults.cltvExpiryDelta()), kept.htlcMinimumMsat(),
-                kept.htlcMaximumMsat(), kept.inbound()), false, former);
+        return !isByEngine() ? this : new StoredPolicy(new RelayPolicy(kept.feeBaseMsat(),
+                kept.feeProportionalMillionths(), Math.max(kept.cltvExpiryDelta(), defaults.cltvExpiryDelta()),
+                kept.htlcMinimumMsat(), kept.htlcMaximumMsat(), kept.inbound()), false, former);
     }
 
     /** What payers with old gossip may still go by, whatever htlc_maximum_msat was. */

@@ -37,11 +37,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rounds and the operator's calls over real tables. One channel, with 888,000 sat of ours above the reserve. */
 class RoundsTest {
-    private static final RelayPolicy DEFAULTS = new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE);
-    private static final RelayPolicy BY_HAND = new RelayPolicy(0, 77, 144, 2_000, 5_000_000);
+    private static final RelayPolicy DEFAULTS = new RelayPolicy(1_000, 400, 80, 1, Long.MAX_VALUE);
+    private static final RelayPolicy BY_HAND =
+            new RelayPolicy(0, 2_400, 40, 2_000, 5_000_000, new InboundFee(-7, -300));
     private static final KryoCodec CODEC = new KryoCodec(NodeRegistry.create());
     private static final ChannelRef REF = TestStates.ref(1);
     private static final ShortChannelId ID = TestStates.id(1);
@@ -66,6 +69,11 @@ class RoundsTest {
         }
 
         Process(Mode mode, RelayPolicy defaults) throws SQLException {
+            this(mode, defaults, Rounds.GRAPH_AWAITED_FOR);
+        }
+
+        /** Its graph is never synced. */
+        Process(Mode mode, RelayPolicy defaults, Duration uptime) throws SQLException {
             channels = new NodeChannels(defaults);
             channels.feeEngineApplies(mode == Mode.AUTO);
             tables.followPolicies(channels);
@@ -75,6 +83,7 @@ class RoundsTest {
                             .toList()), new GraphView());
             rounds = new Rounds(services, new Rebalancer(services, null, null));
             api = new FeeCalls(services);
+            now = now.plus(uptime);
         }
 
         void roundAfter(Duration time) {
@@ -129,8 +138,8 @@ class RoundsTest {
     void decisionsResultsAndFormerFeesOutliveTheProcess() throws SQLException {
         new Process(Mode.AUTO).raiseFee();
 
-        Process next = new Process(Mode.AUTO);
-        assertThat(next.acceptedPpm()).containsExactly(520L, 100L);
+        Process next = new Process(Mode.AUTO, DEFAULTS, Duration.ZERO);
+        assertThat(next.acceptedPpm()).containsExactly(520L, 400L);
         assertThat(next.decisions()).extracting(FeeApi.Decided::result).containsExactly(
                 Optional.of(new FeeApi.Result(now, 1, 444_000_000, 178_600)), Optional.empty());
         assertThat(get(next.api.samples(ID))).extracting(FeeApi.Sample::ppm).containsExactly(400L, 520L);
@@ -145,7 +154,7 @@ class RoundsTest {
     void aSuggestionIsStoredAndChangesNothing() throws SQLException {
         Process process = new Process(Mode.SUGGEST).raiseFee();
 
-        assertThat(process.acceptedPpm()).containsExactly(100L);
+        assertThat(process.acceptedPpm()).containsExactly(400L);
         assertThat(process.decisions()).extracting(FeeApi.Decided::applied).containsExactly(false, false);
         assertThat(get(process.api.overview()).channels().getFirst().last().orElseThrow().decision().premiumPpm())
                 .isEqualTo(120);
@@ -163,9 +172,9 @@ class RoundsTest {
         get(late);
 
         assertThat(slow.decisions()).hasSize(1);
-        assertThat(slow.acceptedPpm()).containsExactly(100L);
+        assertThat(slow.channels.stored(REF)).isEmpty();
         get(slow.rounds.step(false));
-        assertThat(slow.acceptedPpm()).startsWith(400L);
+        assertThat(slow.channels.stored(REF)).hasValueSatisfying(stored -> assertThat(stored.isByEngine()).isTrue());
     }
 
     @Test
@@ -185,7 +194,54 @@ class RoundsTest {
         get(engine.api.pin(Optional.empty(), false));
         engine.roundAfter(Duration.ofHours(1));
         assertThat(engine.channels.policy(REF))
-                .isEqualTo(new RelayPolicy(0, 520, 144, 2_000, 900_000_000, new InboundFee(0, -120)));
+                .isEqualTo(new RelayPolicy(0, 3_120, 80, 2_000, 900_000_000, new InboundFee(0, -720)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUGGEST, unpin", "SUGGEST, unpin pin", "SUGGEST, round", "SUGGEST, unpin round pin",
+        "SUGGEST, unpin restart round", "OFF, unpin restart pin", "AUTO, unpin restart pin", "AUTO, unpin round undo"})
+    void theOperatorsPolicyStaysWholeUntilAutoReplacesIt(Mode mode, String steps) throws SQLException {
+        Process process = new Process(mode);
+        process.tables.storePolicies(process.channels, Map.of(REF, BY_HAND));
+
+        for (String step : steps.split(" ")) {
+            switch (step) {
+                case "round" -> process.roundAfter(Duration.ofHours(12));
+                case "restart" -> process = new Process(mode);
+                case "undo" -> get(process.api.undo(ID));
+                default -> get(process.api.pin(Optional.of(ID), step.equals("pin")));
+            }
+        }
+
+        // Undo returns to the fees alone: the delta stays at the default to which the engine has raised it.
+        assertThat(process.channels.policy(REF)).isEqualTo(!steps.endsWith("undo") ? BY_HAND
+                : new RelayPolicy(0, 2_400, 80, 2_000, 5_000_000, BY_HAND.inbound()));
+        assertThat(process.decisions()).extracting(decided -> decided.decision().marginPpm())
+                .isEqualTo(steps.contains("round") ? List.of(2_400L) : List.of());
+    }
+
+    @Test
+    void aFeeSetAndUnpinnedBetweenTwoRoundsIsTheNewMargin() throws SQLException {
+        Process process = new Process(Mode.AUTO);
+        process.roundAfter(Duration.ZERO);
+        process.tables.storePolicies(process.channels, Map.of(REF, BY_HAND));
+        get(process.api.pin(Optional.of(ID), false));
+
+        new Process(Mode.AUTO).roundAfter(Duration.ofHours(1));
+
+        assertThat(process.decisions()).extracting(decided -> decided.decision().after().feeProportionalMillionths())
+                .containsExactly(400L, 2_400L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 4, false", "false, 5, true", "true, 0, true"})
+    void aChannelWithoutItsOwnFeeWaitsAWhileForTheGraph(boolean ownFee, int minutes, boolean runs) throws SQLException {
+        Process process = new Process(Mode.SUGGEST, DEFAULTS, Duration.ZERO);
+        process.tables.storePolicies(process.channels, ownFee ? Map.of(REF, BY_HAND) : Map.of());
+
+        process.roundAfter(Duration.ofMinutes(minutes));
+
+        assertThat(get(process.api.overview()).lastRound().isPresent()).isEqualTo(runs);
     }
 
     @Test
@@ -223,7 +279,7 @@ class RoundsTest {
     void theEnginesChannelsFollowAHigherDefaultDelta() throws SQLException {
         new Process(Mode.AUTO).raiseFee();
 
-        NodeChannels channels = new Process(Mode.AUTO, new RelayPolicy(1_000, 100, 144, 1, Long.MAX_VALUE)).channels;
+        NodeChannels channels = new Process(Mode.AUTO, new RelayPolicy(1_000, 400, 144, 1, Long.MAX_VALUE)).channels;
 
         assertThat(channels.accepted(channels.get(REF).orElseThrow())).extracting(RelayPolicy::cltvExpiryDelta)
                 .containsExactly(144, 144);
@@ -235,23 +291,6 @@ class RoundsTest {
         process.channels.update(REF, TestStates.withOutgoing(TestStates.normal(1), 800_000_000), true, 2);
 
         assertThat(get(process.api.explain(ID)).channel().now().balanceMsat()).isEqualTo(888_000_000);
-    }
-
-    @Test
-    void refusalsAreBoundedAndCountedOnce() throws SQLException {
-        Process process = new Process(Mode.AUTO);
-        process.roundAfter(Duration.ZERO);
-        for (int i = 0; i < 2; i++) {
-            process.tables.feeRounds().addRefused(
-                    Map.of(TestStates.PEER, FeeRounds.MAX_REFUSED_MSAT, TestStates.NODE, 1L));
-        }
-        assertThat(process.tables.feeRounds().peers()).extracting(FeeRounds.Peer::refusedMsat)
-                .containsExactly(FeeRounds.MAX_REFUSED_MSAT);
-
-        process.roundAfter(Duration.ofHours(12));
-
-        assertThat(process.tables.feeRounds().peers()).extracting(FeeRounds.Peer::refusedMsat).containsExactly(0L);
-        assertThat(process.acceptedPpm()).startsWith(400L);
     }
 
     @Test

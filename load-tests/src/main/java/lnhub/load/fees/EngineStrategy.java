@@ -40,7 +40,7 @@ final class EngineStrategy implements Strategy {
     private static final class Known {
         private final PublicKey id;
         private final ChannelRef channel;
-        private final long othersPpm;
+        private final OptionalLong othersPpm;
         private final long returnPpm;
         private Traffic total = Traffic.NONE;
         private PeerSignals.Control control = PeerSignals.Control.DEFAULT;
@@ -91,8 +91,7 @@ final class EngineStrategy implements Strategy {
         Known peer = known.get(place);
         Account account = hub.account(place);
         Traffic before = peer.total;
-        peer.total = new Traffic(account.inMsat(), account.outMsat(), account.forwardsOut(), account.feesMsat(),
-                account.refusedMsat());
+        peer.total = new Traffic(account.inMsat(), account.outMsat(), account.forwardsOut(), account.feesMsat());
         Peer channels = hub.peers().get(place);
         return new PeerSignals(peer.id, true, List.of(new PeerSignals.Channel(peer.channel, channels.capacityMsat(),
                 account.sendableMsat(), channels.largest().capacityMsat(), hub.policy(place), peer.control)),

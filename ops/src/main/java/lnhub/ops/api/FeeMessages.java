@@ -23,6 +23,7 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.fees.FeeSettings;
 import lnhub.routing.fees.Flow;
 import lnhub.routing.fees.Inputs;
+import lnhub.routing.fees.PeerSignals;
 import lnhub.routing.fees.Rebalance;
 import lnhub.routing.forward.RelayPolicy;
 
@@ -53,12 +54,20 @@ final class FeeMessages {
         return channels.stream().map(channel -> {
             ChannelFees.Builder message = ChannelFees.newBuilder().setChanId(channel.id().value())
                     .setPubKey(channel.peer().toHex()).setPeerAlias(aliases.getOrDefault(channel.id(), ""))
-                    .setControl(ChannelFees.Control.valueOf(channel.now().control().name()))
+                    .setControl(control(channel.now().control()))
                     .setCapacityMsat(channel.now().capacityMsat()).setBalanceMsat(channel.now().balanceMsat())
                     .setPolicy(policy(channel.now().policy()));
             channel.last().map(FeeMessages::decision).ifPresent(message::setLastDecision);
             return message.build();
         }).toList();
+    }
+
+    private static ChannelFees.Control control(PeerSignals.Control control) {
+        return switch (control) {
+            case DEFAULT -> ChannelFees.Control.DEFAULT;
+            case ENGINE, UNPINNED -> ChannelFees.Control.ENGINE;
+            case PINNED -> ChannelFees.Control.PINNED;
+        };
     }
 
     static List<FeeSample> samples(List<FeeApi.Sample> samples) {

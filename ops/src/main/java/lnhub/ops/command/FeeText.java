@@ -36,7 +36,7 @@ final class FeeText {
         long pinned = fees.getChannelsList().stream()
                 .filter(channel -> channel.getControl() == ChannelFees.Control.PINNED).count();
         if (pinned > 0 && !fees.getMode().equals("off")) {
-            text.append(format("%d pinned: the engine leaves them alone until \"hub fees unpin\"%n", pinned));
+            text.append(format("%d pinned: the engine does not change them until \"hub fees unpin\"%n", pinned));
         }
         text.append(!fees.getRebalance() ? "rebalancing is off\n" : !fees.getMode().equals("auto")
                 ? "rebalancing waits for the mode auto\n" : format("rebalancing has used %s of %s sat in 24 hours%n",
@@ -101,8 +101,8 @@ final class FeeText {
     }
 
     private static String flow(FeeFlow flow) {
-        return format("sat a day: %s out, %s in, %s refused, %s earned", sat(flow.getOutMsat()), sat(flow.getInMsat()),
-                sat(flow.getRefusedMsat()), sat(flow.getFeeMsat()));
+        return format("sat a day: %s out, %s in, %s earned", sat(flow.getOutMsat()), sat(flow.getInMsat()),
+                sat(flow.getFeeMsat()));
     }
 
     private static String rebalance(FeeRebalance one) {

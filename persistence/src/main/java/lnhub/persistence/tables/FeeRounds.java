@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import javax.sql.DataSource;
 import lnhub.protocol.crypto.PublicKey;
 
@@ -16,8 +15,6 @@ import lnhub.protocol.crypto.PublicKey;
 public final class FeeRounds {
     /** How long decisions, samples and rebalancings are kept, and the state of a peer that has no channel any more. */
     public static final Duration KEPT_FOR = Duration.ofDays(30);
-    /** 10,000 BTC. Refusals cost their sender nothing, so their sum needs a bound. */
-    public static final long MAX_REFUSED_MSAT = 1_000_000_000_000_000L;
 
     private static final Table PEERS = Table.of("fee_peer", "peer VARBINARY(33), at_ms BIGINT, record VARBINARY",
             "peer");
@@ -31,8 +28,7 @@ public final class FeeRounds {
     public record Last(long revision, long atMs, long historyToMs) {
     }
 
-    /** @param refusedMsat when read, what no round has seen yet; when stored, what this round has seen */
-    public record Peer(PublicKey id, byte[] record, long refusedMsat) {
+    public record Peer(PublicKey id, byte[] record) {
     }
 
     /** @param revision that was read before anything else */
@@ -49,22 +45,11 @@ public final class FeeRounds {
     }
 
     public List<Peer> peers() throws SQLException {
-        return Sql.query(dataSource, "SELECT peer, record, refused_msat FROM fee_peer",
-                row -> new Peer(PublicKey.wrap(row.getBytes(1)), row.getBytes(2), row.getLong(3)));
+        return Sql.query(dataSource, "SELECT peer, record FROM fee_peer",
+                row -> new Peer(PublicKey.wrap(row.getBytes(1)), row.getBytes(2)));
     }
 
-    /** Any process may add to these. A peer that no round has seen yet is left out. */
-    public void addRefused(Map<PublicKey, Long> refusedMsat) throws SQLException {
-        Sql.transaction(dataSource, connection -> addRefused(connection, refusedMsat.entrySet().stream()
-                .map(refused -> new Peer(refused.getKey(), new byte[0], refused.getValue())).toList(), 1));
-    }
-
-    private static int[] addRefused(Connection connection, List<Peer> peers, int sign) throws SQLException {
-        return Sql.batch(connection, "UPDATE fee_peer SET refused_msat = LEAST(refused_msat + ?, " + MAX_REFUSED_MSAT
-                + ") WHERE peer = ?", inLockOrder(peers).stream().filter(peer -> peer.refusedMsat != 0).toList(),
-                peer -> List.of(sign * peer.refusedMsat, peer.id.unsafeArray()));
-    }
-
+    /** Processes of cluster version 1 update these rows too, in this order. */
     private static List<Peer> inLockOrder(List<Peer> peers) {
         return peers.stream().sorted(Comparator.comparing(Peer::id)).toList();
     }
@@ -79,7 +64,6 @@ public final class FeeRounds {
             ChannelPolicies.put(connection, policies);
             Sql.batch(connection, Dialect.of(connection).put(PEERS), inLockOrder(round.peers),
                     peer -> List.of(peer.id.unsafeArray(), round.atMs, peer.record));
-            addRefused(connection, round.peers, -1);
             FeeHistory.add(connection, round.entries);
             for (String table : List.of("fee_peer", "fee_decision", "fee_sample", "fee_rebalance")) {
                 Sql.update(connection, "DELETE FROM " + table + " WHERE at_ms < ?", round.atMs - KEPT_FOR.toMillis());

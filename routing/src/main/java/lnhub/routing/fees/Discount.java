@@ -6,7 +6,6 @@ package lnhub.routing.fees;
  * channels for nothing. So a discount beyond a small one must be covered by fees that the peer's side has earned.
  */
 final class Discount {
-    /** Half of the first margin. */
     private static final long UNEARNED_PPM = 200;
 
     private Discount() {

@@ -40,14 +40,8 @@ public final class FeeEngine {
             states.put(signals.peer(), before.peers.getOrDefault(signals.peer(), PeerState.FIRST)
                     .after(Math.max(0, nowMs - before.atMs), signals.traffic()));
         }
-        List<PeerSignals> managed = peers.stream().filter(PeerSignals::isManaged).toList();
-        if (MarginTrials.period(nowMs) != MarginTrials.period(before.atMs)) {
-            Map<PublicKey, Margin> margins = new HashMap<>();
-            states.forEach((peer, state) -> margins.put(peer, state.margin()));
-            List<PublicKey> mayTry = auto ? managed.stream().map(PeerSignals::peer).toList() : List.of();
-            MarginTrials.nextPeriod(margins, mayTry, settings)
-                    .forEach((peer, margin) -> states.put(peer, states.get(peer).with(margin)));
-        }
+        List<PeerSignals> managed = peers.stream()
+                .filter(signals -> signals.online() && !signals.reviewed(settings.mode()).isEmpty()).toList();
         List<FeeDecision> decisions = new ArrayList<>();
         for (PeerSignals signals : managed) {
             Review review = Review.of(states.get(signals.peer()), signals, settings, nowMs);

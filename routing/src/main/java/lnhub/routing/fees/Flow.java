@@ -2,7 +2,11 @@ package lnhub.routing.fees;
 
 import java.time.Duration;
 
-/** A moving average of {@link Traffic}, in millisatoshi a day. What happened longer ago counts exponentially less. */
+/**
+ * A moving average of {@link Traffic}, in millisatoshi a day. What happened longer ago counts exponentially less.
+ *
+ * @param refusedMsat part of the stored form; 0 except in what an older release has stored
+ */
 public record Flow(long inMsat, long outMsat, long feesMsat, long refusedMsat) {
     static final Flow NONE = new Flow(0, 0, 0, 0);
     static final long DAY_MS = Duration.ofDays(1).toMillis();
@@ -12,17 +16,12 @@ public record Flow(long inMsat, long outMsat, long feesMsat, long refusedMsat) {
         double kept = StrictMath.exp(-elapsedMs / (memoryDays * DAY_MS));
         return new Flow((long) (inMsat * kept + traffic.inMsat() / memoryDays),
                 (long) (outMsat * kept + traffic.outMsat() / memoryDays),
-                (long) (feesMsat * kept + traffic.feesMsat() / memoryDays),
-                (long) (refusedMsat * kept + traffic.refusedMsat() / memoryDays));
+                (long) (feesMsat * kept + traffic.feesMsat() / memoryDays), 0);
     }
 
-    /**
-     * How fast the balance would fall if it sufficed. A refused HTLC costs its sender nothing, so refusals can only
-     * double an outflow that was paid for.
-     */
+    /** How fast the balance falls. */
     public long drainMsat() {
-        long net = outMsat - inMsat;
-        return net <= 0 ? net : net + Math.min(net, refusedMsat);
+        return outMsat - inMsat;
     }
 
     /** What the peer's side has sold for; 0 if nothing. */

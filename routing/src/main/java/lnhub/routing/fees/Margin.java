@@ -3,38 +3,42 @@ package lnhub.routing.fees;
 import java.util.Optional;
 
 /**
- * A peer's margin, and what {@link MarginTrials} needs to judge it.
+ * The part of a peer's fee that does not depend on the balance. It starts from a price that is known, and falls while
+ * nothing sells.
  *
- * @param ppm as it stands, or as it is being tried
- * @param triedFromPpm during a trial, the margin to return to
- * @param upwards the direction of the running trial, or of the next
- * @param earnedBeforeMsat the margin's share of the fees in the last period
- * @param earnedMsat the same in this period
- * @param forwards in this period
- * @param news why it has changed since the last decision
+ * <p>The stored form is that of cluster version 1, which tried margins. Only {@code ppm} and {@code news} are still
+ * written; the other components are those of a peer without a trial.
+ *
+ * @param triedFromPpm the margin before a trial that an older release has left running
+ * @param news {@link Rule#START} until a margin has been announced
  */
 public record Margin(long ppm, Optional<Long> triedFromPpm, boolean upwards, long earnedBeforeMsat, long earnedMsat,
         long forwards, Optional<Rule> news) {
-    /** The same for all peers: in the market, a first margin that followed the fees of others earned less. */
-    static final Margin FIRST = new Margin(400, Optional.empty(), true, 0, 0, 0, Optional.of(Rule.START));
+    /** Its rate is for cluster version 1 alone, which would announce it. */
+    static final Margin NONE = new Margin(400, Optional.empty(), true, 0, 0, 0, Optional.of(Rule.START));
 
-    /** The premium's share of the fees pays for the balance that was sold, so it is no gain. */
-    Margin after(Traffic traffic, long premiumPpm) {
-        long earned = Math.round(traffic.feesMsat() * (ppm + 1.0) / (ppm + premiumPpm + 1));
-        return new Margin(ppm, triedFromPpm, upwards, earnedBeforeMsat, earnedMsat + earned,
-                forwards + traffic.forwards(), news);
+    private static final long IDLE_MS = 7 * Flow.DAY_MS;
+    private static final double KEPT_WHEN_IDLE = 0.8;
+    /** Below it, the lack of balance may be why nothing sells. */
+    private static final double LEAST_IDLE_SHARE = 0.25;
+
+    static Margin of(long ppm) {
+        return new Margin(ppm, Optional.empty(), true, 0, 0, 0, Optional.empty());
     }
 
-    /** Whether payers have been asked for it, so that its earnings say something. */
     boolean isInForce() {
         return news.filter(Rule.START::equals).isEmpty();
     }
 
-    Margin announced() {
-        return new Margin(ppm, triedFromPpm, upwards, earnedBeforeMsat, earnedMsat, forwards, Optional.empty());
+    /** Nobody would judge a running trial, so it is taken back. */
+    Margin withoutTrial() {
+        return isInForce() ? of(triedFromPpm.orElse(ppm)) : NONE;
     }
 
-    Margin nextPeriod(long ppm, Optional<Long> triedFromPpm, boolean upwards, Optional<Rule> rule) {
-        return new Margin(ppm, triedFromPpm, upwards, earnedMsat, 0, 0, rule.or(() -> news));
+    /** @return a lower margin if the fee has stood for a week and the balance does not sell; else the same */
+    static long next(long ppm, Inputs inputs, long decidedMs, long nowMs) {
+        boolean idle = FeeEngine.isOver(IDLE_MS, decidedMs, nowMs) && inputs.balanceShare() >= LEAST_IDLE_SHARE
+                && inputs.lasting().outMsat() < inputs.faintFlowMsat();
+        return idle ? (long) (KEPT_WHEN_IDLE * ppm) : ppm;
     }
 }

@@ -17,15 +17,17 @@ import lnhub.routing.forward.RelayPolicy;
  * @param returnPpm what it asks towards us
  * @param paidRefillPpm what a recent rebalancing towards it has cost
  */
-public record PeerSignals(PublicKey peer, boolean online, List<Channel> channels, Traffic traffic, long othersPpm,
-        long returnPpm, OptionalLong paidRefillPpm) {
+public record PeerSignals(PublicKey peer, boolean online, List<Channel> channels, Traffic traffic,
+        OptionalLong othersPpm, long returnPpm, OptionalLong paidRefillPpm) {
 
     /** Who has set a channel's policy. */
     public enum Control {
         /** Nobody: it has the node's default. */
         DEFAULT,
         ENGINE,
-        /** The operator. The engine leaves it alone. */
+        /** The operator, who has then given the channel to the engine. */
+        UNPINNED,
+        /** The operator. The engine does not change it. */
         PINNED
     }
 
@@ -41,16 +43,16 @@ public record PeerSignals(PublicKey peer, boolean online, List<Channel> channels
     public record Offer(long ppm, long capacityMsat) {
     }
 
-    /** The fee up to which half of the capacity is offered; 0 if there is none. */
-    public static long median(List<Offer> offers) {
+    /** The fee up to which half of the capacity is offered; empty if there is none. */
+    public static OptionalLong median(List<Offer> offers) {
         double left = offers.stream().mapToDouble(Offer::capacityMsat).sum() / 2;
         for (Offer offer : offers.stream().sorted(Comparator.comparingLong(Offer::ppm)).toList()) {
             left -= offer.capacityMsat;
             if (left <= 0) {
-                return offer.ppm;
+                return OptionalLong.of(offer.ppm);
             }
         }
-        return 0;
+        return OptionalLong.empty();
     }
 
     long capacityMsat() {
@@ -61,8 +63,9 @@ public record PeerSignals(PublicKey peer, boolean online, List<Channel> channels
         return channels.stream().mapToLong(Channel::balanceMsat).sum();
     }
 
-    /** Whether the engine may change any of its channels now. */
-    boolean isManaged() {
-        return online && channels.stream().anyMatch(channel -> channel.control != Control.PINNED);
+    /** The channels that get decisions. A suggestion changes nothing, so a pinned channel gets one too. */
+    List<Channel> reviewed(FeeSettings.Mode mode) {
+        return channels.stream()
+                .filter(channel -> mode != FeeSettings.Mode.AUTO || channel.control != Control.PINNED).toList();
     }
 }

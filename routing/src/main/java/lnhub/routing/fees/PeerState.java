@@ -10,24 +10,20 @@ package lnhub.routing.fees;
  */
 public record PeerState(Flow present, Flow lasting, Margin margin, long premiumPpm, boolean sold, long decidedMs,
         long emergencyMs, long rebalancedMs) {
-    static final PeerState FIRST = new PeerState(Flow.NONE, Flow.NONE, Margin.FIRST, 0, false, 0, 0, 0);
+    static final PeerState FIRST = new PeerState(Flow.NONE, Flow.NONE, Margin.NONE, 0, false, 0, 0, 0);
     static final int LASTING_DAYS = 14;
 
     private static final int PRESENT_DAYS = 1;
 
     PeerState after(long elapsedMs, Traffic traffic) {
         return new PeerState(present.after(elapsedMs, traffic, PRESENT_DAYS),
-                lasting.after(elapsedMs, traffic, LASTING_DAYS), margin.after(traffic, premiumPpm), premiumPpm,
+                lasting.after(elapsedMs, traffic, LASTING_DAYS), margin.withoutTrial(), premiumPpm,
                 sold || traffic.forwards() > 0, decidedMs, emergencyMs, rebalancedMs);
     }
 
-    PeerState with(Margin next) {
-        return new PeerState(present, lasting, next, premiumPpm, sold, decidedMs, emergencyMs, rebalancedMs);
-    }
-
     /** These prices are in force. */
-    PeerState announced(long nextPremiumPpm) {
-        return new PeerState(present, lasting, margin.announced(), nextPremiumPpm, false, decidedMs, emergencyMs,
+    PeerState announced(long marginPpm, long nextPremiumPpm) {
+        return new PeerState(present, lasting, Margin.of(marginPpm), nextPremiumPpm, false, decidedMs, emergencyMs,
                 rebalancedMs);
     }
 

@@ -13,14 +13,12 @@ record Premium(long ppm, Optional<Rule> rule) {
     /** Shares of the whole fee: one step up or down, and the least change that is worth a channel_update. */
     private static final double STEP = 0.3;
     private static final double WORTHWHILE = 0.2;
-    /** A daily flow below this share of the capacity says little about its direction. */
-    private static final double FAINT_FLOW = 0.04 / PeerState.LASTING_DAYS;
 
     /** @param sold whether anybody has paid the present fee: if not, a higher one would slow nothing */
     static Premium next(long premiumPpm, long marginPpm, boolean sold, Inputs inputs) {
         long least = refillShare(inputs);
         long fee = marginPpm + premiumPpm;
-        long step = (long) Math.ceil(STEP * fee);
+        long step = Math.max(1, (long) Math.ceil(STEP * fee));
         if (inputs.daysLeft() < SCARCE_DAYS && sold) {
             return new Premium(Math.max(least, premiumPpm + step), Optional.of(Rule.SCARCE));
         }
@@ -40,7 +38,7 @@ record Premium(long ppm, Optional<Rule> rule) {
     private static long refillShare(Inputs inputs) {
         Flow flow = inputs.lasting();
         double oneWay = (flow.outMsat() - flow.inMsat())
-                / (flow.outMsat() + flow.inMsat() + FAINT_FLOW * inputs.capacityMsat());
+                / (flow.outMsat() + flow.inMsat() + inputs.faintFlowMsat());
         double chance = 0.2 + 0.4 * oneWay + 0.6 * (1 - 2 * inputs.balanceShare());
         return inputs.refillPpm() * Math.round(10 * Math.clamp(chance, 0, 1)) / 10;
     }

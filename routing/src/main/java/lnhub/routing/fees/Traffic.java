@@ -7,17 +7,16 @@ package lnhub.routing.fees;
  * @param outMsat went to it
  * @param forwards how many went to it
  * @param feesMsat what those have earned
- * @param refusedMsat could not go to it for lack of balance
  */
-public record Traffic(long inMsat, long outMsat, long forwards, long feesMsat, long refusedMsat) {
-    public static final Traffic NONE = new Traffic(0, 0, 0, 0, 0);
+public record Traffic(long inMsat, long outMsat, long forwards, long feesMsat) {
+    public static final Traffic NONE = new Traffic(0, 0, 0, 0);
 
     public Traffic plus(Traffic other) {
         return new Traffic(inMsat + other.inMsat, outMsat + other.outMsat, forwards + other.forwards,
-                feesMsat + other.feesMsat, refusedMsat + other.refusedMsat);
+                feesMsat + other.feesMsat);
     }
 
     public Traffic minus(Traffic other) {
-        return plus(new Traffic(-other.inMsat, -other.outMsat, -other.forwards, -other.feesMsat, -other.refusedMsat));
+        return plus(new Traffic(-other.inMsat, -other.outMsat, -other.forwards, -other.feesMsat));
     }
 }

@@ -3,7 +3,10 @@ package lnhub.routing.fees;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -17,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node whose peers have one channel of 10,000,000 sat each. Amounts in the tables are in percent of that. */
+/**
+ * A node with a default fee of 400 ppm, whose peers have one channel of 10,000,000 sat each. Amounts in the tables are
+ * in percent of that.
+ */
 class FeeEngineTest {
     private static final long CAPACITY_MSAT = 10_000_000_000L;
     private static final long PERCENT = CAPACITY_MSAT / 100;
@@ -30,7 +36,6 @@ class FeeEngineTest {
     private final Peer peer = peers.getFirst();
     private FeeSettings settings = AUTO;
     private FeeEngine.State state = FeeEngine.State.FIRST;
-    /** At the start of a period of trials. */
     private long nowMs = 3_000L * WEEK_HOURS * HOUR_MS;
     private final List<RebalanceCosts.Cost> costs = new ArrayList<>();
     private List<Rebalance> rebalances = List.of();
@@ -39,11 +44,11 @@ class FeeEngineTest {
         private final int number;
         private final ChannelRef ref;
         private long balanceMsat = 50 * PERCENT;
-        private RelayPolicy policy = new RelayPolicy(1_000, 100, 80, 1, CAPACITY_MSAT);
+        private RelayPolicy policy = fee(400);
         private Control control = Control.DEFAULT;
         private Traffic traffic = Traffic.NONE;
         private boolean online = true;
-        private long othersPpm;
+        private OptionalLong othersPpm = OptionalLong.empty();
         private long returnPpm;
         private OptionalLong paidPpm = OptionalLong.empty();
 
@@ -52,10 +57,10 @@ class FeeEngineTest {
             this.ref = new ChannelRef(Bytes32.fromHex("%064x".formatted(number)));
         }
 
-        void carry(long inPercent, long outPercent, long refusedPercent) {
+        void carry(long inPercent, long outPercent) {
             balanceMsat += (inPercent - outPercent) * PERCENT;
             traffic = new Traffic(inPercent * PERCENT, outPercent * PERCENT, outPercent,
-                    outPercent * PERCENT * ppm() / 1_000_000, refusedPercent * PERCENT);
+                    outPercent * PERCENT * ppm() / 1_000_000);
         }
 
         long ppm() {
@@ -87,6 +92,14 @@ class FeeEngineTest {
         return round.decisions().stream().filter(decision -> decision.channel().equals(peer.ref)).toList();
     }
 
+    private static RelayPolicy fee(long ppm) {
+        return new RelayPolicy(1_000, ppm, 80, 1, CAPACITY_MSAT);
+    }
+
+    private static OptionalLong optional(Long value) {
+        return value == null ? OptionalLong.empty() : OptionalLong.of(value);
+    }
+
     private static Rebalance refill(int peer, long maxFeeMsat) {
         return new Rebalance(RandomNetwork.nodeId(peer), List.of(), 1_000_000_000, 0, 0, maxFeeMsat);
     }
@@ -97,13 +110,121 @@ class FeeEngineTest {
 
     @ParameterizedTest
     @CsvSource({
-        // in, out, refused, fee afterwards
-        "0, 0, 0, 400", "0, 12, 0, 400", "0, 13, 0, 520", "20, 20, 0, 400",
-        // Refusals count as flow, but can only double what was paid for.
-        "0, 8, 0, 400", "0, 8, 8, 520", "0, 7, 1000, 400", "0, 0, 1000, 400", "20, 20, 1000, 400"})
-    void thePremiumRisesWhenTheBalanceWouldLastUnderThreeDays(int in, int out, int refused, long ppm) {
+        // mode, who has set the fee, that fee, others ask; the first fee
+        "AUTO, UNPINNED, 2400, 2500, 2400", "AUTO, UNPINNED, 30, 2500, 30", "AUTO, UNPINNED, 9000, 50, 5000",
+        "AUTO, ENGINE, 2400, 50, 2400", "AUTO, DEFAULT, 100, 2500, 2500", "AUTO, DEFAULT, 100, 50, 50",
+        "AUTO, DEFAULT, 100, 0, 10", "AUTO, DEFAULT, 100, , 100", "SUGGEST, PINNED, 2400, 50, 2400",
+        "SUGGEST, UNPINNED, 2400, 50, 2400", "SUGGEST, DEFAULT, 100, 2500, 2500"})
+    void theMarginStartsFromTheChannelsOwnFeeOrFromWhatOthersAsk(Mode mode, Control control, long fee, Long others,
+            long first) {
+        settings = AUTO.with(mode);
+        peer.balanceMsat = CAPACITY_MSAT;
+        peer.control = control;
+        peer.policy = fee(fee);
+        peer.othersPpm = optional(others);
+
+        FeeDecision decision = after(0).getFirst();
+
+        assertThat(decision.rules()).startsWith(Rule.START);
+        assertThat(decision.marginPpm()).isEqualTo(first);
+        assertThat(decision.after()).isEqualTo(fee(first));
+        assertThat(after(1)).isEmpty();
+    }
+
+    /** The engine has set a margin of 400 and a premium of 120 ppm. */
+    @ParameterizedTest
+    @CsvSource({
+        // who has set the fee since, that fee; the margin and the premium an hour later
+        "UNPINNED, 2400, 2400, 0", "UNPINNED, 100, 100, 0", "UNPINNED, 520, 400, 120", "DEFAULT, 100, 700, 0"})
+    void theMarginStartsAgainFromAnotherFeeOrWithAnotherChannel(Control control, long fee, long margin, long premium) {
+        after(0);
+        peer.carry(0, 13);
+        after(12);
+        peer.carry(50, 0);
+        peer.othersPpm = OptionalLong.of(700);
+        peer.control = control;
+        peer.policy = fee(fee);
+
+        assertThat(after(1)).singleElement().extracting(FeeDecision::marginPpm, FeeDecision::premiumPpm)
+                .containsExactly(margin, premium);
+    }
+
+    /** The first channel has the engine's 400 ppm. */
+    @ParameterizedTest
+    @CsvSource({"UNPINNED, 2400, 2400", "UNPINNED, 1, 400", "DEFAULT, 2400, 400", "PINNED, 2400, "})
+    void ofTwoChannelsWithAPeerTheHigherFeeCounts(Control control, long fee, Long both) {
+        after(0);
+        PeerSignals one = peer.signals();
+        PeerSignals two = new PeerSignals(one.peer(), true, List.of(one.channels().getFirst(), new PeerSignals.Channel(
+                peers.getLast().ref, CAPACITY_MSAT, 50 * PERCENT, CAPACITY_MSAT, fee(fee), control)), Traffic.NONE,
+                OptionalLong.empty(), 0, OptionalLong.empty());
+
+        List<FeeDecision> decisions = FeeEngine.round(state, List.of(two), new RebalanceCosts(costs, nowMs), settings,
+                nowMs + HOUR_MS).decisions();
+
+        assertThat(decisions).extracting(FeeDecision::after).isEqualTo(both == null ? List.of()
+                : Collections.nCopies(both == 400 ? 1 : 2, fee(both)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // balance, sat that it sells a day, days; the margin then
+        "100, 0, 6, 400", "100, 0, 7, 320", "100, 0, 14, 256", "100, 0, 365, 10", "25, 0, 365, 10", "24, 0, 365, 400",
+        "100, 1000, 365, 10", "100, 100000, 365, 400"})
+    void theMarginFallsTowardsTheFloorWhileTheBalanceDoesNotSell(int balance, long dailySat, int days, long margin) {
+        peer.balanceMsat = balance * PERCENT;
+        List<FeeDecision> decisions = new ArrayList<>(after(0));
+        peer.othersPpm = OptionalLong.of(50);
+        for (int day = 0; day < days; day++) {
+            peer.traffic = new Traffic(dailySat * 1000, dailySat * 1000, Long.signum(dailySat), 0);
+            decisions.addAll(after(24));
+        }
+
+        assertThat(decisions.getLast().marginPpm()).isEqualTo(margin);
+        assertThat(rules(decisions).contains(Rule.IDLE)).isEqualTo(margin < 400);
+    }
+
+    @Test
+    void aFeeOfNothingRisesWhenTheBalanceIsScarce() {
+        settings = new FeeSettings(Mode.AUTO, 0, 5_000, false, 0);
+        peer.policy = fee(0);
+        after(0);
+        peer.carry(0, 13);
+        after(12);
+
+        assertThat(peer.ppm()).isOne();
+    }
+
+    /** The older release has announced 600 ppm, and has counted refusals that would make the balance scarce. */
+    @ParameterizedTest
+    @CsvSource({"400, TRIAL, 400", "400, , 400", ", TRIAL_KEPT, 600", ", , 600"})
+    void aStateOfClusterVersion1LosesItsTrialAndItsRefusals(Long triedFrom, Rule news, long ppm) {
+        Flow flow = new Flow(0, 20 * PERCENT, 0, 20 * PERCENT);
+        state = new FeeEngine.State(nowMs, Map.of(peer.signals().peer(), new PeerState(flow, flow, new Margin(600,
+                Optional.ofNullable(triedFrom), false, 1, 2, 3, Optional.ofNullable(news)), 0, true, nowMs, 0, 0)));
+        peer.control = Control.ENGINE;
+        peer.policy = fee(600);
+
+        after(12);
+
+        assertThat(peer.policy).isEqualTo(fee(ppm));
+        assertThat(state.peers().get(peer.signals().peer()).margin()).isEqualTo(Margin.of(ppm));
+    }
+
+    @Test
+    void aPeerWithoutAMarginIsStoredAsClusterVersion1WouldStartIt() {
+        peer.control = Control.PINNED;
+        after(0);
+
+        assertThat(state.peers().get(peer.signals().peer()).margin())
+                .isEqualTo(new Margin(400, Optional.empty(), true, 0, 0, 0, Optional.of(Rule.START)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 400", "0, 12, 400", "0, 13, 520", "20, 20, 400"})
+    void thePremiumRisesWhenTheBalanceWouldLastUnderThreeDays(int in, int out, long ppm) {
         assertThat(rules(after(0))).containsExactly(Rule.START);
-        peer.carry(in, out, refused);
+        peer.carry(in, out);
 
         assertThat(rules(after(12))).isEqualTo(ppm == 400 ? List.of() : List.of(Rule.SCARCE));
         assertThat(peer.policy).extracting(RelayPolicy::feeProportionalMillionths,
@@ -114,7 +235,7 @@ class FeeEngineTest {
     @Test
     void thePremiumRisesOnlyWhileItIsPaidAndFallsWhenTheBalanceLiesIdle() {
         after(0);
-        peer.carry(0, 24, 0);
+        peer.carry(0, 24);
         after(12);
 
         assertThat(after(12)).isEmpty();
@@ -129,9 +250,10 @@ class FeeEngineTest {
         "90, 1000, 500, , 0", "25, 1000, 500, 300, 150", "25, 0, 4000000000, , 1250"})
     void thePremiumCoversAShareOfRefilling(int balance, long others, long back, Long paid, long premium) {
         peer.balanceMsat = balance * PERCENT;
-        peer.othersPpm = others;
+        peer.othersPpm = OptionalLong.of(others);
+        peer.control = Control.UNPINNED;
         peer.returnPpm = back;
-        peer.paidPpm = paid == null ? OptionalLong.empty() : OptionalLong.of(paid);
+        peer.paidPpm = optional(paid);
 
         assertThat(after(0).getFirst().premiumPpm()).isEqualTo(premium);
     }
@@ -142,7 +264,7 @@ class FeeEngineTest {
     void aLargeDiscountMustBeCoveredByFeesEarnedWithThePeer(long earnedSat, int discount) {
         peer.balanceMsat = 0;
         peer.returnPpm = 2_500;
-        peer.traffic = new Traffic(0, 0, 0, earnedSat * 1000, 0);
+        peer.traffic = new Traffic(0, 0, 0, earnedSat * 1000);
 
         assertThat(after(0).getFirst().premiumPpm()).isEqualTo(2_000);
         assertThat(peer.policy.inbound().proportionalMillionths()).isEqualTo(-discount);
@@ -160,10 +282,10 @@ class FeeEngineTest {
     @Test
     void aBalanceThatRunsOutGetsOneUpdateOutOfTurn() {
         after(0);
-        peer.carry(0, 40, 0);
+        peer.carry(0, 40);
         assertThat(rules(after(1))).containsExactly(Rule.SCARCE, Rule.EMERGENCY, Rule.VALVE);
 
-        peer.carry(0, 9, 0);
+        peer.carry(0, 9);
         assertThat(after(1)).isEmpty();
         assertThat(rules(after(11))).containsExactly(Rule.SCARCE, Rule.DISCOUNT, Rule.VALVE);
     }
@@ -178,7 +300,7 @@ class FeeEngineTest {
         for (int hour = 0; hour < 10 * WEEK_HOURS; hour++) {
             for (Peer one : peers) {
                 one.carry(random.nextInt(8) > 0 ? 0 : random.nextLong(101 - one.balanceMsat / PERCENT),
-                        random.nextLong(1 + one.balanceMsat / PERCENT), random.nextLong(1_000));
+                        random.nextLong(1 + one.balanceMsat / PERCENT));
             }
             peer.returnPpm = random.nextLong(3_000);
             for (FeeDecision decision : after(1)) {
@@ -204,10 +326,10 @@ class FeeEngineTest {
     void pinnedChannelsAndAbsentPeersAreLeftAlone(Control control, boolean online) {
         peer.control = control;
         peer.online = online;
-        peer.carry(0, 45, 0);
+        peer.carry(0, 45);
 
         assertThat(after(0)).isEmpty();
-        assertThat(peers.getLast().ppm()).isEqualTo(400);
+        assertThat(peers.getLast().control).isEqualTo(Control.ENGINE);
     }
 
     @Test
@@ -215,7 +337,7 @@ class FeeEngineTest {
         settings = new FeeSettings(Mode.SUGGEST, 10, 5_000, true, 10_000_000);
         peers.getLast().balanceMsat = CAPACITY_MSAT;
         for (int round = 0; round < 2; round++) {
-            peer.carry(0, 15, 0);
+            peer.carry(0, 15);
             assertThat(after(12)).singleElement().extracting(decision -> decision.after().feeProportionalMillionths())
                     .isEqualTo(520L);
             assertThat(rebalances).isEmpty();
@@ -239,39 +361,9 @@ class FeeEngineTest {
     @Test
     void aClockThatWasFarAheadDoesNotStopDecisions() {
         after(10_000);
-        peer.carry(0, 13, 0);
+        peer.carry(0, 13);
 
         assertThat(rules(after(-10_000))).containsExactly(Rule.SCARCE);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        // volume of the tried peer and of those left alone, after 40 each; the margin then
-        "40, 40, 600", "28, 40, 400", "20, 20, 600", "50, 80, 400", "0, 0, 400"})
-    void aTriedMarginStaysOnlyIfItBeatsPeersThatWereLeftAlone(int tried, int leftAlone, long margin) {
-        after(0);
-        peers.forEach(one -> one.carry(40, 40, 0));
-        assertThat(rules(after(WEEK_HOURS))).containsExactly(Rule.TRIAL);
-        assertThat(peers).extracting(Peer::ppm).containsExactly(600L, 400L, 600L, 400L);
-
-        peers.forEach(one -> one.carry(one.ppm() == 600 ? tried : leftAlone, one.ppm() == 600 ? tried : leftAlone, 0));
-        List<FeeDecision> decisions = after(WEEK_HOURS);
-
-        assertThat(peer.ppm()).isEqualTo(margin);
-        assertThat(rules(decisions)).isEqualTo(margin == 600 ? List.of() : List.of(Rule.TRIAL_REVERTED));
-    }
-
-    @Test
-    void aFailedTrialIsFollowedByOneInTheOtherDirection() {
-        after(0);
-        List<Long> margins = new ArrayList<>();
-        for (int week = 0; week < 4; week++) {
-            peers.forEach(one -> one.carry(one.ppm() == 600 ? 20 : 40, one.ppm() == 600 ? 20 : 40, 0));
-            after(WEEK_HOURS);
-            margins.add(peer.ppm());
-        }
-
-        assertThat(margins).startsWith(600L, 400L, 266L);
     }
 
     @ParameterizedTest
@@ -283,7 +375,7 @@ class FeeEngineTest {
         settings = on ? REBALANCING : AUTO;
         peers.getLast().balanceMsat = source * PERCENT;
         after(0);
-        peer.carry(0, sold, 0);
+        peer.carry(0, sold);
         costs.add(new RebalanceCosts.Cost(nowMs, refill(1, 0), OptionalLong.of(spent * 1000)));
         after(12);
 
@@ -299,7 +391,7 @@ class FeeEngineTest {
         settings = REBALANCING;
         peers.getLast().balanceMsat = source * PERCENT;
         after(0);
-        peers.subList(0, 2).forEach(one -> one.carry(0, 45, 0));
+        peers.subList(0, 2).forEach(one -> one.carry(0, 45));
         if (open) {
             costs.add(new RebalanceCosts.Cost(nowMs, refill(0, 1), OptionalLong.empty()));
         }
@@ -313,8 +405,8 @@ class FeeEngineTest {
         settings = REBALANCING;
         peers.getLast().balanceMsat = CAPACITY_MSAT;
         after(0);
-        peer.carry(0, 45, 0);
-        peers.getLast().carry(0, 15, 0);
+        peer.carry(0, 45);
+        peers.getLast().carry(0, 15);
         after(12);
 
         assertThat(rebalances).isEmpty();
@@ -334,6 +426,7 @@ class FeeEngineTest {
     @Test
     void whatOthersAskIsWeighedByCapacity() {
         assertThat(PeerSignals.median(List.of(new PeerSignals.Offer(900, 5), new PeerSignals.Offer(1, 1),
-                new PeerSignals.Offer(2, 1), new PeerSignals.Offer(300, 4)))).isEqualTo(300);
+                new PeerSignals.Offer(2, 1), new PeerSignals.Offer(300, 4)))).hasValue(300);
+        assertThat(PeerSignals.median(List.of())).isEmpty();
     }
 }
