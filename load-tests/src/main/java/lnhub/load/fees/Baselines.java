@@ -2,6 +2,7 @@ package lnhub.load.fees;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import lnhub.load.market.Account;
 import lnhub.load.market.Peer;
 import lnhub.load.market.SimulatedHub;
@@ -15,6 +16,9 @@ final class Baselines {
     static final int DEFAULT_PPM = 100;
     /** The default is the first of them. */
     static final List<Integer> CONSTANTS_PPM = List.of(DEFAULT_PPM, 250, 500, 1_000, 2_000);
+    /** The ranges of fees from which one is chosen on the tuning nodes. */
+    static final List<Proportional> RANGES = Stream.of(0, 100, 250).flatMap(lowest ->
+            Stream.of(500, 1_000, 2_000, 3_000, 5_000).map(highest -> new Proportional(lowest, highest))).toList();
 
     private Baselines() {
     }
@@ -27,8 +31,8 @@ final class Baselines {
         return Peer::realPolicy;
     }
 
-    /** charge-lnd's "proportional", run every hour: nothing at a full balance, twice {@code halfPpm} at none. */
-    record Proportional(int halfPpm) implements Strategy {
+    /** charge-lnd's "proportional", run every hour: the lowest fee at a full balance, the highest at none. */
+    record Proportional(int lowestPpm, int highestPpm) implements Strategy {
         /** Its default for min_fee_ppm_delta. */
         private static final int LEAST_CHANGE_PPM = 10;
         /** What the hub grants to any policy. */
@@ -36,14 +40,15 @@ final class Baselines {
 
         @Override
         public RelayPolicy opening(Peer peer) {
-            return peer.policy(BASE_MSAT, halfPpm);
+            return peer.policy(BASE_MSAT, (lowestPpm + highestPpm) / 2);
         }
 
         @Override
         public void adjust(SimulatedHub hub) {
             for (int peer = 0; peer < hub.peers().size(); peer++) {
                 Account account = hub.account(peer);
-                long ppm = 2 * halfPpm * account.receivableMsat() / (account.receivableMsat() + account.sendableMsat());
+                long ppm = lowestPpm + (highestPpm - lowestPpm) * account.receivableMsat()
+                        / (account.receivableMsat() + account.sendableMsat());
                 if (Math.abs(ppm - hub.policy(peer).feeProportionalMillionths()) >= LEAST_CHANGE_PPM) {
                     hub.announce(peer, hub.peers().get(peer).policy(BASE_MSAT, ppm), FORMER_ACCEPTED_FOR);
                 }

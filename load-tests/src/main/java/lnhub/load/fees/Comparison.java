@@ -3,6 +3,7 @@ package lnhub.load.fees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -12,13 +13,15 @@ import lnhub.load.market.Outcome;
 import lnhub.load.market.Strategy;
 import lnhub.load.market.World;
 import lnhub.load.report.MarketReport;
+import lnhub.load.report.MarketReport.Conditions;
 
-/** Runs every strategy for each hub, with and without one-way flow. */
+/** Runs every strategy for each hub, with and without one-way flow, and from uneven balances. */
 public final class Comparison {
     private static final int HUBS = 13;
     private static final int LEAST_CHANNELS = 100;
     private static final int MAX_DAYS = 365;
-    private static final List<Integer> ONE_WAY_PERCENTS = List.of(0, 40);
+    private static final List<Conditions> CONDITIONS =
+            List.of(new Conditions(0, false), new Conditions(40, false), new Conditions(40, true));
     private static final List<Contender> CONTENDERS = List.of(new Contender("engine", () -> new EngineStrategy(false)),
             new Contender("engine, rebalancing", () -> new EngineStrategy(true)));
 
@@ -26,6 +29,7 @@ public final class Comparison {
     private final long seed;
     private final int days;
     private final List<Integer> hubs;
+    private final List<Integer> tuningHubs;
 
     /** Which of the hubs are run. The engine's constants were chosen on the tuning nodes of the real graph alone. */
     public enum Nodes {
@@ -51,6 +55,9 @@ public final class Comparison {
             throw new IllegalArgumentException("the graph has too few nodes with " + LEAST_CHANNELS
                     + " or more channels that are enabled both ways: " + all.size());
         }
+        // A small graph has no third hub.
+        List<Integer> tuning = IntStream.range(0, all.size()).filter(Nodes.TUNING::has).mapToObj(all::get).toList();
+        this.tuningHubs = tuning.isEmpty() ? all : tuning;
         this.world = new World(network, seed);
         this.seed = seed;
         this.days = days;
@@ -59,35 +66,58 @@ public final class Comparison {
     /** @param graph what the report calls it */
     public MarketReport run(String graph, Consumer<String> progress) {
         Network network = world.network();
+        Baselines.Proportional tuned = tune(progress);
         List<MarketReport.Run> runs = new ArrayList<>();
         for (int hub : hubs) {
             progress.accept("hub " + (hubs.indexOf(hub) + 1) + " of " + hubs.size() + ": node " + network.name(hub)
                     + " with " + network.leaving(hub).size() + " channels");
             Market market = new Market(world, hub);
-            for (int percent : ONE_WAY_PERCENTS) {
-                Market.Scenario scenario = market.scenario(days, percent / 100.0);
-                progress.accept("  " + percent + " % one way: " + scenario.payments() + " payments could pass it");
-                runs.add(compare(scenario, hub, percent));
+            for (Conditions conditions : CONDITIONS) {
+                Market.Scenario scenario = scenario(market, conditions);
+                progress.accept("  " + conditions.heading() + ": " + scenario.payments() + " payments could pass it");
+                runs.add(compare(scenario, hub, conditions, tuned));
             }
         }
-        return MarketReport.of(graph, network.nodes(), network.edges().size() / 2, days, seed, runs);
+        return MarketReport.of(graph, network.nodes(), network.edges().size() / 2, days, seed,
+                new MarketReport.Range(tuned.lowestPpm(), tuned.highestPpm()), runs);
     }
 
-    private MarketReport.Run compare(Market.Scenario scenario, int hub, int oneWayPercent) {
+    private Market.Scenario scenario(Market market, Conditions conditions) {
+        return market.scenario(days, conditions.oneWayPercent() / 100.0, conditions.unevenStart());
+    }
+
+    /** The range that nets most per BTC on the tuning nodes, under all conditions together. */
+    private Baselines.Proportional tune(Consumer<String> progress) {
+        double[] net = new double[Baselines.RANGES.size()];
+        for (int hub : tuningHubs) {
+            progress.accept("choosing the range of proportional fees on node " + world.network().name(hub));
+            Market market = new Market(world, hub);
+            for (Conditions conditions : CONDITIONS) {
+                Market.Scenario scenario = scenario(market, conditions);
+                IntStream.range(0, net.length).parallel().forEach(range ->
+                        net[range] += scenario.run(Baselines.RANGES.get(range)).netMsat() / scenario.fundsBtc());
+            }
+        }
+        return Baselines.RANGES.get(IntStream.range(0, net.length).boxed()
+                .max(Comparator.comparingDouble(range -> net[range])).orElseThrow());
+    }
+
+    private MarketReport.Run compare(Market.Scenario scenario, int hub, Conditions conditions,
+            Baselines.Proportional tuned) {
         int channels = world.network().leaving(hub).size();
-        double fundsBtc = world.network().capacityMsat(hub) / 2 / 1e11;
+        BiFunction<String, Outcome, MarketReport.Result> result =
+                (name, outcome) -> MarketReport.Result.of(name, outcome, scenario.fundsBtc(), channels);
         List<Outcome> constants = Baselines.CONSTANTS_PPM.parallelStream().map(Baselines::constant).map(scenario::run)
                 .toList();
         Outcome best = constants.stream().max(Comparator.comparingLong(Outcome::netMsat)).orElseThrow();
         int bestPpm = Baselines.CONSTANTS_PPM.get(constants.indexOf(best));
-        List<MarketReport.Result> baselines = List.of(
-                MarketReport.Result.of("default fee", constants.getFirst(), fundsBtc, channels),
-                MarketReport.Result.of("real fees", scenario.run(Baselines.real()), fundsBtc, channels),
-                MarketReport.Result.of("best constant", best, fundsBtc, channels),
-                MarketReport.Result.of("proportional", scenario.run(new Baselines.Proportional(bestPpm)), fundsBtc,
-                        channels));
-        return new MarketReport.Run(world.network().name(hub), channels, fundsBtc, oneWayPercent, bestPpm, baselines,
-                CONTENDERS.parallelStream().map(contender -> MarketReport.Result.of(contender.name,
-                        scenario.run(contender.strategy.get()), fundsBtc, channels)).toList());
+        List<MarketReport.Result> baselines = List.of(result.apply("default fee", constants.getFirst()),
+                result.apply("real fees", scenario.run(Baselines.real())), result.apply("best constant", best),
+                result.apply("proportional", scenario.run(new Baselines.Proportional(0, 2 * bestPpm))),
+                result.apply(MarketReport.TUNED, scenario.run(tuned)),
+                result.apply(MarketReport.TUNED_REBALANCING, scenario.run(new SimpleRebalancer(tuned))));
+        return new MarketReport.Run(world.network().name(hub), channels, scenario.fundsBtc(),
+                conditions.oneWayPercent(), conditions.unevenStart(), bestPpm, baselines, CONTENDERS.parallelStream()
+                        .map(one -> result.apply(one.name, scenario.run(one.strategy.get()))).toList());
     }
 }

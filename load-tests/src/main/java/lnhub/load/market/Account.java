@@ -6,17 +6,18 @@ public final class Account {
     private static final int RESERVE_DIVISOR = 100;
 
     private final long capacityMsat;
+    private final long openingMsat;
     private long localMsat;
     private long inMsat;
     private long outMsat;
     private long forwardsOut;
     private long feesMsat;
-    private long refusedMsat;
 
-    /** Half of the capacity is the hub's. */
-    Account(long capacityMsat) {
+    /** @param openingMsat the hub's part of the capacity */
+    Account(long capacityMsat, long openingMsat) {
         this.capacityMsat = capacityMsat;
-        this.localMsat = capacityMsat / 2;
+        this.openingMsat = openingMsat;
+        this.localMsat = openingMsat;
     }
 
     public long sendableMsat() {
@@ -29,7 +30,7 @@ public final class Account {
 
     /** Against the opening balance. */
     long surplusMsat() {
-        return localMsat - capacityMsat / 2;
+        return localMsat - openingMsat;
     }
 
     /** Of forwards that came from this peer. */
@@ -51,11 +52,6 @@ public final class Account {
         return feesMsat;
     }
 
-    /** Of HTLCs that could not go to this peer for lack of balance. */
-    public long refusedMsat() {
-        return refusedMsat;
-    }
-
     void move(long amountMsat) {
         localMsat += amountMsat;
     }
@@ -70,9 +66,5 @@ public final class Account {
         outMsat += amountMsat;
         forwardsOut++;
         feesMsat += feeMsat;
-    }
-
-    void refused(long amountMsat) {
-        refusedMsat += amountMsat;
     }
 }

@@ -24,19 +24,28 @@ public final class Market {
         this.refillPrices = new RefillPrices(world, node, peers);
     }
 
-    /** @param oneWayShare of the payments go from a source to a sink; the others cancel out */
-    public Scenario scenario(int days, double oneWayShare) {
-        return new Scenario(days, new Demand(world).payments(days, oneWayShare, payment -> payment.payer() != node
-                && payment.payee() != node && routes.get(payment.size()).couldPass(payment.payer(), payment.payee())));
+    /**
+     * @param oneWayShare of the payments go from a source to a sink; the others cancel out
+     * @param unevenStart whether the hub's channels begin with random balances, as all others have, or with half
+     */
+    public Scenario scenario(int days, double oneWayShare, boolean unevenStart) {
+        List<Long> openingMsat = peers.stream().map(peer -> unevenStart
+                ? (long) peer.outgoing().stream().mapToDouble(world::balanceMsat).sum() : peer.capacityMsat() / 2)
+                .toList();
+        return new Scenario(days, openingMsat, new Demand(world).payments(days, oneWayShare,
+                payment -> payment.payer() != node && payment.payee() != node
+                        && routes.get(payment.size()).couldPass(payment.payer(), payment.payee())));
     }
 
     /** The payments that could pass the hub. Every strategy meets the same ones; several may run at once. */
     public final class Scenario {
         private final int days;
+        private final List<Long> openingMsat;
         private final List<Demand.Payment> payments;
 
-        private Scenario(int days, List<Demand.Payment> payments) {
+        private Scenario(int days, List<Long> openingMsat, List<Demand.Payment> payments) {
             this.days = days;
+            this.openingMsat = openingMsat;
             this.payments = payments;
         }
 
@@ -44,8 +53,13 @@ public final class Market {
             return payments.size();
         }
 
+        /** The hub's own funds at the start. */
+        public double fundsBtc() {
+            return openingMsat.stream().mapToLong(Long::longValue).sum() / 1e11;
+        }
+
         public Outcome run(Strategy strategy) {
-            SimulatedHub hub = new SimulatedHub(peers, refillPrices, strategy);
+            SimulatedHub hub = new SimulatedHub(peers, openingMsat, refillPrices, strategy);
             Payers payers = new Payers(world, routes, hub);
             List<Long> feesByDayMsat = new ArrayList<>();
             int next = 0;

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param feesByDayMsat the fees earned up to the end of each day
  * @param restoringMsat what it would cost to return to the opening balances
- * @param failed HTLCs that reached the hub and that it refused
+ * @param failed HTLCs that the hub refused, or that its incoming peer lacked the balance for
  * @param updates channel_updates, of all channels together
  */
 public record Outcome(List<Long> feesByDayMsat, long rebalancingMsat, long restoringMsat, long settled, long failed,

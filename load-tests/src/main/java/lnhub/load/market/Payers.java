@@ -81,7 +81,7 @@ final class Payers {
     private boolean settles(Demand.Payment payment, Choice choice) {
         long feeMsat = feeMsat(payment.payer(), choice.from, choice.to, payment.amountMsat());
         if (payment.amountMsat() + feeMsat > hub.account(choice.from).receivableMsat()) {
-            // It fails at the peer, and the hub never hears of it.
+            hub.failedAtPeer();
             knowledge(ofIncoming, payment.payer(), choice.from).avoid(payment);
             return false;
         }

@@ -43,10 +43,11 @@ public final class SimulatedHub {
     private record Former(RelayPolicy policy, long untilSecond) {
     }
 
-    SimulatedHub(List<Peer> peers, RefillPrices refillPrices, Strategy strategy) {
+    SimulatedHub(List<Peer> peers, List<Long> openingMsat, RefillPrices refillPrices, Strategy strategy) {
         this.peers = peers;
         this.refillPrices = refillPrices;
-        this.accounts = peers.stream().map(peer -> new Account(peer.capacityMsat())).toList();
+        this.accounts = IntStream.range(0, peers.size())
+                .mapToObj(peer -> new Account(peers.get(peer).capacityMsat(), openingMsat.get(peer))).toList();
         this.former = peers.stream().<List<Former>>map(_ -> new ArrayList<>()).toList();
         announced.add(peers.stream().map(strategy::opening).toArray(RelayPolicy[]::new));
     }
@@ -110,15 +111,17 @@ public final class SimulatedHub {
                 List.of(new Candidate(ANY_CHANNEL, accepted(to), account(to).sendableMsat(), 1, true)), 0, ANY_EXPIRY);
         if (decision instanceof ForwardDecision.Refuse(ForwardFailure failure)) {
             failed++;
-            if (failure instanceof ForwardFailure.TemporaryChannelFailure && amountMsat > account(to).sendableMsat()) {
-                account(to).refused(amountMsat);
-            }
             return Optional.of(failure);
         }
         settled++;
         account(from).came(amountMsat + feeMsat);
         account(to).went(amountMsat, feeMsat);
         return Optional.empty();
+    }
+
+    /** An HTLC that the incoming peer could not send. A strategy never hears of it, but its balances are the cause. */
+    void failedAtPeer() {
+        failed++;
     }
 
     private List<RelayPolicy> accepted(int peer) {

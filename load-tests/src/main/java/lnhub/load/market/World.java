@@ -63,7 +63,7 @@ public final class World {
                 && edge.policy().feeMsat(amountMsat) <= Implementation.feeLimitMsat(amountMsat);
     }
 
-    private double balanceMsat(Network.Edge edge) {
+    double balanceMsat(Network.Edge edge) {
         double share = balanceShares[edge.id() / 2];
         return edge.capacityMsat() * (edge.id() % 2 == 0 ? share : 1 - share);
     }

@@ -22,16 +22,16 @@ public final class MarketPage {
     private String html() {
         ReportPage.begin(page, "Fee strategies in a modelled market").element("p", report.summary())
                 .element("p class=\"soft\"", MarketReport.CAVEAT);
-        for (int percent : report.scenarios()) {
-            page.element("h2", report.heading(percent)).raw("<div class=\"charts\">");
+        for (MarketReport.Conditions conditions : report.scenarios()) {
+            page.element("h2", conditions.heading()).raw("<div class=\"charts\">");
             ReportPage.figure(page, "Net earnings", "The median over the hubs, in sat per BTC and day.",
-                    Chart.bars("net earnings by strategy", report.medians(percent).stream()
+                    Chart.bars("net earnings by strategy", report.medians(conditions).stream()
                             .map(median -> new Chart.Part(median.strategy(), Math.rint(median.net()))).toList(), 0));
             ReportPage.figure(page, "Fees by day", "The median in sat per BTC, before costs. Blue the engine, orange"
-                    + " with rebalancing, red each hub's best baseline.", byDay(report.runs(percent)));
+                    + " with rebalancing, red each hub's best baseline.", byDay(report.runs(conditions)));
             page.raw("</div>");
-            table(report.byStrategy(percent));
-            table(report.byHub(percent));
+            table(report.byStrategy(conditions));
+            table(report.byHub(conditions));
         }
         return page.raw("</main>\n</body>\n</html>").toString();
     }

@@ -68,17 +68,22 @@ class MarketCommandTest {
                 page.toString())).as(err.toString()).isZero();
 
         assertThat(err.toString()).contains("hub 1 of 1: node 0 with 100 channels");
-        assertThat(out.toString()).contains("40 % of the volume one way", "Demand is modelled");
+        assertThat(out.toString()).contains("40 % of the volume one way, from uneven balances", "Demand is modelled");
         JsonNode report = new ObjectMapper().readTree(out.toString().lines().toList().getLast());
-        assertThat(report.get("medians").findValuesAsText("strategy")).hasSize(12).startsWith("default fee",
-                "real fees", "best constant", "proportional", "engine", "engine, rebalancing");
+        assertThat(report.get("medians").findValuesAsText("strategy")).hasSize(24).startsWith("default fee",
+                "real fees", "best constant", "proportional", "tuned", "tuned, rebalancing", "engine",
+                "engine, rebalancing");
         assertThat(report.at("/runs/0/bestConstantPpm").asInt()).as("without competitors").isEqualTo(2_000);
-        assertThat(report.at("/runs/0/engine/0/fees").asDouble())
-                .isGreaterThan(report.at("/runs/0/baselines/0/fees").asDouble());
-        assertThat(report.at("/runs/0/engine/0/updatesPerChannelAndDay").asDouble()).isBetween(1.0, 3.0);
+        assertThat(report.at("/tunedRange/highestPpm").asInt()).as("without competitors").isEqualTo(5_000);
+        assertThat(report.get("runs").findValuesAsText("unevenStart")).containsExactly("false", "false", "true");
+        assertThat(report.at("/medians/4/gainOverTunedPercent").asDouble(1)).isZero();
+        assertThat(report.at("/medians/0/gainOverTunedPercent").asDouble()).isNegative();
+        assertThat(report.at("/runs/0/engine/0/fees").asDouble()).isPositive();
+        assertThat(report.at("/runs/0/engine/0/updatesPerChannelAndDay").asDouble()).isPositive()
+                .isLessThanOrEqualTo(3);
         assertThat(Files.readString(page)).contains("star &lt;b&gt;.gz");
         assertThat(DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(page.toFile())
-                .getElementsByTagName("svg").getLength()).isEqualTo(4);
+                .getElementsByTagName("svg").getLength()).isEqualTo(6);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import lnhub.load.fees.SimpleRebalancer;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.CompressedGossip;
@@ -30,7 +31,7 @@ class MarketTest {
 
     private static Market.Scenario scenario(long hubCapacitySat) {
         Network network = network(hubCapacitySat);
-        return new Market(new World(network, 2), hub(network)).scenario(1, 0);
+        return new Market(new World(network, 2), hub(network)).scenario(1, 0, false);
     }
 
     private static int hub(Network network) {
@@ -104,13 +105,40 @@ class MarketTest {
         Network network = new Network(List.of(channel(HUB, 2, VAST_SAT), channel(HUB, 3, 1_000_000),
                 channel(COMPETITOR, 2, VAST_SAT), channel(COMPETITOR, 3, VAST_SAT)));
 
-        Outcome outcome = new Market(new World(network, 1), hub(network)).scenario(1, 0).run(strategy(100, seen::add));
+        Outcome outcome = new Market(new World(network, 1), hub(network)).scenario(1, 0, false)
+                .run(strategy(100, seen::add));
 
         SimulatedHub hub = seen.getFirst();
         assertThat(outcome.successShare()).isStrictlyBetween(0.5, 1.0);
-        assertThat(hub.account(0).refusedMsat()).isZero();
-        assertThat(hub.account(1).refusedMsat()).isPositive();
         assertThat(hub.account(0).surplusMsat() + hub.account(1).surplusMsat()).isEqualTo(outcome.feesMsat());
+    }
+
+    /** Both channels are full, so no HTLC reaches the hub. */
+    @Test
+    void failuresAtTheIncomingPeerCount() {
+        Outcome outcome = AMPLE.run(strategy(100, hub -> IntStream.range(0, 2).mapToObj(hub::account)
+                .forEach(account -> account.move(account.receivableMsat()))));
+
+        assertThat(outcome.settled()).isZero();
+        assertThat(outcome.failed()).isPositive();
+        assertThat(outcome.successShare()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void theOpeningBalancesAreTheFundsAndCostNothingToRestore(boolean uneven) {
+        List<SimulatedHub> seen = new ArrayList<>();
+        Network network = network(VAST_SAT);
+        Market.Scenario scenario = new Market(new World(network, 2), hub(network)).scenario(1, 0, uneven);
+
+        Outcome outcome = scenario.run(strategy(2 * PPM, seen::add));
+
+        long first = seen.getFirst().account(0).sendableMsat();
+        long second = seen.getFirst().account(1).sendableMsat();
+        assertThat(first != second).isEqualTo(uneven);
+        assertThat(scenario.fundsBtc()).as("with both reserves")
+                .isCloseTo((first + second + 2 * VAST_SAT * 10) / 1e11, withinPercentage(0.001));
+        assertThat(outcome.netMsat()).isZero();
     }
 
     /** The circle has three hops that charge: the first peer, the competitor and the second peer. */
@@ -126,6 +154,20 @@ class MarketTest {
         assertThat(outcome.rebalancingMsat()).isEqualTo(paidMsat);
         assertThat(outcome.restoringMsat()).isCloseTo(paidMsat, withinPercentage(1));
         assertThat(outcome.netMsat()).isEqualTo(-outcome.rebalancingMsat() - outcome.restoringMsat());
+    }
+
+    /** One channel has a fifth of its capacity, the other four fifths. The circle costs 1,500 ppm. */
+    @ParameterizedTest
+    @CsvSource({"2999, 0", "3000, 9000000"})
+    void theSimpleRebalancerPaysHalfOfTheFeeAtMostAndKeepsTheBudget(int ppm, long paidMsat) {
+        Outcome outcome = AMPLE.run(new SimpleRebalancer(strategy(ppm, hub -> {
+            if (hub.hour() == 0) {
+                hub.account(0).move(-300 * VAST_SAT);
+                hub.account(1).move(300 * VAST_SAT);
+            }
+        })));
+
+        assertThat(outcome.rebalancingMsat()).isEqualTo(paidMsat);
     }
 
     @ParameterizedTest
