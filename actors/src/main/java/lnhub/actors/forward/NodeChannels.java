@@ -1,6 +1,7 @@
 package lnhub.actors.forward;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,7 @@ public final class NodeChannels {
     private final Map<ChannelRef, Boolean> funding = new ConcurrentHashMap<>();
     private final UnconfirmedChannels unconfirmed = new UnconfirmedChannels();
     private final Set<ChannelRef> restarting = ConcurrentHashMap.newKeySet();
+    private final Set<ChannelRef> disabled = ConcurrentHashMap.newKeySet();
     private final ChannelSums sums = new ChannelSums();
     private final List<Consumer<ChannelRef>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean policiesStored = new AtomicBoolean();
@@ -331,6 +333,18 @@ public final class NodeChannels {
         boolean here = open.computeIfPresent(ref, (key, channel) -> channel.with(policy)) != null;
         show(ref, false);
         if (here) {
+            listeners.forEach(listener -> listener.accept(ref));
+        }
+    }
+
+    /** The channels that the operator has disabled with UpdateChanStatus. */
+    public Set<ChannelRef> disabled() {
+        return Collections.unmodifiableSet(disabled);
+    }
+
+    /** A channel of this process signs a new channel_update if this is a change. */
+    public void setDisabled(ChannelRef ref, boolean now) {
+        if ((now ? disabled.add(ref) : disabled.remove(ref)) && open.containsKey(ref)) {
             listeners.forEach(listener -> listener.accept(ref));
         }
     }
