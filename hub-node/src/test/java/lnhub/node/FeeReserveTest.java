@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.node.config.FeeReserve;
 import lnhub.node.config.NodeConfig;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -31,7 +33,8 @@ class FeeReserveTest {
     private long reserveSat(boolean mainnet, long perChannelSat, int feeratePerKw) {
         return NodeWallet.reserveSat(channels, new NodeConfig.Chain(URI.create("http://localhost"), Optional.empty(),
                 "", "", Optional.empty(), Optional.empty(), 253, 125_000, NodeConfig.WalletKind.SEED, "hub",
-                Duration.ofHours(1), LEAST_SAT, perChannelSat, MOST_SAT), mainnet, feeratePerKw, SLOTS);
+                Duration.ofHours(1), new FeeReserve(OptionalLong.of(LEAST_SAT), perChannelSat,
+                        OptionalLong.of(MOST_SAT))), mainnet, feeratePerKw, SLOTS);
     }
 
     @Test

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import lnhub.actors.forward.HostedChannel;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.node.config.FeeReserve;
 import lnhub.node.config.NodeConfig;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.SideParams;
@@ -36,7 +38,7 @@ class ReserveAfterFewerSlotsTest {
         channels.remote().claimWeight("other", 10_000);
         NodeConfig.Chain config = new NodeConfig.Chain(URI.create("http://localhost"), Optional.empty(), "", "",
                 Optional.empty(), Optional.empty(), 253, 125_000, NodeConfig.WalletKind.SEED, "hub",
-                Duration.ofHours(1), 300_000, 50_000, 5_000_000);
+                Duration.ofHours(1), new FeeReserve(OptionalLong.of(300_000), 50_000, OptionalLong.of(5_000_000)));
 
         assertThat(NodeWallet.reserveSat(channels, config, true, 12_500, 30))
                 .isEqualTo(NodeWallet.reserveSat(channels, config, true, 12_500, 240));

@@ -78,7 +78,7 @@ public enum Networks {
     public NodeSettings settings(NodeConfig config) {
         NodeConfig.Relay relay = config.relay();
         return new NodeSettings(config.alias(), config.rgbColor(), config.announceAddresses(), chainHash, invoice,
-                channels(config.channel(), claimReserveSat(config.chain())),
+                channels(config.channel(), claimReserveSat(config)),
                 new RelayPolicy(relay.feeBaseMsat(), relay.feeProportionalMillionths(), relay.cltvExpiryDelta(),
                         relay.htlcMinimumMsat(), Long.MAX_VALUE),
                 new ForwardLimits(this == MAINNET ? MINIMUM_BLOCKS_LEFT : MINIMUM_BLOCKS_LEFT_IN_TESTS,
@@ -89,8 +89,9 @@ public enum Networks {
     }
 
     /** Where nobody robs us floods may fill all places, though the wallet has only its reserve. */
-    private long claimReserveSat(NodeConfig.Chain chain) {
-        return isPrivate() ? chain.feeReserveLeastSat() : chain.feeReservePerChannelSat();
+    private long claimReserveSat(NodeConfig config) {
+        FeeReserve reserve = config.chain().feeReserve();
+        return isPrivate() ? reserve.floorSat(1, config.channel().maxAcceptedHtlcs()) : reserve.perChannelSat();
     }
 
     /** A chain of our own, where nobody waits for strangers. */

@@ -58,7 +58,6 @@ public record NodeConfig(
     private static final int MAX_ALIAS_BYTES = 32;
     /** 10,000 satoshi per virtual byte: beyond it there is a slip of units. */
     private static final int MAX_FEERATE_PER_KW = 2_500_000;
-    private static final long MAX_FEE_RESERVE_PER_CHANNEL_SAT = 10_000_000;
     /** A host's, perhaps with a star for its first part, or an address. */
     private static final Pattern NAME = Pattern.compile(
             "(\\*\\.)?[A-Za-z][A-Za-z0-9.-]{0,252}|[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:]*");
@@ -78,14 +77,7 @@ public record NodeConfig(
      */
     public record Chain(URI rpcUrl, Optional<Path> cookieFile, String user, String password, Optional<URI> zmqBlock,
             Optional<URI> zmqTx, int feerateFloorPerKw, int feerateCeilingPerKw, WalletKind wallet,
-            String walletName, Duration longestOutage, long feeReserveLeastSat, long feeReservePerChannelSat,
-            long feeReserveMostSat) {
-        /** What the wallet keeps for the fees of closing so many channels by force, in satoshi. */
-        public long feeReserveSat(int channels) {
-            return channels == 0 ? 0 : Math.min(Math.max(channels * feeReservePerChannelSat, feeReserveLeastSat),
-                    feeReserveMostSat);
-        }
-
+            String walletName, Duration longestOutage, FeeReserve feeReserve) {
         /** Without the password, which must not be logged. */
         @Override
         public String toString() {
@@ -268,9 +260,7 @@ public record NodeConfig(
                 chain.parsed("wallet-name", "1 to 64 letters, digits, dots, dashes or underscores",
                         NodeConfig::walletName),
                 Duration.ofMinutes(chain.integer("longest-outage-minutes", 10, 1_440)),
-                chain.integer("fee-reserve-least-sat", 0, MAX_SAT),
-                chain.integer("fee-reserve-per-channel-sat", 0, MAX_FEE_RESERVE_PER_CHANNEL_SAT),
-                chain.integer("fee-reserve-most-sat", 0, MAX_SAT));
+                FeeReserve.read(chain));
     }
 
     static Optional<Path> file(Settings section, String name) {

@@ -10,10 +10,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import lnhub.node.NodeFile;
 import lnhub.node.config.NodeConfig.JournalKind;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.sweep.SweepPromise;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,18 +161,33 @@ class NodeConfigTest {
         assertThatThrownBy(() -> NodeFile.read(folder)).isInstanceOf(IOException.class).hasMessageContaining("damaged");
     }
 
-    @Test
-    void theFeeReserveGrowsWithTheChannelsUpToABound() {
-        NodeConfig.Chain chain = of(CHAIN + "hub.chain { fee-reserve-least-sat = 700, "
-                + "fee-reserve-per-channel-sat = 500, fee-reserve-most-sat = 1200 }").chain();
-        assertThat(IntStream.of(0, 1, 2, 3, 1_000_000).mapToObj(chain::feeReserveSat))
-                .containsExactly(0L, 700L, 1_000L, 1_200L, 1_200L);
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # settings of the reserve                                    | channels | slots | sat
+            ''                                                           | 0        | 240   | 0
+            ''                                                           | 1        | 240   | 2160000
+            ''                                                           | 4        | 240   | 8640000
+            ''                                                           | 10000    | 240   | 8640000
+            ''                                                           | 4        | 50    | 4555000
+            ''                                                           | 200      | 50    | 5000000
+            least-sat = 300000                                           | 1        | 240   | 300000
+            least-sat = 300000                                           | 20       | 240   | 1000000
+            least-sat = 5000000                                          | 1        | 240   | 5000000
+            most-sat = 1000000                                           | 4        | 240   | 1000000
+            least-sat = 700; per-channel-sat = 500; most-sat = 1200      | 1        | 240   | 700
+            least-sat = 700; per-channel-sat = 500; most-sat = 1200      | 2        | 240   | 1000
+            least-sat = 700; per-channel-sat = 500; most-sat = 1200      | 1000000  | 240   | 1200
+            """)
+    void theFeeReserveGrowsWithTheChannelsUpToABound(String settings, int channels, int slots, long sat) {
+        String lines = settings.replaceAll("([a-z-]+ = \\d+);?", "hub.chain.fee-reserve-$1\n");
+        assertThat(of(CHAIN + lines).chain().feeReserve().sat(channels, slots)).isEqualTo(sat);
     }
 
-    /** As long as there are HTLCs in a commitment it weighs some 43 virtual bytes more for each. */
-    @Test
-    void theFeeReserveOfOneChannelBringsItsHeaviestCommitmentIntoABlock() {
-        NodeConfig config = of(CHAIN);
-        assertThat(config.chain().feeReserveSat(1)).isGreaterThan(25 * 43L * config.channel().maxAcceptedHtlcs());
+    /** HubPromisedFeerateLow fires below that feerate. */
+    @ParameterizedTest
+    @CsvSource({"1, 1", "1, 240", "2, 240", "3, 483", "4, 30", "5, 240", "200, 50", "10000, 483"})
+    void theDefaultFeeReserveKeepsTheSweepersPromiseInFull(int channels, int slots) {
+        long reserveSat = of(CHAIN).chain().feeReserve().sat(channels, slots);
+        assertThat(SweepPromise.feeratePerKw(reserveSat, channels, slots)).isEqualTo(SweepPromise.FEERATE_PER_KW);
     }
 }
