@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The payloads of a blinded payment, by BOLT 4's vector and by its rules for readers. */
 class BlindedPayloadTest {
-    private static final JsonNode VECTOR = BoltVectors.read("bolt04/blinded-payment-onion-test.json");
-    private static final Bytes32 HASH = Bytes32.fromHex(VECTOR.at("/generate/associated_data").asText());
+    private static final Bytes32 HASH = Bytes32.fromHex("42".repeat(32));
     private static final PrivateKey NODE = key(1);
     private static final String RELAY = "02080000000000000000" + "0a06" + "0028" + "00000000";
 
@@ -42,7 +41,7 @@ class BlindedPayloadTest {
         Optional<PublicKey> pathKey = Optional.empty();
         List<BlindedPayload> found = new ArrayList<>();
         for (int i = 1; i < 5; i++) {
-            JsonNode hop = VECTOR.at("/decrypt/hops/" + i);
+            JsonNode hop = vector().at("/decrypt/hops/" + i);
             PrivateKey key = secret(hop.get("node_privkey"));
             PeeledOnion onion = ((PeelResult.Peeled) OnionPeeler.peel(key, bytes(hop.get("onion")), HASH, pathKey))
                     .onion();
@@ -57,12 +56,12 @@ class BlindedPayloadTest {
         }
         assertThat(List.of(amountMsat, expiry)).containsExactly(100_000L, 749_000L);
         assertThat(found.getLast()).isEqualTo(new BlindedPayload.Final(100_000, 749_000, 150_000,
-                bytes(VECTOR.at("/generate/full_route/hops/4/tlvs/encrypted_recipient_data/path_id"))));
+                bytes(vector().at("/generate/full_route/hops/4/tlvs/encrypted_recipient_data/path_id"))));
     }
 
     @Test
     void thePayersPayloadsAreThoseOfTheVector() {
-        JsonNode route = VECTOR.at("/generate/blinded_route");
+        JsonNode route = vector().at("/generate/blinded_route");
         List<RouteBlinding.BlindedHop> hops = new ArrayList<>();
         route.get("hops").forEach(hop -> hops.add(
                 new RouteBlinding.BlindedHop(point(hop.get("blinded_node_id")), bytes(hop.get("encrypted_data")))));
@@ -72,7 +71,7 @@ class BlindedPayloadTest {
 
         for (int i = 0; i < hops.size(); i++) {
             assertThat(payloads.get(i).toHex())
-                    .isEqualTo(VECTOR.at("/generate/full_route/hops/" + (i + 1) + "/payload").asText().substring(2));
+                    .isEqualTo(vector().at("/generate/full_route/hops/" + (i + 1) + "/payload").asText().substring(2));
         }
     }
 
@@ -133,5 +132,9 @@ class BlindedPayloadTest {
 
     private static Unblinder unblinder(PrivateKey key) {
         return (pathKey, data) -> RouteBlinding.unblind(key, pathKey, data);
+    }
+
+    private static JsonNode vector() {
+        return BoltVectors.read("bolt04/blinded-payment-onion-test.json");
     }
 }

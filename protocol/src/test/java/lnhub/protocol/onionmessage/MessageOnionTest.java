@@ -36,24 +36,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** By BOLT 4's vector, and by its rules for readers. */
 class MessageOnionTest {
-    private static final JsonNode VECTOR = BoltVectors.read("bolt04/blinded-onion-message-onion-test.json");
     private static final PrivateKey NODE = key(1);
     private static final PublicKey NEXT = key(2).publicKey();
 
     @Test
     void theVectorIsBuiltAndEachHopPassesOnWhatTheNextOneGets() throws MalformedMessage {
         List<RouteBlinding.BlindedHop> blinded = new ArrayList<>();
-        VECTOR.at("/route/hops").forEach(hop -> blinded.add(new RouteBlinding.BlindedHop(
+        vector().at("/route/hops").forEach(hop -> blinded.add(new RouteBlinding.BlindedHop(
                 point(hop.get("blinded_node_id")), bytes(hop.get("encrypted_recipient_data")))));
         RouteBlinding.BlindedRoute daves = new RouteBlinding.BlindedRoute(
-                point(VECTOR.at("/generate/hops/0/tlvs/next_node_id")), point(VECTOR.at("/generate/hops/1/E")),
+                point(vector().at("/generate/hops/0/tlvs/next_node_id")), point(vector().at("/generate/hops/1/E")),
                 blinded.subList(1, blinded.size()));
-        RouteBlinding.BlindedRoute path = MessageOnion.prefixed(secret(VECTOR.at("/generate/hops/0/path_key_secret")),
-                List.of(point(VECTOR.at("/route/first_node_id"))), daves);
-        OnionMessage message = MessageOnion.build(secret(VECTOR.at("/generate/session_key")), path,
-                new TlvStream.Tlv(1, bytes(VECTOR.at("/onionmessage/unknown_tag_1"))), Optional.empty());
+        RouteBlinding.BlindedRoute path = MessageOnion.prefixed(secret(vector().at("/generate/hops/0/path_key_secret")),
+                List.of(point(vector().at("/route/first_node_id"))), daves);
+        OnionMessage message = MessageOnion.build(secret(vector().at("/generate/session_key")), path,
+                new TlvStream.Tlv(1, bytes(vector().at("/onionmessage/unknown_tag_1"))), Optional.empty());
 
-        for (JsonNode hop : VECTOR.at("/decrypt/hops")) {
+        for (JsonNode hop : vector().at("/decrypt/hops")) {
             assertThat(message).isEqualTo(MessageCodec.decode(bytes(hop.get("onion_message"))));
             PeeledMessage peeled = MessageOnion.peel(secret(hop.get("privkey")), message).orElseThrow();
             if (hop.has("next_node_id")) {
@@ -62,7 +61,7 @@ class MessageOnionTest {
                 message = on.message();
             } else {
                 assertThat(((PeeledMessage.Arrived) peeled).pathId())
-                        .contains(bytes(VECTOR.at("/generate/hops/3/tlvs/path_id")));
+                        .contains(bytes(vector().at("/generate/hops/3/tlvs/path_id")));
             }
         }
     }
@@ -101,7 +100,7 @@ class MessageOnionTest {
         WireWriter path = new WireWriter(1);
         BlindedPath.of(MessageOnion.path(key(5), List.of(NEXT), Optional.empty())).write(path);
         return Stream.of(new byte[0], new byte[67], new byte[99], Bytes.fromHex("4000").toArray(), path.toArray(),
-                bytes(VECTOR.at("/onionmessage/onion_message_packet")).toArray());
+                bytes(vector().at("/onionmessage/onion_message_packet")).toArray());
     }
 
     @MethodSource("seeds")
@@ -131,5 +130,9 @@ class MessageOnionTest {
         return MessageOnion.peel(NODE, new OnionMessage(path.firstPathKey(), OnionBuilder.message(key(3),
                 path.hops().stream().map(RouteBlinding.BlindedHop::blindedNodeId).toList(),
                 Collections.nCopies(hops, payload))));
+    }
+
+    private static JsonNode vector() {
+        return BoltVectors.read("bolt04/blinded-onion-message-onion-test.json");
     }
 }
