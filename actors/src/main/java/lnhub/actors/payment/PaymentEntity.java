@@ -146,8 +146,10 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     private void resume(PaymentState state) {
         read = lastSequenceNumber(context);
-        if (state.isInFlight()) {
+        if (state.isUnderWay()) {
             backlog.first(state.open().stream().<PaymentCommand>map(it -> new AskAgain(it.start().number())).toList());
+        }
+        if (state.isInFlight()) {
             search(state);
         }
         if (ports.news().lacks(paymentHash, read)) {
@@ -186,7 +188,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
             } else if (asked.isPresent()) {
                 watchers.add(track.replyTo());
             } else {
-                boolean known = !state.isInFlight() || watchers.add(track.replyTo());
+                boolean known = !state.isUnderWay() || watchers.add(track.replyTo());
                 view(state).filter(view -> !known || view.revision() != track.revision())
                         .ifPresent(view -> track.replyTo().tell(new PaymentAnswer.Current(view)));
             }
@@ -263,8 +265,12 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
 
     private Effect<PaymentEvent, PaymentState> askAgain(PaymentState state, long number) {
         Optional<Attempt> open = state.attempt(number).filter(Attempt::isOpen);
-        if (!state.isInFlight() || open.isEmpty()) {
+        if (!state.isUnderWay() || open.isEmpty()) {
             return Effect().none();
+        }
+        if (state.preimage().isPresent() && !state.isOver(ports.clock().millis())) {
+            // No further HTLC is needed. After the timeout a channel that never got the offer can only refuse it.
+            return run(() -> timers.startSingleTimer(number, new AskAgain(number), ports.settings().askAgain()));
         }
         return writeBarrier().thenRun(() -> makeOffer(open.get().start(), state.offer(open.get())));
     }
@@ -371,7 +377,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     }
 
     private boolean isBusy(PaymentState state) {
-        return asked.isPresent() || state.isInFlight();
+        return asked.isPresent() || state.isUnderWay();
     }
 
     private void rest(PaymentState state) {

@@ -95,6 +95,11 @@ record PaymentState(Optional<PaymentStarted> start, List<PaymentStarted> earlier
         return status().filter(status -> status == PaymentStatus.IN_FLIGHT).isPresent();
     }
 
+    /** In flight, or paid with parts that have not ended yet. */
+    boolean isUnderWay() {
+        return isInFlight() || preimage.isPresent() && !open().isEmpty();
+    }
+
     Optional<Attempt> attempt(long number) {
         return attempts.stream().filter(attempt -> attempt.start().number() == number).findFirst();
     }
@@ -126,8 +131,10 @@ record PaymentState(Optional<PaymentStarted> start, List<PaymentStarted> earlier
         return AttemptOnion.offer(start.orElseThrow(), attempt.start());
     }
 
+    /** Clients take SUCCEEDED for the last word, so it is shown only when all parts have ended, as lnd does. */
     Optional<PaymentView> view(long revision) {
-        return start.map(started -> new PaymentView(revision, started.order(), started.atMs(), status().orElseThrow(),
+        return start.map(started -> new PaymentView(revision, started.order(), started.atMs(),
+                isUnderWay() ? PaymentStatus.IN_FLIGHT : status().orElseThrow(),
                 preimage, preimage.isPresent() ? Optional.empty() : failure, attempts));
     }
 }

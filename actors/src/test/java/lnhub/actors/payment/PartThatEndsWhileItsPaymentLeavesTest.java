@@ -31,14 +31,14 @@ class PartThatEndsWhileItsPaymentLeavesTest extends PaymentHarness {
         payInTwo();
         settle(most, 1, new Settlement.Fulfilled(preimage));
         expectAck(most, 1);
-        answers.awaitAssert(PATIENCE, () -> assertThat(passivations.get()).isPositive());
+        assertThat(passivations.get()).as("while a part is open").isZero();
 
         listHangs = true;
         settle(rest, 2, new Settlement.Fulfilled(preimage));
         entity.tell(new PaymentCommand.Stop());
         own.createTestProbe().expectTerminated(entity, PATIENCE);
 
-        assertThat(wakes.get() > 0 || channels.isQuiet()).as("it comes back, or its channel tells again").isTrue();
+        assertThat(passivations.get()).as("sharding remembers it until the list has its end").isZero();
     }
 
     private void payInTwo() {

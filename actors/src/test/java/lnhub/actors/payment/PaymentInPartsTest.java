@@ -42,10 +42,28 @@ class PaymentInPartsTest extends PaymentHarness {
         assertThat(first.amountMsat() + second.amountMsat()).isEqualTo(AMOUNT);
         settle(most, 1, new Settlement.Fulfilled(preimage));
         expectAck(most, 1);
-        assertThat(last().feeMsat()).isEqualTo(4 * TestRoute.FEE);
+        assertThat(now().status()).as("with a part in flight").isEqualTo(PaymentStatus.IN_FLIGHT);
         settle(rest, 2, new Settlement.Fulfilled(preimage));
         expectAck(rest, 2);
-        assertThat(now().attempts()).allMatch(Attempt::isPaid);
+        PaymentView last = last();
+        assertThat(last.feeMsat()).isEqualTo(4 * TestRoute.FEE);
+        assertThat(last.attempts()).allMatch(Attempt::isPaid);
+    }
+
+    /** A crash may have kept the offer from its channel, which then would never tell an outcome. */
+    @Test
+    void aPartThatIsOpenWhenAnotherIsPaidIsOfferedAgainOnlyAfterTheTimeout() {
+        payInTwo();
+        settle(most, 1, new Settlement.Fulfilled(preimage));
+        expectAck(most, 1);
+        crash();
+        assertThat(now().status()).isEqualTo(PaymentStatus.IN_FLIGHT);
+        assertThat(channels.isQuiet()).isTrue();
+
+        crash(() -> clock.advance(60_000));
+        assertThat(nextOffer(rest, 2).untilMs()).isLessThanOrEqualTo(clock.millis());
+        refuse(2);
+        assertThat(now().status()).isEqualTo(PaymentStatus.SUCCEEDED);
     }
 
     @Test
