@@ -303,9 +303,9 @@ public final class NodeActors {
     }
 
     private PatientFinder routeFinder(Set<ChannelRef> open) {
-        return new PatientFinder(new GraphRouteFinder(nodeId, graph::graph, directory, outside.view()::height,
-                experience::penalties, system.executionContext()), directory, open, settings.clock(),
-                () -> outside.view().heard().isAfter(Instant.EPOCH));
+        return new PatientFinder(new GraphRouteFinder(nodeId, graph::graph, directory, graph::peerUpdate,
+                outside.view()::height, experience::penalties, system.executionContext()), directory, open,
+                settings.clock(), () -> outside.view().heard().isAfter(Instant.EPOCH));
     }
 
     private void startDirectoryLog(MissingChannels missing) {

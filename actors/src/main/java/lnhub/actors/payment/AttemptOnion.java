@@ -8,6 +8,7 @@ import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentEvent.AttemptStarted;
 import lnhub.actors.payment.PaymentEvent.PaymentStarted;
 import lnhub.protocol.blinding.BlindedPayloadCodec;
+import lnhub.protocol.blinding.BlindedTail;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -19,7 +20,6 @@ import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.onion.OnionBuilder;
-import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -44,30 +44,33 @@ final class AttemptOnion {
                 order.paymentHash(), first.cltvExpiry(), build(order, attempt).onion(), run.untilMs(), 0);
     }
 
-    private static BuiltOnion build(PaymentOrder order, AttemptStarted attempt) {
-        List<RouteHop> hops = attempt.hops();
-        List<PublicKey> nodeIds = new ArrayList<>(hops.size());
-        List<Bytes> payloads = new ArrayList<>(hops.size());
-        for (int i = 0; i < hops.size(); i++) {
-            nodeIds.add(hops.get(i).nodeId());
-            if (i > 0) {
-                payloads.add(forward(hops.get(i)).encode());
-            }
-        }
-        order.tailOf(hops).ifPresentOrElse(tail -> blind(tail.route(), hops.getLast(), order, nodeIds, payloads),
-                () -> payloads.add(last(order, hops.getLast()).encode()));
-        PrivateKey sessionKey = PrivateKey.wrap(attempt.sessionKey().toArray());
-        return OnionBuilder.build(sessionKey, nodeIds, payloads, order.paymentHash());
+    /** Whether an onion has room for the route, with the order's records and blinded path. */
+    static boolean fits(PaymentOrder order, List<RouteHop> hops) {
+        return OnionBuilder.fits(payloads(order, hops));
     }
 
-    /** The path's hops take the place of the introduction node and the payee (BOLT 4, "Route Blinding"). */
-    private static void blind(RouteBlinding.BlindedRoute path, RouteHop last, PaymentOrder order,
-            List<PublicKey> nodeIds, List<Bytes> payloads) {
-        nodeIds.removeLast();
-        path.hops().stream().skip(1).forEach(hop -> nodeIds.add(hop.blindedNodeId()));
-        payloads.removeLast();
-        payloads.addAll(BlindedPayloadCodec.write(path.hops(), Optional.of(path.firstPathKey()), last.amountMsat(),
-                last.cltvExpiry(), order.amountMsat()));
+    /** A blinded path's hops take the place of the payee (BOLT 4, "Route Blinding"). */
+    private static BuiltOnion build(PaymentOrder order, AttemptStarted attempt) {
+        List<RouteHop> hops = attempt.hops();
+        List<PublicKey> nodeIds = new ArrayList<>(hops.stream().map(RouteHop::nodeId).toList());
+        order.tailOf(hops).ifPresent(tail -> {
+            nodeIds.removeLast();
+            tail.route().hops().stream().skip(1).forEach(hop -> nodeIds.add(hop.blindedNodeId()));
+        });
+        PrivateKey sessionKey = PrivateKey.wrap(attempt.sessionKey().toArray());
+        return OnionBuilder.build(sessionKey, nodeIds, payloads(order, hops), order.paymentHash());
+    }
+
+    /** A blinded path's payloads take the place of the introduction node's and the payee's. */
+    private static List<Bytes> payloads(PaymentOrder order, List<RouteHop> hops) {
+        List<Bytes> payloads = new ArrayList<>(hops.stream().skip(1).map(next -> forward(next).encode()).toList());
+        RouteHop last = hops.getLast();
+        order.tailOf(hops).map(BlindedTail::route).ifPresentOrElse(path -> {
+            payloads.removeLast();
+            payloads.addAll(BlindedPayloadCodec.write(path.hops(), Optional.of(path.firstPathKey()), last.amountMsat(),
+                    last.cltvExpiry(), order.amountMsat()));
+        }, () -> payloads.add(last(order, last).encode()));
+        return payloads;
     }
 
     /** Who has failed, counted in the hops of the attempt: all of a blinded path but the payee is its first node. */

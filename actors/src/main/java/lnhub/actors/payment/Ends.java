@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import lnhub.actors.forward.Circle;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.forward.PeerPolicies;
 import lnhub.protocol.blinding.BlindedTail;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.ShortChannelId;
-import lnhub.routing.graph.Graph;
 import lnhub.routing.path.FirstHop;
 import lnhub.routing.path.HintedChannel;
 
@@ -33,9 +33,11 @@ record Ends(List<FirstHop> local, PublicKey destination, List<HintedChannel> hin
     private static Ends blinded(List<BlindedTail> tails, List<FirstHop> local) {
         return new Ends(local, Circle.OURSELVES, IntStream.range(0, tails.size()).mapToObj(i -> {
             PaymentPath.Terms terms = tails.get(i).terms();
+            // lnd writes a maximum of 0 into a path without channels, and reads it as no limit.
+            long maximumMsat = terms.htlcMaximumMsat() == 0 ? Long.MAX_VALUE : terms.htlcMaximumMsat();
             return new HintedChannel(tails.get(i).route().firstNodeId(), Circle.OURSELVES, new ShortChannelId(i),
                     terms.feeBaseMsat(), terms.feeProportionalMillionths(), terms.cltvExpiryDelta(),
-                    terms.htlcMinimumMsat(), terms.htlcMaximumMsat());
+                    terms.htlcMinimumMsat(), maximumMsat);
         }).toList());
     }
 
@@ -43,18 +45,13 @@ record Ends(List<FirstHop> local, PublicKey destination, List<HintedChannel> hin
      * A payment to ourselves moves money from one of our channels into another. The operator has said by which it
      * leaves, or with whom it comes back, or both; no channel does both.
      */
-    static Ends circular(PaymentOrder order, List<FirstHop> local, Collection<NodeChannel> ours, Graph graph) {
-        List<HintedChannel> back = new ArrayList<>();
-        for (NodeChannel channel : ours) {
-            boolean wanted = order.limits().lastHop().map(channel.peer()::equals).orElse(true)
-                    && !order.limits().outgoingChannels().contains(channel.shortChannelId());
-            if (channel.usable() && wanted) {
-                Circle.back(channel, graph).ifPresent(back::add);
-            }
-        }
-        List<FirstHop> out = local.stream().filter(hop ->
-                back.stream().noneMatch(hint -> hint.shortChannelId().equals(hop.shortChannelId()))).toList();
-        return new Ends(out, Circle.OURSELVES, back);
+    static List<Ends> circular(PaymentOrder order, List<NodeChannel> out, Collection<NodeChannel> ours,
+            PeerPolicies peers) {
+        List<NodeChannel> back = ours.stream().filter(channel -> channel.usable()
+                && order.limits().lastHop().map(channel.peer()::equals).orElse(true)
+                && !order.limits().outgoingChannels().contains(channel.shortChannelId())).toList();
+        return Circle.sides(out, back, peers).stream()
+                .map(sides -> new Ends(sides.out(), Circle.OURSELVES, sides.back())).toList();
     }
 
     private static List<HintedChannel> hints(List<RoutingHint> hints, PublicKey payee) {

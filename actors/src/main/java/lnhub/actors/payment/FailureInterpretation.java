@@ -7,8 +7,10 @@ import java.util.Set;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.RouteFinder.Avoided;
 import lnhub.actors.payment.RouteFinder.AvoidedChannel;
+import lnhub.actors.payment.RouteFinder.Underpaid;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
+import lnhub.routing.path.DirectedChannel;
 
 /** What failures teach the sender (BOLT 4, "Receiving Failure Codes"). For one payment only: nothing is gossiped. */
 final class FailureInterpretation {
@@ -16,12 +18,14 @@ final class FailureInterpretation {
     private static final int TEMPORARY_CHANNEL_FAILURE = FailureMessage.UPDATE | 7;
     /** Times the failures that a payment may have: parts that came back for want of others are no failures. */
     private static final int MOST_IN_ALL = 10;
+    private static final int FEE_INSUFFICIENT = FailureMessage.UPDATE | 12;
     private static final int MPP_TIMEOUT = 23;
     private static final int INVALID_ONION_PAYLOAD = FailureMessage.PERM | 22;
 
     private final PublicKey self;
     private final Set<PublicKey> nodes = new HashSet<>();
     private final Set<AvoidedChannel> channels = new HashSet<>();
+    private final Set<Underpaid> underpaid = new HashSet<>();
 
     private FailureInterpretation(PublicKey self) {
         this.self = self;
@@ -65,7 +69,7 @@ final class FailureInterpretation {
                 lessons.learn(attempt.start().hops(), failed);
             }
         }
-        return new Avoided(lessons.nodes, lessons.channels);
+        return new Avoided(lessons.nodes, lessons.channels, lessons.underpaid);
     }
 
     /** The payee gives it back since other parts have not come. From anybody else that is a lie. */
@@ -88,6 +92,11 @@ final class FailureInterpretation {
             avoidChannel(hops, Math.max(0, source - 1), failed.code());
         } else if ((failed.code() & FailureMessage.NODE) != 0 || failed.code() == INVALID_ONION_PAYLOAD) {
             nodes.add(hops.get(source - 1).nodeId());
+        } else if (failed.code() == FEE_INSUFFICIENT) {
+            RouteHop in = hops.get(source - 1);
+            RouteHop out = hops.get(source);
+            underpaid.add(new Underpaid(new DirectedChannel(out.shortChannelId(), in.nodeId()), out.amountMsat(),
+                    in.amountMsat() - out.amountMsat()));
         } else {
             avoidChannel(hops, source, failed.code());
         }
@@ -97,7 +106,12 @@ final class FailureInterpretation {
     private void avoidChannel(List<RouteHop> hops, int index, int code) {
         PublicKey from = index == 0 ? self : hops.get(index - 1).nodeId();
         // It had too little, most likely: half of that may do.
-        long fromMsat = code == TEMPORARY_CHANNEL_FAILURE ? hops.get(index).amountMsat() / 3 * 2 : 0;
+        long fromMsat = mayCarryLess(code) ? hops.get(index).amountMsat() / 3 * 2 : 0;
         channels.add(new AvoidedChannel(hops.get(index).shortChannelId(), from, fromMsat));
+    }
+
+    /** Whether a lack of balance may be the cause. A blinded path gives the same code for every cause (BOLT 4). */
+    static boolean mayCarryLess(int code) {
+        return code == TEMPORARY_CHANNEL_FAILURE || code == FailureMessage.INVALID_ONION_BLINDING;
     }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -17,12 +18,14 @@ import java.util.stream.Stream;
 import lnhub.actors.forward.Circle;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.forward.PeerPolicies;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.path.CurrentPathFinder;
-import lnhub.routing.path.FirstHop;
 import lnhub.routing.path.Hop;
 import lnhub.routing.path.NodePair;
 import lnhub.routing.path.PathFinder;
@@ -38,17 +41,20 @@ public final class GraphRouteFinder implements RouteFinder {
     private final PublicKey nodeId;
     private final CurrentPathFinder paths;
     private final NodeChannels channels;
+    private final Function<ShortChannelId, Optional<ChannelUpdate>> peerUpdates;
     private final IntSupplier blockHeight;
     private final LongFunction<Map<NodePair, Long>> penalties;
     private final Executor executor;
     private final GivenPaths given = new GivenPaths();
 
     /** @param penalties what earlier payments have taught, for an amount: by how much ways should be cheaper */
-    public GraphRouteFinder(PublicKey nodeId, Supplier<Graph> graph, NodeChannels channels, IntSupplier blockHeight,
+    public GraphRouteFinder(PublicKey nodeId, Supplier<Graph> graph, NodeChannels channels,
+            Function<ShortChannelId, Optional<ChannelUpdate>> peerUpdates, IntSupplier blockHeight,
             LongFunction<Map<NodePair, Long>> penalties, Executor executor) {
         this.nodeId = nodeId;
         this.paths = new CurrentPathFinder(graph);
         this.channels = channels;
+        this.peerUpdates = peerUpdates;
         this.blockHeight = blockHeight;
         this.penalties = penalties;
         this.executor = executor;
@@ -97,8 +103,9 @@ public final class GraphRouteFinder implements RouteFinder {
         if (chosen.isPresent() && wanted.avoided().equals(Avoided.NOTHING)) {
             return new Answer.Found(List.of(chosen.get()));
         }
-        List<FirstHop> local = local(wanted, ours);
-        if (!isEnough(wanted, local.stream().map(FirstHop::sendableMsat))) {
+        List<NodeChannel> local = ours.stream()
+                .filter(channel -> channel.usable() && isWanted(channel, order) && channel.freeSlots() > 0).toList();
+        if (!isEnough(wanted, local.stream().map(NodeChannel::sendableMsat))) {
             // A peer that is away is no lack of money: after a restart all are, for a moment.
             boolean away = isEnough(wanted, ours.stream().filter(channel -> isWanted(channel, order))
                     .map(NodeChannel::sendableMsat));
@@ -110,9 +117,12 @@ public final class GraphRouteFinder implements RouteFinder {
             return new Answer.None(PaymentFailure.NO_ROUTE);
         }
         PathFinder finder = paths.get();
-        Ends ends = order.destination().equals(nodeId) ? Ends.circular(order, local, ours, finder.graph())
-                : Ends.of(order, local);
-        List<Route> routes = new SplitSearch(finder, nodeId, wanted, routeDelta, ends, penalties).run();
+        PeerPolicies peers = new PeerPolicies(finder.graph(), peerUpdates);
+        List<Ends> choices = order.destination().equals(nodeId) ? Ends.circular(order, local, ours, peers)
+                : List.of(Ends.of(order, local.stream().map(peers::firstHop).toList()));
+        List<Route> routes = choices.stream().map(ends -> new SplitSearch(finder, nodeId, wanted, routeDelta, ends,
+                        penalties, route -> AttemptOnion.fits(order, hops(route, order))).run())
+                .filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
         List<Path> paths = new ArrayList<>();
         for (Route route : routes) {
             channels.get(route.hops().getFirst().shortChannelId()).ifPresent(first ->
@@ -137,17 +147,6 @@ public final class GraphRouteFinder implements RouteFinder {
     private static boolean isEnough(Wanted wanted, Stream<Long> sendableMsat) {
         return sendableMsat.sorted(Comparator.reverseOrder()).limit(wanted.maxPaths()).mapToLong(Long::longValue).sum()
                 >= wanted.amountMsat();
-    }
-
-    private static List<FirstHop> local(Wanted wanted, Collection<NodeChannel> ours) {
-        List<FirstHop> local = new ArrayList<>();
-        for (NodeChannel channel : ours) {
-            if (channel.usable() && isWanted(channel, wanted.order()) && channel.freeSlots() > 0) {
-                local.add(new FirstHop(channel.shortChannelId(), channel.peer(),
-                        channel.params().remote().htlcMinimumMsat(), channel.sendableMsat()));
-            }
-        }
-        return local;
     }
 
     private static boolean isWanted(NodeChannel channel, PaymentOrder order) {

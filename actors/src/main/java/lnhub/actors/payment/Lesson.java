@@ -75,7 +75,7 @@ public record Lesson(NodePair pair, boolean success, long amountMsat, long atMs)
         // A node that fails is blamed with the way to it; what arrived wrong was changed by the one before.
         boolean reached = !arrived && (failed.code() & FailureMessage.NODE) == 0;
         int blamed = reached ? source : Math.max(1, source - 1);
-        long amountMsat = failed.code() == TEMPORARY_CHANNEL_FAILURE ? hops.get(source).amountMsat() : 0;
+        long amountMsat = FailureInterpretation.mayCarryLess(failed.code()) ? hops.get(source).amountMsat() : 0;
         List<Lesson> lessons = new ArrayList<>(through(hops, blamed, failed.atMs()));
         lessons.addAll(blamed(hops, blamed, Math.min(source + 1, hops.size()), amountMsat, failed.atMs()));
         return lessons;

@@ -7,6 +7,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.routing.path.DirectedChannel;
 
 /** Finds ways for a payment, in the graph of the network and this node's own channels as they are now. */
 @FunctionalInterface
@@ -65,13 +66,22 @@ public interface RouteFinder {
         }
     }
 
-    record Avoided(Set<PublicKey> nodes, Set<AvoidedChannel> channels) {
+    record Avoided(Set<PublicKey> nodes, Set<AvoidedChannel> channels, Set<Underpaid> underpaid) {
         public static final Avoided NOTHING = new Avoided(Set.of(), Set.of());
 
         public Avoided {
             nodes = Set.copyOf(nodes);
             channels = Set.copyOf(channels);
+            underpaid = Set.copyOf(underpaid);
         }
+
+        public Avoided(Set<PublicKey> nodes, Set<AvoidedChannel> channels) {
+            this(nodes, channels, Set.of());
+        }
+    }
+
+    /** A node has answered fee_insufficient when it was offered {@code feeMsat} to forward {@code amountMsat}. */
+    record Underpaid(DirectedChannel channel, long amountMsat, long feeMsat) {
     }
 
     /**

@@ -2,17 +2,25 @@ package lnhub.actors.payment;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import lnhub.actors.payment.RouteFinder.Underpaid;
 import lnhub.actors.payment.RouteFinder.Wanted;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Channel;
+import lnhub.routing.graph.Direction;
 import lnhub.routing.path.Avoid;
 import lnhub.routing.path.DirectedChannel;
 import lnhub.routing.path.FirstHop;
+import lnhub.routing.path.HintedChannel;
 import lnhub.routing.path.Hop;
 import lnhub.routing.path.NodePair;
 import lnhub.routing.path.PathFinder;
@@ -36,18 +44,20 @@ final class SplitSearch {
     private final int maxCltvExpiryDelta;
     private final Ends ends;
     private final LongFunction<Map<NodePair, Long>> penalties;
+    private final Predicate<Route> fitsOnion;
     private final List<Route> found = new ArrayList<>();
     private final Map<DirectedChannel, Long> used = new HashMap<>();
 
     /** @param penalties of earlier payments, for an amount */
     SplitSearch(PathFinder finder, PublicKey self, Wanted wanted, int maxCltvExpiryDelta, Ends ends,
-            LongFunction<Map<NodePair, Long>> penalties) {
+            LongFunction<Map<NodePair, Long>> penalties, Predicate<Route> fitsOnion) {
         this.finder = finder;
         this.self = self;
         this.wanted = wanted;
         this.maxCltvExpiryDelta = maxCltvExpiryDelta;
         this.ends = ends;
         this.penalties = penalties;
+        this.fitsOnion = fitsOnion;
     }
 
     /** @return routes that bring all that is wanted, or none */
@@ -88,23 +98,50 @@ final class SplitSearch {
         return next < part && !leavesDust ? next : 0;
     }
 
+    /** The best route that fits into an onion: if the cheapest does not, a shorter one, or another blinded path. */
     private Optional<Route> find(long amountMsat) {
+        Avoid avoid = avoid(amountMsat);
+        List<HintedChannel> hints = new ArrayList<>(ends.hints());
+        while (true) {
+            Optional<Route> cheapest = find(amountMsat, hints, RouteLimits.MAX_HOPS, avoid);
+            Optional<Route> route = cheapest;
+            while (route.isPresent() && !fitsOnion.test(route.get())) {
+                int fewer = route.get().hops().size() - 1;
+                route = fewer == 0 ? Optional.empty() : find(amountMsat, hints, fewer, avoid);
+            }
+            if (route.isPresent() || cheapest.isEmpty() || !isBlinded()) {
+                return route;
+            }
+            hints.removeIf(path -> path.shortChannelId().equals(cheapest.get().hops().getLast().shortChannelId()));
+        }
+    }
+
+    private boolean isBlinded() {
+        return !wanted.order().blindedTails().isEmpty();
+    }
+
+    private Optional<Route> find(long amountMsat, List<HintedChannel> hints, int maxHops, Avoid avoid) {
         long feeMsat = found.stream().mapToLong(Route::feeMsat).sum();
         List<FirstHop> local = new ArrayList<>();
         for (FirstHop hop : ends.local()) {
             long left = hop.sendableMsat() - used(hop.shortChannelId(), self);
             if (left >= amountMsat) {
-                local.add(new FirstHop(hop.shortChannelId(), hop.peer(), hop.htlcMinimumMsat(), left));
+                local.add(new FirstHop(hop.shortChannelId(), hop.peer(), hop.htlcMinimumMsat(), left, hop.inbound()));
             }
         }
-        RouteRequest request = new RouteRequest(self, ends.destination(), amountMsat, local, ends.hints(),
-                new RouteLimits(wanted.maxFeeMsat() - feeMsat, maxCltvExpiryDelta, RouteLimits.MAX_HOPS),
-                RouteCost.DEFAULT, avoid(amountMsat));
+        RouteRequest request = new RouteRequest(self, ends.destination(), amountMsat, local, hints,
+                new RouteLimits(wanted.maxFeeMsat() - feeMsat, maxCltvExpiryDelta, maxHops), RouteCost.DEFAULT, avoid);
         return finder.find(request) instanceof RouteResult.Found(Route route) ? Optional.of(route) : Optional.empty();
     }
 
     private Avoid avoid(long amountMsat) {
         Map<DirectedChannel, Long> banned = new HashMap<>();
+        if (isBlinded()) {
+            // Parts prefer separate paths: what one can carry is hidden, and a payee may require it (BOLT 12).
+            ends.hints().stream().filter(path -> used(path.shortChannelId(), path.from()) > 0).forEach(path ->
+                    banned.put(new DirectedChannel(path.shortChannelId(), path.from()),
+                            wanted.maxFeeMsat() + amountMsat));
+        }
         wanted.avoided().channels().stream().filter(channel -> channel.fromMsat() <= amountMsat).forEach(channel ->
                 banned.put(new DirectedChannel(channel.shortChannelId(), channel.from()), Avoid.BANNED));
         used.forEach((channel, usedMsat) -> {
@@ -114,7 +151,28 @@ final class SplitSearch {
                 banned.put(channel, Avoid.BANNED);
             }
         });
-        return new Avoid(wanted.avoided().nodes(), banned, penalties.apply(amountMsat));
+        Set<PublicKey> undiscounted = new HashSet<>();
+        for (Underpaid underpaid : wanted.avoided().underpaid()) {
+            undiscounted.add(underpaid.channel().from());
+            if (outboundFeeMsat(underpaid.channel(), underpaid.amountMsat()) <= underpaid.feeMsat()) {
+                // Neither a withdrawn discount nor a newer policy explains it, so it would be refused again.
+                banned.put(underpaid.channel(), Avoid.BANNED);
+            }
+        }
+        return new Avoid(wanted.avoided().nodes(), banned, penalties.apply(amountMsat), undiscounted);
+    }
+
+    /** The least that a search would now offer for the channel without a discount; 0 if it is not known. */
+    private long outboundFeeMsat(DirectedChannel over, long amountMsat) {
+        Stream<Long> announced = finder.graph().channel(over.shortChannelId())
+                .flatMap(channel -> channel.direction(channel.nodeId(0).equals(over.from()) ? 0 : 1))
+                .map(Direction::update).map(update ->
+                        RelayPolicy.feeMsat(update.feeBaseMsat(), update.feeProportionalMillionths(), amountMsat))
+                .stream();
+        Stream<Long> hinted = ends.hints().stream()
+                .filter(hint -> new DirectedChannel(hint.shortChannelId(), hint.from()).equals(over))
+                .map(hint -> RelayPolicy.feeMsat(hint.feeBaseMsat(), hint.feeProportionalMillionths(), amountMsat));
+        return Stream.concat(announced, hinted).min(Long::compare).orElse(0L);
     }
 
     private void take(Route route) {

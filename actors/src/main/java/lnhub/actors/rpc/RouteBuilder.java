@@ -5,14 +5,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import lnhub.actors.api.RoutingApi.BuildRoute;
-import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.forward.PeerPolicies;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
+import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
+import lnhub.routing.path.FirstHop;
 import lnhub.routing.path.Hop;
 import lnhub.routing.path.Route;
 
@@ -22,8 +25,9 @@ final class RouteBuilder {
     private final BuildRoute request;
     private final Graph graph;
     private final List<Hop> hops = new ArrayList<>();
+    /** What the first node of the route so far forwards, and its outbound fee for that. */
     private long amountMsat;
-    private long feeMsat;
+    private long outboundFeeMsat;
     private int cltvExpiryDelta;
 
     private RouteBuilder(ApiServices services, BuildRoute request) {
@@ -42,38 +46,63 @@ final class RouteBuilder {
         return new Route(builder.hops);
     }
 
+    /** A channel in the direction of the route, and what its HTLC would carry. */
+    private record Step(ChannelUpdate update, long htlcMsat) {
+
+        boolean carries(long msat) {
+            return Long.compareUnsigned(update.htlcMinimumMsat(), msat) <= 0
+                    && Long.compareUnsigned(update.htlcMaximumMsat(), msat) >= 0;
+        }
+    }
+
     private void relay(PublicKey from, PublicKey to) {
-        ChannelUpdate update = RouteQueries.channels(graph, to)
+        List<Step> steps = RouteQueries.channels(graph, to)
                 .filter(channel -> !channel.isSpent() && RouteQueries.other(channel, to).equals(from)
                         && !request.outgoingChannel().equals(Optional.of(channel.shortChannelId())))
-                .flatMap(channel -> channel.direction(channel.nodeId(0).equals(from) ? 0 : 1).stream())
-                .filter(Direction::enabled).map(Direction::update).filter(this::carries)
-                .min(Comparator.comparingLong(this::feeMsat).thenComparing(ChannelUpdate::cltvExpiryDelta))
+                .flatMap(channel -> step(channel, channel.nodeId(0).equals(from) ? 0 : 1).stream())
+                .filter(step -> step.carries(step.htlcMsat())).toList();
+        // The node may forward over any of them (BOLT 4, "Non-strict Forwarding"), so the highest inbound fee counts.
+        long htlcMsat = steps.stream().mapToLong(Step::htlcMsat).max().orElseGet(() -> htlcMsat(InboundFee.NONE));
+        ChannelUpdate update = steps.stream().filter(step -> step.carries(htlcMsat)).map(Step::update)
+                .min(Comparator.<ChannelUpdate>comparingLong(each -> feeMsat(each, htlcMsat))
+                        .thenComparing(ChannelUpdate::cltvExpiryDelta))
                 .orElseThrow(() -> Refusals.notFound("no public channel from " + from + " to " + to + " carries "
-                        + amountMsat + " msat"));
-        hops.addFirst(new Hop(to, update.shortChannelId(), amountMsat, feeMsat, cltvExpiryDelta));
-        feeMsat = feeMsat(update);
-        amountMsat = Math.addExact(amountMsat, feeMsat);
+                        + htlcMsat + " msat"));
+        hops.addFirst(new Hop(to, update.shortChannelId(), htlcMsat, htlcMsat - amountMsat, cltvExpiryDelta));
+        amountMsat = htlcMsat;
+        outboundFeeMsat = feeMsat(update, htlcMsat);
         cltvExpiryDelta += update.cltvExpiryDelta();
     }
 
-    private boolean carries(ChannelUpdate update) {
-        return Long.compareUnsigned(update.htlcMinimumMsat(), amountMsat) <= 0
-                && Long.compareUnsigned(update.htlcMaximumMsat(), amountMsat) >= 0;
+    private Optional<Step> step(Channel channel, int direction) {
+        InboundFee inbound = channel.direction(1 - direction).map(other -> InboundFee.of(other.update()))
+                .orElse(InboundFee.NONE);
+        return channel.direction(direction).filter(Direction::enabled)
+                .map(used -> new Step(used.update(), htlcMsat(inbound)));
     }
 
-    private long feeMsat(ChannelUpdate update) {
-        return RelayPolicy.feeMsat(update.feeBaseMsat(), update.feeProportionalMillionths(), amountMsat);
+    /** What the first node of the route so far must get over a channel with this inbound fee. The payee has none. */
+    private long htlcMsat(InboundFee inbound) {
+        return hops.isEmpty() ? amountMsat : Math.addExact(amountMsat, inbound.totalMsat(amountMsat, outboundFeeMsat));
+    }
+
+    private static long feeMsat(ChannelUpdate update, long htlcMsat) {
+        return RelayPolicy.feeMsat(update.feeBaseMsat(), update.feeProportionalMillionths(), htlcMsat);
     }
 
     private void begin(PublicKey peer) {
-        Optional<NodeChannel> first = services.channels().all().with(peer).stream()
-                .filter(channel -> channel.usable() && channel.sendableMsat() >= amountMsat
-                        && channel.params().remote().htlcMinimumMsat() <= amountMsat
+        PeerPolicies peers = new PeerPolicies(graph, services.network().peerUpdates());
+        FirstHop first = services.channels().all().with(peer).stream()
+                .filter(channel -> channel.usable()
                         && request.outgoingChannel().map(channel.shortChannelId()::equals).orElse(true)
                         && hops.stream().noneMatch(hop -> hop.shortChannelId().equals(channel.shortChannelId())))
-                .max(Comparator.comparingLong(NodeChannel::sendableMsat));
-        hops.addFirst(new Hop(peer, first.orElseThrow(() -> Refusals.notFound("no channel of ours to " + peer
-                + " can send " + amountMsat + " msat now")).shortChannelId(), amountMsat, feeMsat, cltvExpiryDelta));
+                .map(peers::firstHop).filter(own -> own.sendableMsat() >= htlcMsat(own.inbound())
+                        && own.htlcMinimumMsat() <= htlcMsat(own.inbound()))
+                .min(Comparator.<FirstHop>comparingLong(own -> htlcMsat(own.inbound()))
+                        .thenComparingLong(own -> -own.sendableMsat()))
+                .orElseThrow(() -> Refusals.notFound("no channel of ours to " + peer + " can send "
+                        + htlcMsat(InboundFee.NONE) + " msat now"));
+        long htlcMsat = htlcMsat(first.inbound());
+        hops.addFirst(new Hop(peer, first.shortChannelId(), htlcMsat, htlcMsat - amountMsat, cltvExpiryDelta));
     }
 }

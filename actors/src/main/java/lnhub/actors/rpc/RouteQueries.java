@@ -13,6 +13,7 @@ import lnhub.actors.api.RoutingApi.Pair;
 import lnhub.actors.api.RoutingApi.Wishes;
 import lnhub.actors.forward.Circle;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.forward.PeerPolicies;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.crypto.PublicKey;
@@ -22,7 +23,6 @@ import lnhub.routing.graph.Graph;
 import lnhub.routing.path.Avoid;
 import lnhub.routing.path.CurrentPathFinder;
 import lnhub.routing.path.DirectedChannel;
-import lnhub.routing.path.FirstHop;
 import lnhub.routing.path.HintedChannel;
 import lnhub.routing.path.PathFinder;
 import lnhub.routing.path.Route;
@@ -56,13 +56,10 @@ final class RouteQueries {
                 "a route to this node itself needs to know by which channels it leaves (outgoing_chan_ids), with whom"
                 + " it comes back (last_hop_pubkey), or both");
         RouteLimits limits = limits(query);
-        return services.tables().ask(() -> switch (search(query, limits)) {
-            case RouteResult.Found found ->
-                    List.of(route(Circle.real(found.route(), query.destination()), query.finalCltvExpiryDelta()));
-            // Clients know by these words that there is nothing left to try.
-            case RouteResult.BeyondLimits beyond -> throw Refusals.notFound(NO_PATH);
-            case RouteResult.NoPath none -> throw Refusals.notFound(NO_PATH);
-        });
+        // Clients know by these words that there is nothing left to try.
+        return services.tables().ask(() -> List.of(route(Circle.real(
+                search(query, limits).orElseThrow(() -> Refusals.notFound(NO_PATH)), query.destination()),
+                query.finalCltvExpiryDelta())));
     }
 
     private boolean isCircular(QueryRoutes query) {
@@ -80,18 +77,25 @@ final class RouteQueries {
         return new RouteLimits(query.feeLimitMsat(), limit - query.finalCltvExpiryDelta(), RouteLimits.MAX_HOPS);
     }
 
-    private RouteResult search(QueryRoutes query, RouteLimits limits) {
+    private Optional<Route> search(QueryRoutes query, RouteLimits limits) {
         PathFinder finder = paths.get();
         PublicKey end = isCircular(query) ? Circle.OURSELVES : query.destination();
         Avoid avoid = avoid(query.wishes(), finder.graph(), end);
-        List<HintedChannel> hints = (isCircular(query) ? back(query.wishes(), finder.graph()) : hints(query)).stream()
-                .filter(hint -> !hint.to().equals(end) || mayEnd(query.wishes(), hint.from())).toList();
-        List<FirstHop> local = services.channels().all().all().stream()
-                .filter(channel -> mayBegin(channel, query, avoid)).map(RouteQueries::own)
-                .filter(own -> hints.stream().noneMatch(hint -> hint.shortChannelId().equals(own.shortChannelId())))
-                .toList();
-        return finder.find(new RouteRequest(services.facts().nodeId(), end, query.amountMsat(), local, hints, limits,
-                RouteCost.DEFAULT, avoid));
+        PeerPolicies peers = new PeerPolicies(finder.graph(), services.network().peerUpdates());
+        List<NodeChannel> out = services.channels().all().all().stream()
+                .filter(channel -> mayBegin(channel, query, avoid)).toList();
+        List<Circle.Sides> choices = isCircular(query) ? Circle.sides(out, back(query.wishes()), peers)
+                : List.of(toAnother(query, out, peers));
+        return choices.stream().map(sides -> finder.find(new RouteRequest(services.facts().nodeId(), end,
+                        query.amountMsat(), sides.out(), sides.back(), limits, RouteCost.DEFAULT, avoid)))
+                .flatMap(result -> result instanceof RouteResult.Found(Route route) ? Stream.of(route) : Stream.empty())
+                .findFirst();
+    }
+
+    private static Circle.Sides toAnother(QueryRoutes query, List<NodeChannel> out, PeerPolicies peers) {
+        return new Circle.Sides(out.stream().map(peers::firstHop).toList(), hints(query).stream()
+                .filter(hint -> !hint.to().equals(query.destination()) || mayEnd(query.wishes(), hint.from()))
+                .toList());
     }
 
     private static boolean mayEnd(Wishes wishes, PublicKey last) {
@@ -108,12 +112,10 @@ final class RouteQueries {
                 && (!channel.peer().equals(query.destination()) || mayEnd(wishes, self));
     }
 
-    /** No channel is both the way out and the way back. */
-    private List<HintedChannel> back(Wishes wishes, Graph graph) {
-        return services.channels().all().all().stream().filter(NodeChannel::usable)
-                .filter(channel -> !wishes.outgoingChannels().contains(channel.shortChannelId())
-                        && !wishes.ignoredPairs().contains(new Pair(channel.peer(), services.facts().nodeId())))
-                .flatMap(channel -> Circle.back(channel, graph).stream()).toList();
+    private List<NodeChannel> back(Wishes wishes) {
+        return services.channels().all().all().stream().filter(channel -> channel.usable()
+                && mayEnd(wishes, channel.peer()) && !wishes.outgoingChannels().contains(channel.shortChannelId())
+                && !wishes.ignoredPairs().contains(new Pair(channel.peer(), services.facts().nodeId()))).toList();
     }
 
     private static Avoid avoid(Wishes wishes, Graph graph, PublicKey end) {
@@ -141,11 +143,6 @@ final class RouteQueries {
 
     static PublicKey other(Channel channel, PublicKey nodeId) {
         return channel.nodeId(channel.nodeId(0).equals(nodeId) ? 1 : 0);
-    }
-
-    static FirstHop own(NodeChannel channel) {
-        return new FirstHop(channel.shortChannelId(), channel.peer(), channel.params().remote().htlcMinimumMsat(),
-                channel.sendableMsat());
     }
 
     private static List<HintedChannel> hints(QueryRoutes query) {

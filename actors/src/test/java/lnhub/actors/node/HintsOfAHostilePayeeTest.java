@@ -53,7 +53,7 @@ class HintsOfAHostilePayeeTest {
             .with(announced(3, TestStates.PEER, HIS_ROUTER, 100)).with(announced(4, HIS_ROUTER, SHOP, 9_000));
     private final Map<NodePair, Long> penalties = new HashMap<>();
     private final GraphRouteFinder finder = new GraphRouteFinder(TestStates.NODE, () -> graph, channels,
-            () -> HEIGHT, amountMsat -> penalties, Runnable::run);
+            _ -> Optional.empty(), () -> HEIGHT, amountMsat -> penalties, Runnable::run);
 
     @BeforeEach
     void open() {

@@ -37,7 +37,7 @@ class GraphRouteFinderTest {
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE));
     private Graph graph = Graph.EMPTY;
     private final GraphRouteFinder finder = new GraphRouteFinder(TestStates.NODE, () -> graph, channels,
-            () -> HEIGHT, amountMsat -> Map.of(), Runnable::run);
+            _ -> Optional.empty(), () -> HEIGHT, amountMsat -> Map.of(), Runnable::run);
 
     @BeforeEach
     void open() {

@@ -46,6 +46,7 @@ class PatientFinderTest {
     /** What happens on other threads during each of the next searches, after it has looked at the channels. */
     private final Deque<Runnable> meanwhile = new ArrayDeque<>();
     private final PatientFinder finder = new PatientFinder(new GraphRouteFinder(TestStates.NODE, this::graph, channels,
+            _ -> Optional.empty(),
             () -> 500, amountMsat -> Map.of(), Runnable::run), channels, List.of(TestStates.ref(1)),
             () -> Instant.ofEpochMilli(nowMs), () -> chainIsHeard, ms -> then -> pauses.add(new Pause(ms, then)));
 

@@ -27,6 +27,7 @@ import lnhub.actors.api.RoutingApi.Pair;
 import lnhub.actors.api.RoutingApi.RoutedHtlc;
 import lnhub.actors.api.RoutingApi.Wishes;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.payment.TestChannels;
 import lnhub.actors.services.PaymentApi;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
@@ -35,6 +36,7 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Features;
+import lnhub.routing.forward.InboundFee;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** We have two channels with a peer, who has one with the shop, and one with a detour to it. */
 @Timeout(120)
@@ -239,5 +243,29 @@ class RoutingCallsTest {
                 new PolicyUpdate(7, 8, DELTA, Optional.empty(), Optional.empty(), Optional.empty())))).isEmpty();
 
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
+    }
+
+    /** The detour asks for 100 msat, less its inbound fee on the channel from the peer and on a parallel one. */
+    @ParameterizedTest
+    @CsvSource({"0, -60, -60, 540", "-500, -900, -900, 0", "0, -60, -10, 590", "20, 30, 0, 650"})
+    void routesThatAreFoundOrBuiltTakeInboundFees(int ofPeer, int ofDetour, int ofParallel, long feeMsat)
+            throws Exception {
+        hub.graph.set(hub.graph.get().without(TO_SHOP)
+                .with(TestChannels.between(TestStates.id(1), TestStates.NODE, TestStates.PEER, 0,
+                        new InboundFee(ofPeer, 0)))
+                .with(TestChannels.between(TO_DETOUR, TestStates.PEER, DETOUR, 500, new InboundFee(ofDetour, 0)))
+                .with(TestChannels.between(TestStates.id(9), TestStates.PEER, DETOUR, 500,
+                        new InboundFee(ofParallel, 0))));
+
+        assertThat(TestHub.get(find(SHOP, wishes(Set.of(), Set.of(), Set.of(), null))).getFirst().totalFeesMsat())
+                .isEqualTo(feeMsat);
+        assertThat(TestHub.get(hub.api.routing().build(new BuildRoute(AMOUNT, DELTA, Optional.of(TestStates.id(1)),
+                List.of(TestStates.PEER, DETOUR, SHOP)))).totalFeesMsat()).isEqualTo(feeMsat);
+    }
+
+    @Test
+    void aLastHopAloneGivesARouteBetweenTwoChannelsWithIt() throws Exception {
+        assertThat(way(TestStates.NODE, new Wishes(Set.of(), Set.of(), Set.of(), Optional.of(TestStates.PEER),
+                List.of(), OptionalInt.empty()))).containsExactlyInAnyOrder(TestStates.id(1), TestStates.id(2));
     }
 }

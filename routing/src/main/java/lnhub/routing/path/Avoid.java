@@ -13,13 +13,16 @@ import lnhub.protocol.crypto.PublicKey;
  * @param nodes never to be routed through; paying them, or sending from them, is still possible
  * @param penaltiesMsat what to add to the cost of a channel, as if it were a fee; {@link #BANNED} excludes it
  * @param pairsMsat the same for all channels from one node to another, but for those with a penalty of their own
+ * @param undiscounted nodes whose inbound discounts are not relied on
  */
-public record Avoid(Set<PublicKey> nodes, Map<DirectedChannel, Long> penaltiesMsat, Map<NodePair, Long> pairsMsat) {
+public record Avoid(Set<PublicKey> nodes, Map<DirectedChannel, Long> penaltiesMsat, Map<NodePair, Long> pairsMsat,
+        Set<PublicKey> undiscounted) {
     public static final long BANNED = Long.MAX_VALUE;
     public static final Avoid NOTHING = new Avoid(Set.of(), Map.of());
 
     public Avoid {
         nodes = Set.copyOf(nodes);
+        undiscounted = Set.copyOf(undiscounted);
         penaltiesMsat = Map.copyOf(penaltiesMsat);
         // Map.copyOf takes quadratic time where hash codes are the same.
         pairsMsat = Collections.unmodifiableMap(new HashMap<>(pairsMsat));
@@ -30,5 +33,9 @@ public record Avoid(Set<PublicKey> nodes, Map<DirectedChannel, Long> penaltiesMs
 
     public Avoid(Set<PublicKey> nodes, Map<DirectedChannel, Long> penaltiesMsat) {
         this(nodes, penaltiesMsat, Map.of());
+    }
+
+    public Avoid(Set<PublicKey> nodes, Map<DirectedChannel, Long> penaltiesMsat, Map<NodePair, Long> pairsMsat) {
+        this(nodes, penaltiesMsat, pairsMsat, Set.of());
     }
 }

@@ -1,6 +1,7 @@
 package lnhub.routing.path;
 
 import java.util.Arrays;
+import lnhub.routing.forward.InboundFee;
 
 /**
  * Directed channels as parallel arrays, those that lead to the same node next to each other: a search walks backwards
@@ -14,6 +15,8 @@ final class Edges {
     final int[] cltvExpiryDelta;
     final long[] minimumMsat;
     final long[] maximumMsat;
+    /** What the node that the edge leads to adds to its fee for an HTLC that arrives over it. */
+    final InboundFee[] inbound;
     private final int[] start;
     private final int[] filled;
 
@@ -32,6 +35,8 @@ final class Edges {
         cltvExpiryDelta = new int[count];
         minimumMsat = new long[count];
         maximumMsat = new long[count];
+        inbound = new InboundFee[count];
+        Arrays.fill(inbound, InboundFee.NONE);
     }
 
     private Edges(Edges same) {
@@ -44,6 +49,7 @@ final class Edges {
         cltvExpiryDelta = same.cltvExpiryDelta.clone();
         minimumMsat = same.minimumMsat.clone();
         maximumMsat = same.maximumMsat.clone();
+        inbound = same.inbound.clone();
     }
 
     /** The same channels, whose policies may be changed without changing these. */
@@ -73,6 +79,16 @@ final class Edges {
     /** The edge after the last one that leads to the node. */
     int endTo(int node) {
         return start[node + 1];
+    }
+
+    /** Whether an edge that leads to the node has an inbound fee. */
+    boolean hasInboundFee(int node) {
+        for (int edge = firstTo(node); edge < endTo(node); edge++) {
+            if (!inbound[edge].equals(InboundFee.NONE)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The edge of a channel to a node; -1 if there is none. They must have been added in the order of their ids. */

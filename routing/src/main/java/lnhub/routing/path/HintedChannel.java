@@ -9,7 +9,7 @@ import lnhub.protocol.units.ShortChannelId;
  *
  * @param from the entry's {@code pubkey}
  * @param to the next entry's {@code pubkey}, or the payee
- * @param htlcMinimumMsat and the maximum: only a blinded path, which stands for one channel, has them
+ * @param htlcMinimumMsat and the maximum: an invoice's hint has none
  */
 public record HintedChannel(
         PublicKey from,

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.routing.forward.InboundFee;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
@@ -128,6 +129,8 @@ public final class PathFinder {
             return;
         }
         ChannelUpdate update = usable.get().update();
+        edges.inbound[edge] = channel.direction(1 - direction).map(other -> InboundFee.of(other.update()))
+                .orElse(InboundFee.NONE);
         edges.feeBaseMsat[edge] = update.feeBaseMsat();
         edges.feeProportionalMillionths[edge] = update.feeProportionalMillionths();
         edges.cltvExpiryDelta[edge] = update.cltvExpiryDelta();

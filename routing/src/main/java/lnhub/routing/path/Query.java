@@ -21,6 +21,7 @@ final class Query {
     final int destination;
     final Edges extra;
     final BitSet banned = new BitSet();
+    final BitSet undiscounted = new BitSet();
     final BitSet penalised = new BitSet();
     private final Map<Integer, Double> penalties = new HashMap<>();
     private final Map<PublicKey, Integer> strangers = new HashMap<>();
@@ -39,6 +40,8 @@ final class Query {
             }
         }
         banned.clear(source);
+        request.avoid().undiscounted().stream().mapToInt(this::known).filter(node -> node >= 0)
+                .forEach(undiscounted::set);
         request.avoid().pairsMsat().forEach(this::penalise);
         request.avoid().penaltiesMsat().forEach(this::penalise);
     }
@@ -61,6 +64,11 @@ final class Query {
     /** Only what is banned counts from now on: the rest may hide the one way that is within the limits. */
     void forgetAdvice() {
         penalties.replaceAll((edge, penalty) -> penalty == Double.POSITIVE_INFINITY ? penalty : 0.0);
+    }
+
+    /** Whether the node's fee depends on the channel that an HTLC arrives over. */
+    boolean hasInboundFee(int node) {
+        return extra.hasInboundFee(node) || node < network.nodeCount() && network.edges().hasInboundFee(node);
     }
 
     /** Infinite if the edge is banned. */
@@ -101,6 +109,7 @@ final class Query {
         edges.shortChannelId[edge] = local.shortChannelId().value();
         edges.minimumMsat[edge] = local.htlcMinimumMsat();
         edges.maximumMsat[edge] = local.sendableMsat();
+        edges.inbound[edge] = local.inbound();
     }
 
     private void add(Edges edges, HintedChannel hint) {

@@ -62,7 +62,8 @@ public final class RandomNetwork {
     public static Channel with(Channel channel, int direction, RelayPolicy policy, boolean enabled) {
         ChannelUpdate update = new ChannelUpdate(unsigned(), CHAIN, channel.shortChannelId(), TIMESTAMP, 1,
                 direction | (enabled ? 0 : 2), policy.cltvExpiryDelta(), policy.htlcMinimumMsat(),
-                policy.feeBaseMsat(), policy.feeProportionalMillionths(), policy.htlcMaximumMsat(), Bytes.EMPTY);
+                policy.feeBaseMsat(), policy.feeProportionalMillionths(), policy.htlcMaximumMsat(),
+                policy.inbound().encode());
         return channel.with(direction, new Direction(update, UpdateBudget.full(4, TIMESTAMP)));
     }
 

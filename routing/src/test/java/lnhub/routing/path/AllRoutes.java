@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
@@ -24,18 +25,19 @@ final class AllRoutes {
 
     static OptionalLong leastFeeMsat(Graph graph, RouteRequest request) {
         AllRoutes all = new AllRoutes(graph, request);
-        all.walk(request.destination(), request.amountMsat(), 0, 0, new HashSet<>(Set.of(request.destination())));
+        all.walk(request.destination(), request.amountMsat(), 0, 0, 0, new HashSet<>(Set.of(request.destination())));
         return all.best == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(all.best);
     }
 
-    private void walk(PublicKey to, long amountMsat, int delta, int hops, Set<PublicKey> visited) {
-        long fee = amountMsat - request.amountMsat();
-        if (fee > request.limits().maxFeeMsat() || delta > request.limits().maxCltvExpiryDelta()
-                || hops == request.limits().maxHops()) {
+    /** @param outMsat what {@code to} forwards. @param outFee its outbound fee for that */
+    private void walk(PublicKey to, long outMsat, long outFee, int delta, int hops, Set<PublicKey> visited) {
+        if (delta > request.limits().maxCltvExpiryDelta() || hops == request.limits().maxHops()) {
             return;
         }
         for (FirstHop local : request.localChannels()) {
-            if (local.peer().equals(to) && amountMsat >= local.htlcMinimumMsat()
+            long amountMsat = outMsat + (hops == 0 ? 0 : local.inbound().totalMsat(outMsat, outFee));
+            long fee = amountMsat - request.amountMsat();
+            if (local.peer().equals(to) && fee <= request.limits().maxFeeMsat() && amountMsat >= local.htlcMinimumMsat()
                     && amountMsat <= local.sendableMsat()) {
                 best = Math.min(best, fee);
             }
@@ -49,9 +51,11 @@ final class AllRoutes {
                 continue;
             }
             RelayPolicy policy = used.policy();
+            InboundFee inbound = channel.direction(1 - direction).orElseThrow().policy().inbound();
+            long amountMsat = outMsat + (hops == 0 ? 0 : inbound.totalMsat(outMsat, outFee));
             if (amountMsat >= policy.htlcMinimumMsat() && amountMsat <= policy.htlcMaximumMsat()) {
                 visited.add(from);
-                walk(from, amountMsat + policy.feeMsat(amountMsat), delta + policy.cltvExpiryDelta(), hops + 1,
+                walk(from, amountMsat, policy.feeMsat(amountMsat), delta + policy.cltvExpiryDelta(), hops + 1,
                         visited);
                 visited.remove(from);
             }

@@ -16,6 +16,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.NodeAnnouncement;
+import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Graph;
@@ -87,6 +88,38 @@ class PathFinderPropertyTest {
         } else {
             assertThat(finder.find(request)).isInstanceOfSatisfying(RouteResult.Found.class,
                     found -> assertThat(found.route().feeMsat()).isEqualTo(least.getAsLong()));
+        }
+    }
+
+    /**
+     * Base fees only, and one channel for each pair. Where channels work both ways the cheapest walk may be a loop:
+     * then the route that is found instead need not be the cheapest.
+     */
+    @Property(tries = 400)
+    void theFeeIsTheLeastOfAllRoutesWithInboundFees(@ForAll long seed, @ForAll boolean bothWays) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Graph graph = Graph.EMPTY;
+        for (int pair = 0; pair < 36; pair++) {
+            if (pair / 6 < pair % 6 && random.nextInt(3) > 0) {
+                Channel channel = Channel.announced(RandomNetwork.announcement(
+                        pair, RandomNetwork.nodeId(pair / 6), RandomNetwork.nodeId(pair % 6)), 10_000);
+                for (int direction = 0; direction < 2; direction++) {
+                    channel = RandomNetwork.with(channel, direction, new RelayPolicy(random.nextInt(5_000), 0, 40, 0,
+                            10_000_000, new InboundFee(random.nextInt(2) * random.nextInt(-5_000, 500), 0)),
+                            bothWays || direction == 0);
+                }
+                graph = graph.with(channel);
+            }
+        }
+        RouteRequest request = request(graph, random, 6, 100_000, RouteLimits.ofFee(100_000), RouteCost.FEE_ONLY,
+                Avoid.NOTHING);
+        OptionalLong least = AllRoutes.leastFeeMsat(graph, request);
+
+        if (PathFinder.of(graph).find(request) instanceof RouteResult.Found(Route route)) {
+            assertThat(route.hops()).extracting(Hop::nodeId).doesNotHaveDuplicates();
+            assertThat(route.feeMsat()).isBetween(least.orElseThrow(), bothWays ? 100_000 : least.orElseThrow());
+        } else {
+            assertThat(least).isEmpty();
         }
     }
 
