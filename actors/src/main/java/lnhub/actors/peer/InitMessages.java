@@ -51,6 +51,7 @@ public final class InitMessages {
         return length <= KEPT_BYTES ? theirs : new Features(theirs.bits().slice(length - KEPT_BYTES, length));
     }
 
+    /** Channels hosted by a process of the release before send attribution_data only if its feature is listed. */
     static Command.PeerFeatures channelFeatures(Features theirs, Features ours) {
         return new Command.PeerFeatures(both(theirs, ours, Features.SHUTDOWN_ANYSEGWIT),
                 both(theirs, ours, Features.UPFRONT_SHUTDOWN_SCRIPT), both(theirs, ours, Features.LARGE_CHANNELS),

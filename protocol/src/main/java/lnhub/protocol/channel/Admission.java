@@ -59,7 +59,7 @@ sealed interface Admission {
 
     private static Admission admit(Htlc.Received htlc, IncomingOnion onion, boolean busy, Funded funded, Link link,
             Context context) {
-        ReturnPath back = ReturnPath.of(htlc, onion, link);
+        ReturnPath back = ReturnPath.of(htlc, onion);
         return switch (onion.result()) {
             case PayloadResult.Invalid invalid -> reject(back, invalid.failure());
             case PayloadResult.Blinded unusable -> reject(back, Forwarding.BUSY);
@@ -98,7 +98,7 @@ sealed interface Admission {
         HopPayload.Forward judged = payload.carrying(payload.amountToForwardMsat() - onion.roundingMsat());
         return switch (context.relay().choose(htlc, judged, refused, context.heightForDeadlines())) {
             case Relay.Choice.Decline decline ->
-                    reject(ReturnPath.of(htlc, onion, link), told(decline.failure(), payload, context));
+                    reject(ReturnPath.of(htlc, onion), told(decline.failure(), payload, context));
             case Relay.Choice.Via via -> new Forward(
                     new Assignment.ToChannel(onion.peeled().sharedSecret(), via.outgoing(),
                             payload.amountToForwardMsat(), refused,
@@ -122,15 +122,15 @@ sealed interface Admission {
         IncomingOnion onion = peelAgain(htlc, context);
         HopPayload.Forward asked = (HopPayload.Forward) onion.payload();
         return busy || funded.localShutdown().isPresent()
-                ? reject(ReturnPath.of(htlc, onion, link), context.relay().busy(asked.shortChannelId()))
+                ? reject(ReturnPath.of(htlc, onion), context.relay().busy(asked.shortChannelId()))
                 : forward(htlc, onion, amountMsat == 0 ? asked : asked.carrying(amountMsat), List.of(), funded, link,
                         context);
     }
 
     /** How an HTLC ends that has waited, as the upstream peer must be told it. */
-    static Settlement ended(Htlc.Received htlc, Settlement outcome, Link link, Context context) {
+    static Settlement ended(Htlc.Received htlc, Settlement outcome, Context context) {
         IncomingOnion onion = peelAgain(htlc, context);
-        ReturnPath back = ReturnPath.of(htlc, onion, link);
+        ReturnPath back = ReturnPath.of(htlc, onion);
         return outcome instanceof Settlement.Rejected rejected && onion.payload() instanceof HopPayload.Forward asked
                 ? back.failure(told(FailureMessage.decode(rejected.failure()), asked, context)) : back.answer(outcome);
     }
@@ -148,7 +148,7 @@ sealed interface Admission {
                 && !(next instanceof Reject)) {
             return next;
         }
-        return reject(ReturnPath.of(htlc, before, link, context),
+        return reject(ReturnPath.of(htlc, before, context),
                 told(FailureMessage.decode(refusal.failure()), payload, context));
     }
 

@@ -239,7 +239,7 @@ final class Forwarding {
             settle.outgoing().ifPresent(outgoing -> draft.effect(new Effect.AckSettlement(outgoing, settle.htlcId())));
         } else if (found.isPresent() && found.get().isCommitted() && found.get().assignment().isPresent()
                 && !draft.link().isRemoving(settle.htlcId()) && !isAnothersFailure(state.funded(), settle)) {
-            ReturnPath back = ReturnPath.of(found.get(), found.get().assignment().get(), draft.link(), context);
+            ReturnPath back = ReturnPath.of(found.get(), found.get().assignment().get(), context);
             draft.link(draft.link().taking(settle.htlcId()));
             remove(state, settle.htlcId(), back.answer(settle.settlement()), draft);
             requestSign(state.funded().commitments(), draft);
@@ -274,7 +274,7 @@ final class Forwarding {
         if (state instanceof Normal && draft.link().isUp()) {
             Update.Remove remove = new Update.Remove(htlcId, settlement);
             draft.link(draft.link().proposing(remove));
-            draft.effect(new Effect.Send(draft.link().message(remove, state.funded().params().channelId())));
+            draft.effect(new Effect.Send(remove.toMessage(state.funded().params().channelId())));
         } else {
             recordSettlement(state.funded(), htlcId, settlement, draft);
         }

@@ -160,7 +160,7 @@ final class Holding {
             return Decision.none(link);
         }
         DecisionDraft draft = new DecisionDraft(link);
-        Settlement outcome = Admission.ended(held.get(), end.outcome(), link, context);
+        Settlement outcome = Admission.ended(held.get(), end.outcome(), context);
         Forwarding.recordSettlement(state.funded(), end.htlcId(), outcome, draft);
         if (state instanceof Normal && link.isUp()) {
             Forwarding.remove(state, end.htlcId(), outcome, draft);

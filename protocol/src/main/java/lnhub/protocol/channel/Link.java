@@ -11,15 +11,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
-import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.limits.UnsignedUpdates;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.AnnouncementSignatures;
-import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.TlvStream;
-import lnhub.protocol.wire.UpdateMessage;
 
 /**
  * What a channel knows only as long as it lives in memory: the connection, the updates not yet signed, and which of
@@ -98,12 +94,6 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     /** Whether both sides have offered it on this connection. */
     boolean has(int feature) {
         return features.isPresent() && features.get().others().supports(feature);
-    }
-
-    /** The message of an update, for the peer as it is now: it may have been made while that was away. */
-    UpdateMessage message(Update update, Bytes32 channelId) {
-        return (update instanceof Update.Remove(long id, Settlement outcome) && !has(Features.ATTRIBUTION_DATA)
-                ? new Update.Remove(id, outcome.withoutAttribution()) : update).toMessage(channelId);
     }
 
     boolean hasProposals() {

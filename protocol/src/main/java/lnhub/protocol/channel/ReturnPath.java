@@ -9,28 +9,22 @@ import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.wire.Features;
 
 /**
  * Turns the outcome of an incoming HTLC into what its peer is told (BOLT 4, "Returning Errors"; BOLT 2, "Removing an
- * HTLC").
- *
- * @param attributed whether the peer wants attribution_data, or may when it is back
+ * HTLC"). Outside blinded paths every peer gets attribution_data: the record is odd, and LDK reads it without offering
+ * option_attribution_data.
  */
-record ReturnPath(Htlc.Received htlc, Bytes32 sharedSecret, boolean blinded, long heldMs, boolean attributed) {
+record ReturnPath(Htlc.Received htlc, Bytes32 sharedSecret, boolean blinded, long heldMs) {
     /** Of one that ends where it is first looked at, or after an interceptor's time, which is not known. */
-    static ReturnPath of(Htlc.Received htlc, IncomingOnion onion, Link link) {
-        return new ReturnPath(htlc, onion.peeled().sharedSecret(), onion.isBlinded(), 0, isWanted(link));
+    static ReturnPath of(Htlc.Received htlc, IncomingOnion onion) {
+        return new ReturnPath(htlc, onion.peeled().sharedSecret(), onion.isBlinded(), 0);
     }
 
-    static ReturnPath of(Htlc.Received htlc, Assignment assignment, Link link, Context context) {
+    static ReturnPath of(Htlc.Received htlc, Assignment assignment, Context context) {
         return new ReturnPath(htlc, assignment.sharedSecret(),
                 assignment instanceof Assignment.ToChannel to && to.blinded(),
-                assignment.sinceMs() == 0 ? 0 : context.nowMs() - assignment.sinceMs(), isWanted(link));
-    }
-
-    private static boolean isWanted(Link link) {
-        return link.features().isEmpty() || link.has(Features.ATTRIBUTION_DATA);
+                assignment.sinceMs() == 0 ? 0 : context.nowMs() - assignment.sinceMs());
     }
 
     /** The one answer to any failure of an HTLC that came with a path_key. */
@@ -65,7 +59,7 @@ record ReturnPath(Htlc.Received htlc, Bytes32 sharedSecret, boolean blinded, lon
     }
 
     private Bytes attribution(Bytes downstream, Bytes reason) {
-        return attributed ? Attribution.add(sharedSecret, downstream, reason, heldMs) : Bytes.EMPTY;
+        return Attribution.add(sharedSecret, downstream, reason, heldMs);
     }
 
     private static Bytes32 onionHash(Htlc.Received htlc) {

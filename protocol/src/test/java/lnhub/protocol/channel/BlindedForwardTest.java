@@ -223,7 +223,7 @@ class BlindedForwardTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aPeerThatWasAwayGetsAttributionOnlyIfItOffersThat(boolean offers) {
+    void aPeerThatWasAwayGetsAttributionWhetherOrNotItOffersThat(boolean offers) {
         send(Onions.build(1, hops()));
         Pair first = line.getFirst();
         first.disconnect();
@@ -233,7 +233,6 @@ class BlindedForwardTest {
         first.connect();
         run();
 
-        assertThat(holdTimes(first.bob.sent(UpdateFulfillHtlc.class).getLast().tlvs(), Bytes.EMPTY))
-                .hasSize(offers ? 3 : 0);
+        assertThat(holdTimes(first.bob.sent(UpdateFulfillHtlc.class).getLast().tlvs(), Bytes.EMPTY)).hasSize(3);
     }
 }

@@ -190,7 +190,7 @@ class RemovingTest {
         Bytes32 secret = Hashes.sha256(new byte[] {3});
         Htlc.Received htlc = new Htlc.Received(0, 1_000, secret, 100, Bytes.EMPTY, 0, Optional.empty(),
                 Optional.empty(), Optional.empty(), 0, Optional.empty());
-        Settlement upstream = new ReturnPath(htlc, secret, false, 0, false).answer(new Settlement.FailedMalformed(
+        Settlement upstream = new ReturnPath(htlc, secret, false, 0).answer(new Settlement.FailedMalformed(
                 FailureMessage.INVALID_ONION_HMAC, Hashes.sha256(new byte[] {4})));
         assertThat(FailureOnion.unwrap(List.of(secret), ((Settlement.Failed) upstream).reason())
                 .orElseThrow().failure()).isEqualTo(new FailureMessage.InvalidOnionHmac(
