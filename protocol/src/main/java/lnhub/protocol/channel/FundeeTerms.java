@@ -11,7 +11,7 @@ import lnhub.protocol.channel.limits.ChannelPolicy;
  * @param toSelfDelay blocks that the peer waits for its own outputs
  * @param reserveSat what the peer must keep
  * @param minimumDepth confirmations we wait for before channel_ready
- * @param zeroConf whether the peer is trusted with a channel that is used at once, if it asks for that
+ * @param zeroConf whether the peer is trusted with a channel that is used at once
  */
 public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInFlightMsat, int maxAcceptedHtlcs,
         long htlcMinimumMsat, int minimumDepth, boolean zeroConf) {

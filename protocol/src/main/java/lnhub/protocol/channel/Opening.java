@@ -51,15 +51,15 @@ final class Opening {
                         channelType(terms.format())));
     }
 
-    static AcceptChannel accept(OpeningTerms terms, Context context) {
+    /** @param channelType that of open_channel, which is repeated */
+    static AcceptChannel accept(OpeningTerms terms, Features channelType, Context context) {
         SideParams local = terms.local();
         Basepoints keys = local.basepoints();
         return new AcceptChannel(terms.temporaryChannelId(), local.dustLimitSat(), local.maxHtlcValueInFlightMsat(),
                 local.channelReserveSat(), local.htlcMinimumMsat(), terms.zeroConf() ? 0 : terms.minimumDepth(),
                 local.toSelfDelay(), local.maxAcceptedHtlcs(), keys.funding(), keys.revocation(), keys.payment(),
                 keys.delayedPayment(), keys.htlc(), context.signer().commitmentPoint(0),
-                ChannelTlvs.opening(Optional.of(local.upfrontShutdownScript().orElse(Bytes.EMPTY)),
-                        channelType(terms.format()).or(variations(terms.aliasOnly(), terms.zeroConf()))));
+                ChannelTlvs.opening(Optional.of(local.upfrontShutdownScript().orElse(Bytes.EMPTY)), channelType));
     }
 
     static SideParams theirs(OpenChannel m, boolean anySegwit) {

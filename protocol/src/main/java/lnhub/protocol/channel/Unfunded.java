@@ -187,11 +187,13 @@ public record Unfunded() implements ChannelState {
         Opening.check(open, features, context);
         Optional<Features> type = ChannelTlvs.channelType(open.tlvs());
         boolean aliasOnly = link.has(Features.SCID_ALIAS) && type.orElse(Features.EMPTY).isSet(Features.SCID_ALIAS);
-        boolean zeroConf = type.orElse(Features.EMPTY).isSet(Features.ZEROCONF);
-        CommitmentFormat format = Opening.format(type, Opening.variations(aliasOnly, zeroConf));
+        boolean zeroConfType = type.orElse(Features.EMPTY).isSet(Features.ZEROCONF);
+        CommitmentFormat format = Opening.format(type, Opening.variations(aliasOnly, zeroConfType));
         Violation.check(!aliasOnly || !unchecked.announce(), "channel_type of a public channel has option_scid_alias");
-        Violation.check(!zeroConf || accept.terms().zeroConf(),
+        Violation.check(!zeroConfType || accept.terms().zeroConf(),
                 "channel_type has option_zeroconf, which this node does not accept from you");
+        // LDK never puts option_zeroconf into channel_type: it goes by a minimum_depth of 0.
+        boolean zeroConf = zeroConfType || accept.terms().zeroConf() && link.has(Features.SCID_ALIAS);
         SideParams remote = Opening.theirs(open, features.anySegwit());
         SideParams local = accept.terms().in(Opening.ours(open.fundingSat(), remote.dustLimitSat(), features, context,
                 accept.closeScript()), open.fundingSat());
@@ -203,7 +205,7 @@ public record Unfunded() implements ChannelState {
                 accept.terms().minimumDepth(context.policy()), accept.closeScript(), OptionalInt.empty(),
                 Optional.empty(), aliasOnly, zeroConf);
         Opening.checkFirstCommitment(terms);
-        return Decision.of(link.with(Optional.of(terms)), new Effect.Send(Opening.accept(terms, context)));
+        return Decision.of(link.with(Optional.of(terms)), new Effect.Send(Opening.accept(terms, type.get(), context)));
     }
 
     private Decision fundingCreated(FundingCreated created, Link link, Context context) {

@@ -11,11 +11,13 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AcceptChannel;
 import lnhub.protocol.wire.AnnouncementSignatures;
+import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.OpenChannel;
 import lnhub.protocol.wire.TlvStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,9 +32,17 @@ class ZeroConfTest {
 
     private final Pair pair = new Pair();
 
+    @BeforeEach
+    void offerAliases() {
+        offer(ALIAS.or(ZERO_CONF));
+    }
+
+    private void offer(Features features) {
+        pair.features = new Command.PeerFeatures(true, true, true, true, features);
+    }
+
     /** Alice cannot ask for a variation: it is put into her open_channel. */
     private Message answerTo(Features variation, boolean announced, FundeeTerms terms) {
-        pair.features = new Command.PeerFeatures(true, true, true, true, ALIAS);
         pair.announced = announced;
         pair.negotiate(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, PUSHED_MSAT, UnaryOperator.identity());
         pair.bob.wire.clear();
@@ -89,7 +99,43 @@ class ZeroConfTest {
         AcceptChannel accept = (AcceptChannel) answerTo(variation, false, FundeeTerms.TRUSTED);
 
         assertThat(ChannelTlvs.channelType(accept.tlvs())).isEqualTo(ChannelTlvs.channelType(type(variation)));
-        assertThat(accept.minimumDepth()).isEqualTo(zeroConf ? 0 : ChannelPolicy.DEFAULT.minimumDepth());
+        assertThat(accept.minimumDepth()).isZero();
+    }
+
+    /** LDK asks for no variation, and goes by minimum_depth. Without an alias nothing could be routed. */
+    @ParameterizedTest
+    @CsvSource({"true, true, 0", "true, false, 3", "false, true, 3"})
+    void aChannelOfTheBasicTypeIsReadyAtOnceOnlyOnTrust(boolean trusted, boolean aliases, int depth) {
+        offer(aliases ? ALIAS : Features.EMPTY);
+        AcceptChannel accept =
+                (AcceptChannel) answerTo(Features.EMPTY, true, trusted ? FundeeTerms.TRUSTED : FundeeTerms.AS_ALWAYS);
+        assertThat(accept.minimumDepth()).isEqualTo(depth);
+        pair.alice.receive(accept);
+        pair.fund();
+        pair.exchange();
+        assertThat(pair.bob.sent(ChannelReady.class)).hasSize(depth == 0 ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true, false, 1", "false, false, false, 0", "true, true, false, 0", "false, true, true, 0"})
+    void aUsedPrivateChannelRepeatsItsAliasAfterEachReestablish(boolean announced, boolean aliases, boolean closing,
+            int repeated) {
+        offer(Features.EMPTY);
+        pair.announced = announced;
+        pair.opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 0);
+        pair.hold = true;
+        pair.pay(pair.alice, 1, 5_000_000);
+        pair.exchange();
+        if (closing) {
+            pair.bob.tell(new Command.Close());
+            pair.exchange();
+        }
+        offer(aliases ? ALIAS : Features.EMPTY);
+        ChannelReady first = pair.bob.sent(ChannelReady.class).getFirst();
+        pair.reconnect();
+        pair.reconnect();
+        assertThat(pair.bob.sent(ChannelReady.class)).hasSize(1 + 2 * repeated).allMatch(first::equals);
+        assertThat(ChannelTlvs.alias(first.tlvs()).isPresent()).isEqualTo(!announced);
     }
 
     @Test
