@@ -3,6 +3,7 @@ package lnhub.actors.gossip;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
 import lnhub.actors.messages.ConnectionCommand;
+import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
@@ -51,11 +52,23 @@ public sealed interface GossipCommand permits GossipCommand.PeerConnected,
      * @param alias by which the peer wants to hear of it
      * @param connection to the peer, while connected
      * @param policy what we ask for forwarding through it
+     * @param disabled by the operator
      */
     record LocalChannelUpdate(ChannelRef ref, ShortChannelId shortChannelId, Optional<ShortChannelId> alias,
             PublicKey peer, long capacitySat, boolean announced, boolean usable, RelayPolicy policy,
-            Optional<ActorRef<ConnectionCommand>> connection)
+            Optional<ActorRef<ConnectionCommand>> connection, boolean disabled)
             implements GossipCommand {
+        /** Of a channel that the operator has not disabled. */
+        public LocalChannelUpdate(ChannelRef ref, ShortChannelId shortChannelId, Optional<ShortChannelId> alias,
+                PublicKey peer, long capacitySat, boolean announced, boolean usable, RelayPolicy policy,
+                Optional<ActorRef<ConnectionCommand>> connection) {
+            this(ref, shortChannelId, alias, peer, capacitySat, announced, usable, policy, connection, false);
+        }
+
+        /** Whether it is a zero-conf channel that has no short channel id yet. */
+        boolean goesByAlias() {
+            return shortChannelId.equals(ChannelParams.aliasOf(ref));
+        }
     }
 
     /** The channel is closed: no more updates of it. */

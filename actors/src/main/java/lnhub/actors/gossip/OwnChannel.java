@@ -23,7 +23,12 @@ final class OwnChannel {
 
     OwnChannel(LocalChannelUpdate local) {
         this.local = local;
-        this.announced = local.announced();
+        this.announced = isPublic(local);
+    }
+
+    /** While a zero-conf channel goes by our alias, its updates are for the peer alone. */
+    private static boolean isPublic(LocalChannelUpdate local) {
+        return local.announced() && !local.goesByAlias();
     }
 
     LocalChannelUpdate local() {
@@ -42,7 +47,7 @@ final class OwnChannel {
     boolean changed(LocalChannelUpdate now) {
         boolean reconnected = now.connection().isPresent() && !now.connection().equals(local.connection());
         local = now;
-        announced |= now.announced();
+        announced |= isPublic(now);
         return reconnected;
     }
 
@@ -117,6 +122,11 @@ final class OwnChannel {
     /** Our update with a later timestamp, though nothing has changed. */
     ChannelUpdate again(GossipServices services) {
         return sign(services, isEnabled());
+    }
+
+    /** Whether the next update is to be enabled. A peer that has left changes that only after a delay. */
+    boolean staysEnabled() {
+        return !local.disabled() && (local.usable() || isEnabled());
     }
 
     /** A new update if it says anything new ("SHOULD NOT create redundant channel_updates"). */

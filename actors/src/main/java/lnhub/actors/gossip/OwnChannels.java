@@ -24,12 +24,6 @@ import lnhub.routing.graph.Graph;
 
 /** Speaks for our channels (BOLT 7, "The channel_update Message"): to the peer at once, to the others by publishing. */
 final class OwnChannels {
-    /** Between them are the channels of the main chain. */
-    private static final int FIRST_BLOCK = 1 << 18;
-    private static final int NO_BLOCK_YET = 1 << 22;
-    /** More than a block holds. Core Lightning's aliases are random, and a quarter of them are at such heights. */
-    private static final int MOST_TRANSACTIONS = 1 << 15;
-
     private final GossipServices services;
     private final TimerScheduler<GossipCommand> timers;
     private final Supplier<Graph> graph;
@@ -59,11 +53,22 @@ final class OwnChannels {
      * @param maySpeak whether we know
      */
     void local(LocalChannelUpdate now, boolean maySpeak) {
+        movePeerUpdate(now);
         if (maySpeak) {
             early.remove(now.shortChannelId());
             local(now);
         } else {
             early.put(now.shortChannelId(), now);
+        }
+    }
+
+    /** When a zero-conf channel confirms, its alias is forgotten, and the peer need not repeat its policy. */
+    private void movePeerUpdate(LocalChannelUpdate now) {
+        ShortChannelId id = now.shortChannelId();
+        if (unannounced.theirs(id).isEmpty()) {
+            unannounced.theirs(ChannelParams.aliasOf(now.ref())).map(update -> LocalGossip.heardAs(update, id))
+                    .ifPresent(update -> said.accept(
+                            new SharedGossip.Unannounced(id, now.peer(), Optional.empty(), Optional.of(update))));
         }
     }
 
@@ -97,6 +102,8 @@ final class OwnChannels {
         Optional<ChannelUpdate> announced = inGraph.flatMap(
                 known -> known.direction(1 - directionOf(now.peer()))).map(Direction::update);
         Optional<ChannelUpdate> ours = unannounced.ours(now.shortChannelId());
+        // The peer may get our updates under one alias before and after a zero-conf channel confirms.
+        unannounced.ours(ChannelParams.aliasOf(now.ref())).ifPresent(channel::heardOurOwn);
         // Both, because the next one must be newer than either.
         ours.ifPresent(channel::heardOurOwn);
         announced.ifPresent(channel::adopt);
@@ -108,7 +115,7 @@ final class OwnChannels {
     private void settle(OwnChannel channel, boolean reconnected) {
         LocalChannelUpdate now = channel.local();
         if (!channel.isSilent()) {
-            Optional<ChannelUpdate> renewed = channel.renewed(services, now.usable() || channel.isEnabled());
+            Optional<ChannelUpdate> renewed = channel.renewed(services, channel.staysEnabled());
             renewed.ifPresent(update -> say(channel, update));
             if (renewed.isEmpty() && reconnected) {
                 channel.update().ifPresent(update -> tellPeer(channel, update));
@@ -133,7 +140,7 @@ final class OwnChannels {
         }
         channel.announced();
         if (!channel.isSilent()) {
-            channel.renewed(services, channel.local().usable() || channel.isEnabled())
+            channel.renewed(services, channel.staysEnabled())
                     .ifPresentOrElse(update -> say(channel, update), () -> channel.update().ifPresent(publish));
         }
     }
@@ -311,22 +318,20 @@ final class OwnChannels {
     private void tellPeer(OwnChannel channel, ChannelUpdate update) {
         channel.local().connection().ifPresent(to -> {
             // Our own alias, by which a zero-conf channel goes at first, is no name for this (BOLT 7).
-            if (!update.shortChannelId().equals(ChannelParams.aliasOf(channel.local().ref()))) {
+            if (!channel.local().goesByAlias()) {
                 to.tell(new ConnectionCommand.Send(update));
             }
-            channel.local().alias().filter(name -> !channel.isAnnounced() && !mayBeAChannel(name)).ifPresent(name ->
+            channel.local().alias().filter(name -> !channel.isAnnounced() && !isKnownChannel(name)).ifPresent(name ->
                     to.tell(new ConnectionCommand.Send(LocalGossip.signed(update, name, services.nodeKey()))));
         });
     }
 
     /**
-     * Peers choose their alias: under the name of a public channel of ours they could tell the network, with our
-     * signature, that nothing fits through it. Eclair's own are in blocks before there were channels; on a test chain
-     * that is not enough.
+     * Peers choose their alias: under the id of a public channel of ours they could tell the network, with our
+     * signature, that nothing fits through it. The form of an alias says nothing: LDK's look like real ids.
      */
-    private boolean mayBeAChannel(ShortChannelId name) {
-        return name.blockHeight() >= FIRST_BLOCK && name.blockHeight() < NO_BLOCK_YET
-                && name.txIndex() < MOST_TRANSACTIONS
-                || channels.containsKey(name) || graph.get().channel(name).isPresent();
+    private boolean isKnownChannel(ShortChannelId name) {
+        return services.isOurs().test(name) || channels.containsKey(name) || unannounced.peer(name).isPresent()
+                || graph.get().channel(name).isPresent();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -13,6 +14,9 @@ import lnhub.protocol.wire.GossipSigning;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Both ends of a channel that is not public speak of it by the alias that the other one gave (BOLT 7, "The
@@ -21,6 +25,8 @@ import org.junit.jupiter.api.Test;
 class AliasTest extends GossipFixture {
     private static final ShortChannelId OURS = ShortChannelId.of(5_000_000, 1, 2);
     private static final ShortChannelId THEIRS = ShortChannelId.of(16_000_000, 3, 4);
+    private static final ChannelRef REF = new ChannelRef(Bytes32.ZEROES);
+    private static final ShortChannelId UNCONFIRMED = ChannelParams.aliasOf(REF);
 
     private TestNode us;
     private RawPeer alice;
@@ -87,6 +93,36 @@ class AliasTest extends GossipFixture {
         usable();
         flushed(alice);
         assertThat(us.graph.peerUpdate(ID)).map(ChannelUpdate::shortChannelId).contains(ID);
+    }
+
+    /** The second alias is like LDK's, which cannot be told from a real id. */
+    @ParameterizedTest
+    @CsvSource({"true, 16000000", "true, 700000", "false, 16000000", "false, 700000"})
+    void anUnconfirmedChannelIsToldUnderThePeersAliasOnly(boolean announced, int aliasHeight) {
+        ShortChannelId alias = ShortChannelId.of(aliasHeight, 3, 1);
+        zeroConf(UNCONFIRMED, alias, announced);
+        assertThat(updates(alice.settled())).singleElement().satisfies(update -> {
+            assertThat(update.shortChannelId()).isEqualTo(alias);
+            assertThat(update.messageFlags()).as("dont_forward").isEqualTo(3);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void thePeersPolicyMovesToTheRealIdWhenTheChannelConfirms(boolean announced) {
+        zeroConf(UNCONFIRMED, THEIRS, announced);
+        alice.sends(A.updates(UNCONFIRMED, US, NOW));
+        long before = updates(alice.settled()).getLast().timestamp();
+        zeroConf(ID, THEIRS, announced);
+        us.gossip.tell(new GossipCommand.LocalChannelClosed(UNCONFIRMED));
+        assertThat(updates(alice.settled())).isNotEmpty().allMatch(update -> update.timestamp() > before);
+        assertThat(us.graph.peerUpdate(ID)).map(RelayPolicy::of).contains(Party.POLICY);
+        assertThat(us.graph.peerUpdate(UNCONFIRMED)).isEmpty();
+    }
+
+    private void zeroConf(ShortChannelId id, ShortChannelId alias, boolean announced) {
+        us.gossip.tell(new GossipCommand.LocalChannelUpdate(REF, id, Optional.of(alias), A.id(), Party.CAPACITY_SAT,
+                announced, true, Party.POLICY, Optional.of(alice.connection())));
     }
 
     @Test

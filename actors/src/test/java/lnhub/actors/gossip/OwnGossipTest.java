@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.GossipSigning;
@@ -143,6 +144,18 @@ class OwnGossipTest extends GossipFixture {
         assertThat(Direction.isDisabled(enabled)).isFalse();
         assertThat(enabled.timestamp()).isGreaterThan(stillDisabled.timestamp());
         assertThat(updates(flushed(third))).containsExactly(enabled);
+    }
+
+    /** The first update is that after a start. */
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void whatTheOperatorDisablesOrEnablesIsToldAtOnce(boolean announced, boolean atFirst) {
+        for (boolean disabled : List.of(atFirst, !atFirst, atFirst)) {
+            us.gossip.tell(new GossipCommand.LocalChannelUpdate(new ChannelRef(Bytes32.ZEROES), ID, Optional.empty(),
+                    A.id(), Party.CAPACITY_SAT, announced, true, Party.POLICY, Optional.of(other.connection()),
+                    disabled));
+            assertThat(Direction.isDisabled(onlyUpdate(other))).isEqualTo(disabled);
+        }
     }
 
     @Test
