@@ -47,8 +47,6 @@ public final class FundingCalls implements FundingApi {
         List<OpenChannel> channels = request.channels();
         Refusals.within("the number of channels", channels.size(), 1, MOST_IN_BATCH);
         channels.forEach(channel -> OpenStream.check(services, channel, Wishes.NONE));
-        Refusals.check(channels.stream().map(OpenChannel::nodeId).distinct().count() == channels.size(),
-                "a batch has one channel with each peer: open the others with the next one");
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
         ChosenFeerate.checkKnown(request.feeratePerKw(), services.chain().view());
         Refusals.within("the length of the label", request.label().length(), 0, TransactionApi.MAX_LABEL);

@@ -5,7 +5,11 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.Effect.Outcome;
@@ -14,10 +18,12 @@ import lnhub.protocol.units.ChannelRef;
 
 /**
  * The channels that we open with one peer, one after the other: Core Lightning answers a second open_channel with an
- * error, and parts from us.
+ * error, and parts from us. Only those that share a funding transaction have to be negotiated together.
  */
 final class OwnOpenings {
     static final int MAX_WAITING = 20;
+    /** As many as a batch may have. */
+    static final int MAX_TOGETHER = 50;
     /** The peer may still be storing the channel that it has just signed. */
     static final Duration PAUSE = Duration.ofSeconds(2);
     static final String NOT_CONNECTED = "the peer is not connected";
@@ -29,8 +35,10 @@ final class OwnOpenings {
     private final Deque<PeerCommand.OpenFrom> waiting = new ArrayDeque<>();
     /** Whether one is being prepared or agreed upon, or was a moment ago. */
     private boolean busy;
-    private Optional<PeerCommand.OpenFrom> prepared = Optional.empty();
-    private Optional<ChannelRef> begun = Optional.empty();
+    /** Whether those are funded by whoever has asked for them. */
+    private boolean unfunded;
+    private final Map<ChannelRef, PeerCommand.OpenFrom> prepared = new HashMap<>();
+    private final Set<ChannelRef> begun = new HashSet<>();
 
     /** @param newRef for channels that nobody has named */
     OwnOpenings(PeerServices services, ActorContext<PeerCommand> context, TimerScheduler<PeerCommand> timers,
@@ -66,39 +74,47 @@ final class OwnOpenings {
     /** It does not wait for others, since others may wait for it, see {@link PeerCommand.OpenUnfunded}. */
     void openUnfunded(PeerCommand.Open open, boolean connected) {
         PeerCommand.OpenFrom wanted = new PeerCommand.OpenFrom(newRef.get(), open, CoinChoice.ANY);
-        if (connected && open.anchors() && busy) {
-            refuse(wanted, "another channel with this peer is being opened: one at a time");
-        } else if (connected && open.anchors()) {
-            prepare(wanted, true);
-        } else {
+        if (!connected || !open.anchors()) {
             open(wanted, connected);
+        } else if (busy && (!unfunded || underWay() == 0)) {
+            refuse(wanted, "another channel with this peer is being opened: one at a time");
+        } else if (underWay() >= MAX_TOGETHER) {
+            refuse(wanted, MAX_TOGETHER + " channels with this peer wait for their funding transaction already");
+        } else {
+            prepare(wanted, true);
         }
+    }
+
+    private int underWay() {
+        return prepared.size() + begun.size();
     }
 
     /** {@link PeerCommand.OpenWithScript} follows, then {@link #begun} or {@link #failed}. */
     private void prepare(PeerCommand.OpenFrom wanted, boolean unfunded) {
         busy = true;
-        prepared = Optional.of(wanted);
+        this.unfunded = unfunded;
+        prepared.put(wanted.ref(), wanted);
         context.pipeToSelf(services.wallet().closingScript(), (script, failure) ->
                 new PeerCommand.OpenWithScript(wanted, unfunded, Optional.ofNullable(script),
                         failure == null ? "" : String.valueOf(failure.getMessage())));
     }
 
     void begun(ChannelRef ref) {
-        prepared = Optional.empty();
-        begun = Optional.of(ref);
+        prepared.remove(ref);
+        begun.add(ref);
     }
 
     void failed(PeerCommand.OpenFrom wanted, String reason) {
-        prepared = Optional.empty();
+        prepared.remove(wanted.ref());
         refuse(wanted, reason);
-        next();
+        if (underWay() == 0) {
+            next();
+        }
     }
 
     /** This channel is agreed upon, or has come to nothing. */
     void settled(ChannelRef ref) {
-        if (begun.equals(Optional.of(ref))) {
-            begun = Optional.empty();
+        if (begun.remove(ref) && underWay() == 0) {
             timers.startSingleTimer(this, new PeerCommand.OpenNext(), PAUSE);
         }
     }
@@ -110,13 +126,13 @@ final class OwnOpenings {
 
     void disconnected() {
         refuseWaiting();
-        begun.ifPresent(this::settled);
+        Set.copyOf(begun).forEach(this::settled);
     }
 
     /** The peer's entity ends. One that only restarts may still hear the wallet's answer, and go on with it. */
     void end() {
         refuseWaiting();
-        prepared.ifPresent(wanted -> wanted.open().replyTo().tell(new Outcome.Uncertain(NOT_CONNECTED)));
+        prepared.values().forEach(wanted -> wanted.open().replyTo().tell(new Outcome.Uncertain(NOT_CONNECTED)));
     }
 
     private void refuseWaiting() {

@@ -311,10 +311,8 @@ class BatchOpeningTest {
     }
 
     @Test
-    void aBatchHasOneChannelWithEachPeer() {
+    void aBatchIsBounded() {
         FundingApi fundings = hub.api.fundings();
-        assertThatThrownBy(() -> fundings.openBatch(batch(open(1), open(1)))).isInstanceOf(Refused.class)
-                .hasMessageContaining("one channel with each peer");
         OpenChannel[] many = new OpenChannel[51];
         Arrays.fill(many, open(1));
         assertThatThrownBy(() -> fundings.openBatch(batch(many))).isInstanceOf(Refused.class)
