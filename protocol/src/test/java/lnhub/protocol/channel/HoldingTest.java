@@ -125,7 +125,7 @@ class HoldingTest {
         tell(new Command.EndHeld(0, new Settlement.Fulfilled(Onions.preimage(2))));
         assertThat(pair.outcomes).isEmpty();
         tell(new Command.EndHeld(0, new Settlement.Fulfilled(Onions.preimage(1))));
-        assertThat(pair.outcomes.get(1L)).isEqualTo(new Settlement.Fulfilled(Onions.preimage(1)));
+        assertThat(pair.outcomes.get(1L).withoutAttribution()).isEqualTo(new Settlement.Fulfilled(Onions.preimage(1)));
         assertThat(offered()).isEmpty();
     }
 
@@ -137,7 +137,7 @@ class HoldingTest {
         holding = false;
         pair.connect();
         pair.exchange();
-        assertThat(pair.outcomes.get(1L)).isEqualTo(new Settlement.Fulfilled(Onions.preimage(1)));
+        assertThat(pair.outcomes.get(1L).withoutAttribution()).isEqualTo(new Settlement.Fulfilled(Onions.preimage(1)));
         assertThat(offered()).isEmpty();
     }
 
@@ -219,7 +219,7 @@ class HoldingTest {
         }
         assertThat(pair.outcomes).isEmpty();
         tell(new Command.EndHeld(0, new Settlement.Fulfilled(Onions.preimage(1))));
-        assertThat(pair.outcomes.get(1L)).isEqualTo(new Settlement.Fulfilled(Onions.preimage(1)));
+        assertThat(pair.outcomes.get(1L).withoutAttribution()).isEqualTo(new Settlement.Fulfilled(Onions.preimage(1)));
     }
 
     @Test

@@ -341,6 +341,8 @@ class ReestablishTest {
         pair.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
         Decision decision = pair.bob.tell(new Command.Disconnected());
         assertThat(((Decision.Recorded) decision).events()).singleElement()
+                .usingRecursiveComparison().withEqualsForType((one, other) -> one.preimage().equals(other.preimage()),
+                        Settlement.Fulfilled.class)
                 .isEqualTo(new Event.SettlementRecorded(0, new Settlement.Fulfilled(Onions.preimage(1))));
         pair.bob.crash();
         pair.reconnect();
