@@ -27,8 +27,8 @@ public interface RoutingApi {
     CompletionStage<Payment> sendOver(GivenRoute route);
 
     /**
-     * Asks the network to leave a channel out of its routes, or to use it again. It is forgotten when the channel is
-     * read anew: after a start, a move or a write that failed.
+     * Asks the network to leave a channel out of its routes, or to use it again. This is stored, and holds in all
+     * processes.
      *
      * @param mustBeActive whether to refuse with FAILED_PRECONDITION while the peer is away
      */

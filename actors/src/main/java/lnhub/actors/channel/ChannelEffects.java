@@ -57,8 +57,6 @@ final class ChannelEffects {
     private boolean signsOnAnswer;
     /** How many connections had ended when the peer's entity last said that it has this channel durably. */
     private OptionalInt registered = OptionalInt.empty();
-    /** The operator wants the network to leave it alone. */
-    private boolean disabled;
     /** The chain's height when the channel was read from the journal. */
     private int recoveredAt;
 
@@ -167,9 +165,9 @@ final class ChannelEffects {
         services.chain().watcher().tell(asleep ? new ChainWatcher.Sleeps(ref) : new ChainWatcher.Blocks(ref));
     }
 
+    /** The process that has stored it may be another one, whose table this one has not read yet. */
     void announce(boolean disable) {
-        disabled = disable;
-        services.node().channels().get(ref).ifPresent(this::tellGossip);
+        services.node().channels().setDisabled(ref, disable);
     }
 
     /** Our channel_update follows from it. A channel that ended is first unusable, then gone. */
@@ -177,7 +175,8 @@ final class ChannelEffects {
         ChannelParams params = channel.params();
         services.node().gossip().tell(new GossipCommand.LocalChannelUpdate(ref, channel.shortChannelId(),
                 channel.remoteAlias(), channel.peer(), params.capacitySat(), params.announced(),
-                channel.usable() && !disabled, channel.policy(), peer.connection()));
+                channel.usable(), channel.policy(), peer.connection(),
+                services.node().channels().disabled().contains(ref)));
     }
 
     private void register(Live live, Bytes32 channelId) {

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.actors.Questions;
 import lnhub.actors.Questions.Question;
@@ -59,6 +60,10 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
             for (ChannelPolicies.Policy row : all(policies::page, ChannelPolicies.Policy::entityId, MAX_POLICIES)) {
                 channels.setStored(new ChannelRef(Bytes32.fromHex(row.entityId())), policy(row));
             }
+            Set<ChannelRef> disabled = policies.disabled().stream().map(id -> new ChannelRef(Bytes32.fromHex(id)))
+                    .collect(Collectors.toSet());
+            Stream.concat(List.copyOf(channels.disabled()).stream(), disabled.stream())
+                    .forEach(ref -> channels.setDisabled(ref, disabled.contains(ref)));
         }
     }
 
@@ -85,6 +90,15 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
                 return true;
             });
         }
+    }
+
+    /** All processes read it with the policies. Blocks. */
+    public void storeDisabled(NodeChannels channels, ChannelRef ref, boolean disabled) throws SQLException {
+        store(channels, Map.of(), _ -> {
+            policies.setDisabled(ref.toHex(), disabled);
+            channels.setDisabled(ref, disabled);
+            return true;
+        });
     }
 
     /** Stores rows of policies, perhaps with more. It answers false if it has stored nothing. */

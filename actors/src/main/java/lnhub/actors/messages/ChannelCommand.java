@@ -73,7 +73,7 @@ public sealed interface ChannelCommand {
     record Published(Effect.Outcome outcome) implements ChannelCommand {
     }
 
-    /** What the network is told, for as long as the channel stays here. @param disabled not to route over it */
+    /** What the network is told; the sender has stored it. @param disabled not to route over it */
     record Announce(boolean disabled) implements Orderable {
     }
 

@@ -17,6 +17,7 @@ import lnhub.actors.api.NodeApi.FeeReport;
 import lnhub.actors.api.NodeApi.PolicyFailure;
 import lnhub.actors.api.NodeApi.PolicyUpdate;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.transactions.OutPoint;
@@ -89,6 +90,14 @@ final class PolicyCalls {
         return services.network().graph().get().channel(ours.shortChannelId())
                 .flatMap(channel -> channel.direction(channel.nodeId(0).equals(ours.peer()) ? 1 : 0))
                 .map(Direction::update).or(() -> services.network().ownUpdates().apply(ours.shortChannelId()));
+    }
+
+    /** Stored first, as a policy is. The order lets the call end only when the channel's process knows. */
+    CompletionStage<Void> setDisabled(ChannelRef ref, boolean disabled) {
+        return services.tables().ask(() -> {
+            services.tables().storeDisabled(services.channels().all(), ref, disabled);
+            return new ChannelCommand.Announce(disabled);
+        }).thenCompose(order -> services.order(ref, order));
     }
 
     private static void check(PolicyUpdate update) {

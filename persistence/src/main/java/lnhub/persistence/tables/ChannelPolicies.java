@@ -15,6 +15,7 @@ public final class ChannelPolicies {
             + "htlc_maximum_msat BIGINT, inbound_base_msat INTEGER, inbound_proportional_millionths INTEGER, "
             + "pinned BOOLEAN, former_ppm BIGINT, former_inbound_ppm INTEGER, former_until_ms BIGINT",
             "entity_id");
+    private static final Table DISABLED = Table.of("disabled_channel", "entity_id VARCHAR(255)", "entity_id");
     private static final String COLUMNS = TABLE.list();
 
     /**
@@ -61,6 +62,17 @@ public final class ChannelPolicies {
         Sql.requireLimit(limit, MAX_LIMIT);
         return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM channel_policy WHERE entity_id > ? "
                 + "ORDER BY entity_id FETCH FIRST ? ROWS ONLY", ChannelPolicies::read, after, limit);
+    }
+
+    /** Whether a channel is announced as disabled though it can be used. This does not pin its policy. */
+    public void setDisabled(String entityId, boolean disabled) throws SQLException {
+        Sql.transaction(dataSource, connection -> disabled ? Sql.insertIfAbsent(connection, DISABLED, entityId)
+                : Sql.update(connection, "DELETE FROM disabled_channel WHERE entity_id = ?", entityId) > 0);
+    }
+
+    /** The entity ids of the disabled channels. */
+    public List<String> disabled() throws SQLException {
+        return Sql.query(dataSource, "SELECT entity_id FROM disabled_channel", row -> row.getString(1));
     }
 
     private static Policy read(ResultSet row) throws SQLException {
