@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AcceptChannel;
