@@ -64,7 +64,7 @@ public interface WalletApi {
     /**
      * @param height    of its block, 0 while it is in none
      * @param amountSat by how much the wallet's balance changed, its fee included
-     * @param feeSat    when the wallet has paid it, else 0
+     * @param feeSat    when the wallet has paid it or it is a sweep, else 0
      * @param raw       empty when it is larger than 1 MB; then its inputs and outputs are not told either
      * @param label     what an operator has written beside it; may be empty
      */

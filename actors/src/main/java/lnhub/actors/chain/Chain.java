@@ -3,6 +3,7 @@ package lnhub.actors.chain;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
@@ -73,6 +74,11 @@ public interface Chain extends AutoCloseable {
 
     /** What a transaction pays that is in the mempool; empty: it is not there. */
     CompletionStage<Optional<Unmined>> unmined(Bytes32 txid);
+
+    /** The fee of a transaction in that block; empty if the node cannot tell, as for a pruned block. */
+    default CompletionStage<Optional<Long>> minedFeeSat(Bytes32 txid, Bytes32 blockHash) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
 
     /**
      * What in the mempool spends one of these outputs. What of it could not be told any more is left out. Fails while

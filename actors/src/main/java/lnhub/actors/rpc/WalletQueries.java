@@ -70,16 +70,27 @@ final class WalletQueries implements WalletApi {
     @Override
     public CompletionStage<List<Transaction>> transactions(Span span) {
         Refusals.within("the number of transactions", span.limit(), 1, MAX_TRANSACTIONS);
-        int tip = services.chain().view().height();
         WalletTransactions table = services.tables().transactions();
-        return requireList().thenCompose(listed -> services.tables().ask(() -> {
-            List<Row> rows = span.claims()
-                    ? table.claims(span.from(), span.to(), span.unconfirmed(), span.offset(), span.limit())
-                    : table.page(span.from(), span.to(), span.unconfirmed(), span.offset(), span.limit());
+        return requireList().thenCompose(listed -> services.tables().ask(() -> span.claims()
+                ? table.claims(span.from(), span.to(), span.unconfirmed(), span.offset(), span.limit()).stream()
+                        .filter(WalletQueries::isSweep).toList()
+                : table.page(span.from(), span.to(), span.unconfirmed(), span.offset(), span.limit())))
+                .thenCompose(this::described);
+    }
+
+    /** With their labels, and sweeps with their fees. */
+    private CompletionStage<List<Transaction>> described(List<Row> rows) {
+        List<Row> lackingFees = rows.stream().filter(row -> row.feeSat() == 0 && isSweep(row)).toList();
+        return SweepFees.of(lackingFees, services).thenCompose(fees -> services.tables().ask(() -> {
+            int tip = services.chain().view().height();
             Map<Bytes32, String> labels = services.tables().labels().of(rows.stream().map(Row::txid).toList());
-            return rows.stream().filter(row -> !span.claims() || !closesAChannel(row.raw()))
-                    .map(row -> transaction(row, tip, labels)).toList();
+            return rows.stream().map(row -> transaction(row, tip, fees.getOrDefault(row.txid(), row.feeSat()), labels))
+                    .toList();
         }));
+    }
+
+    private static boolean isSweep(Row row) {
+        return row.claim() && !closesAChannel(row.raw());
     }
 
     @Override
@@ -100,11 +111,8 @@ final class WalletQueries implements WalletApi {
     }
 
     CompletionStage<Optional<Transaction>> transaction(Bytes32 txid) {
-        return services.tables().ask(() -> {
-            Map<Bytes32, String> labels = services.tables().labels().of(List.of(txid));
-            return services.tables().transactions().find(txid)
-                    .map(row -> transaction(row, services.chain().view().height(), labels));
-        });
+        return services.tables().ask(() -> services.tables().transactions().find(txid).stream().toList())
+                .thenCompose(this::described).thenApply(found -> found.stream().findFirst());
     }
 
     /** What both sides agreed on, or a commitment: it takes nothing that a channel had left, it leaves it. */
@@ -115,13 +123,13 @@ final class WalletQueries implements WalletApi {
                         && script.at(FUNDING_SCRIPT_SIZE - 1) == OP_CHECKMULTISIG);
     }
 
-    private Transaction transaction(Row row, int tip, Map<Bytes32, String> labels) {
+    private Transaction transaction(Row row, int tip, long feeSat, Map<Bytes32, String> labels) {
         Optional<ChainTransaction> tx = row.raw().isEmpty() ? Optional.empty()
                 : Optional.of(ChainTransaction.parse(row.raw()));
         boolean confirmed = row.height() != WalletTransactions.UNCONFIRMED;
         return new Transaction(row.txid(), row.height(), confirmed ? Math.max(1, tip - row.height() + 1) : 0,
                 confirmed ? Optional.of(row.blockHash()) : Optional.empty(), Instant.ofEpochSecond(row.timeS()),
-                row.amountSat(), row.feeSat(), tx.map(read -> inputs(read, row)).orElse(List.of()),
+                row.amountSat(), feeSat, tx.map(read -> inputs(read, row)).orElse(List.of()),
                 tx.map(read -> outputs(read, row)).orElse(List.of()), row.raw(),
                 labels.getOrDefault(row.txid(), ""));
     }

@@ -33,6 +33,7 @@ final class FakeChain implements Chain {
 
     private final Map<Integer, Block> blocks = new ConcurrentHashMap<>();
     final Map<Bytes32, Unmined> mempool = new ConcurrentHashMap<>();
+    final Map<Bytes32, Long> minedFees = new ConcurrentHashMap<>();
     volatile boolean reachable = true;
     final List<Bytes> published = new CopyOnWriteArrayList<>();
     final Map<OutPoint, Unspent> unspent = new ConcurrentHashMap<>();
@@ -116,6 +117,11 @@ final class FakeChain implements Chain {
     @Override
     public CompletionStage<Optional<Unmined>> unmined(Bytes32 txid) {
         return answer(Optional.ofNullable(mempool.get(txid)));
+    }
+
+    @Override
+    public CompletionStage<Optional<Long>> minedFeeSat(Bytes32 txid, Bytes32 blockHash) {
+        return answer(Optional.ofNullable(minedFees.get(txid)));
     }
 
     @Override

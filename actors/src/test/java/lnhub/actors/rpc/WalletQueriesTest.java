@@ -11,14 +11,18 @@ import java.util.Optional;
 import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.WalletApi;
 import lnhub.actors.api.WalletApi.Span;
+import lnhub.actors.chain.Unmined;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.persistence.tables.WalletTransactions;
+import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WalletQueriesTest {
     private static final Span ALL = new Span(0, Integer.MAX_VALUE, true, false, 0, 10);
@@ -90,6 +94,30 @@ class WalletQueriesTest {
     private void add(int n, int height, String script) throws Exception {
         hub.tables.transactions().put(new WalletTransactions.Row(TestStates.bytes32(n), height, TestStates.bytes32(9),
                 1_000, 500, 0, true, new BitSet(), BitSet.valueOf(new long[] {1}), raw(script)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // height, whether it closes a channel, what bitcoind knows, the fee shown
+        "599, false, block,   700",
+        "0,   false, mempool, 700",
+        "599, false, nothing, 0",
+        "599, true,  block,   0"})
+    void aSweepHasTheFeeThatBitcoindGaveOnce(int height, boolean closes, String known, long feeSat) throws Exception {
+        hub.tables.transactions().begin();
+        add(1, height, closes ? "52" + "ab".repeat(69) + "ae" : "76a9");
+        if (known.equals("block")) {
+            hub.chain.minedFees.put(TestStates.bytes32(1), 700L);
+        } else if (known.equals("mempool")) {
+            ClaimRequest.Unconfirmed entry = new ClaimRequest.Unconfirmed(500, 700);
+            hub.chain.mempool.put(TestStates.bytes32(1), new Unmined(entry, entry));
+        }
+
+        for (boolean reachable : List.of(true, false)) {
+            hub.chain.reachable = reachable;
+            assertThat(TestHub.get(wallet.transactions(ALL))).extracting(WalletApi.Transaction::feeSat)
+                    .containsExactly(feeSat);
+        }
     }
 
     @Test

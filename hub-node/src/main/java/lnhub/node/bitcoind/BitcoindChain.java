@@ -206,6 +206,11 @@ public final class BitcoindChain implements Chain {
     }
 
     @Override
+    public CompletionStage<Optional<Long>> minedFeeSat(Bytes32 txid, Bytes32 blockHash) {
+        return answer(() -> node.minedFeeSat(txid, blockHash));
+    }
+
+    @Override
     public CompletionStage<List<ChainTransaction>> unconfirmedSpends(Set<OutPoint> outputs) {
         // Set.copyOf takes quadratic time where hash codes are close, and who pays us chooses them.
         return shared(List.of("spends", new HashSet<>(outputs)), () -> node.unconfirmedSpends(outputs));

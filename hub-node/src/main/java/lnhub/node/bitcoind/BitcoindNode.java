@@ -224,6 +224,16 @@ final class BitcoindNode implements AutoCloseable {
         });
     }
 
+    /** Verbosity 2 adds the fee, from the block's undo data. */
+    Optional<Long> minedFeeSat(Bytes32 txid, Bytes32 blockHash) throws InterruptedException {
+        try {
+            return Optional.ofNullable(ask("getrawtransaction", txid.reversed().toHex(), 2,
+                    blockHash.reversed().toHex()).get("fee")).map(BitcoindNode::sat);
+        } catch (RpcError prunedOrUnknown) {
+            return Optional.empty();
+        }
+    }
+
     /** Ancestors may weigh a little more than a transaction may. */
     private static Unconfirmed unconfirmed(long weight, JsonNode fee) {
         return new Unconfirmed(Math.min(weight, ClaimTransaction.MAX_STANDARD_WEIGHT), sat(fee));

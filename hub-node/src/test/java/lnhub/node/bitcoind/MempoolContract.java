@@ -63,6 +63,16 @@ abstract class MempoolContract extends ChainFixture {
     }
 
     @Test
+    void tellsTheFeeOfATransactionInABlock() throws Exception {
+        Transaction tx = spendReward(1_234);
+        publish(tx);
+        Bytes32 before = tip().hash();
+        Bytes32 block = mine(1);
+        assertThat(get(chain.minedFeeSat(TestMoney.txid(tx), block))).contains(1_234L);
+        assertThat(get(chain.minedFeeSat(TestMoney.txid(tx), before))).isEmpty();
+    }
+
+    @Test
     void saysWhyATransactionIsRejected() throws Exception {
         Transaction good = spendReward(1_000);
         ByteVector signature = good.txIn.getFirst().witness.stack.getFirst();

@@ -133,9 +133,26 @@ abstract class LookupService extends FundingService {
     public void getTransactions(GetTransactionsRequest request, StreamObserver<TransactionDetails> caller) {
         Answers.one(caller, () -> {
             Requests.refuse(request);
+            if (WalletMessages.isReversed(request)) {
+                return inReverse(WalletMessages.span(request));
+            }
             return span(request).thenCompose(span -> node.wallet().transactions(span)
                     .thenApply(transactions -> WalletMessages.transactions(transactions, span.offset())));
         }, details -> details);
+    }
+
+    /** The offset counts from the newest transaction, and the answer has the opposite of the usual order. */
+    private CompletionStage<TransactionDetails> inReverse(Span asked) {
+        return node.wallet().count(asked.from(), asked.to(), asked.unconfirmed()).thenCompose(all -> {
+            long end = all - asked.offset();
+            if (end <= 0) {
+                return CompletableFuture.completedFuture(TransactionDetails.getDefaultInstance());
+            }
+            int limit = (int) Math.min(end, asked.limit());
+            Span page = new Span(asked.from(), asked.to(), asked.unconfirmed(), false, end - limit, limit);
+            return node.wallet().transactions(page)
+                    .thenApply(transactions -> WalletMessages.transactions(transactions.reversed(), asked.offset()));
+        });
     }
 
     /** Who asks for all, and they are too many, gets the latest: he may look whether a payment was made. */

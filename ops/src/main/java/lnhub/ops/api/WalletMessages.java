@@ -109,6 +109,11 @@ final class WalletMessages {
                 limit == 0 || limit > WalletApi.MAX_TRANSACTIONS ? WalletApi.MAX_TRANSACTIONS : (int) limit);
     }
 
+    /** An end of 0 or -1 means the tip, which no start is above. */
+    static boolean isReversed(GetTransactionsRequest request) {
+        return request.getEndHeight() > 0 && request.getStartHeight() > request.getEndHeight();
+    }
+
     static Span span(ListSweepsRequest request) {
         Requests.within("start_height", request.getStartHeight(), UNCONFIRMED, Integer.MAX_VALUE);
         boolean onlyUnconfirmed = request.getStartHeight() == UNCONFIRMED;

@@ -21,6 +21,8 @@ import lnhub.ops.walletrpc.ListSweepsRequest;
 import lnhub.ops.walletrpc.PendingSweepsRequest;
 import lnhub.ops.walletrpc.WalletKitGrpc;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The node's money on chain over real gRPC. */
 class WalletServiceTest extends ApiFixture {
@@ -67,6 +69,24 @@ class WalletServiceTest extends ApiFixture {
         assertThat(node.last(WalletApi.Span.class)).isEqualTo(new WalletApi.Span(5, 9, false, false, 0, 2));
         assertThatThrownBy(() -> lightning.getTransactions(GetTransactionsRequest.newBuilder().setEndHeight(-2)
                 .build())).hasMessageContaining("end_height must be 0 or more, or -1");
+    }
+
+    /** The fake wallet counts two, and always answers with that of block 100 and then an unconfirmed one. */
+    @ParameterizedTest
+    @CsvSource({
+        // start, end, index_offset, max_transactions; then the page that is read, and the first height in the answer
+        "5, 900, 0, 1,  0, 1, 0",
+        "5, 900, 1, 1,  1, 1, 0",
+        "900, 5, 0, 0,  0, 2, 100",
+        "900, 5, 0, 1,  1, 1, 100",
+        "900, 5, 1, 5,  0, 1, 100"})
+    void swappedHeightsReadInReverse(int start, int end, int offset, int most, long skipped, int read, int firstHeight) {
+        TransactionDetails answer = lightning.getTransactions(GetTransactionsRequest.newBuilder().setStartHeight(start)
+                .setEndHeight(end).setIndexOffset(offset).setMaxTransactions(most).build());
+
+        assertThat(node.last(WalletApi.Span.class)).isEqualTo(new WalletApi.Span(5, 900, false, false, skipped, read));
+        assertThat(answer.getTransactions(0).getBlockHeight()).isEqualTo(firstHeight);
+        assertThat(answer.getFirstIndex()).isEqualTo(offset);
     }
 
     /** "bos chart-chain-fees" goes back two months, at 2.5 minutes a block. */

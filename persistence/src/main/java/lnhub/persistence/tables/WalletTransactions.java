@@ -31,7 +31,7 @@ public final class WalletTransactions {
      * @param height     of its block, {@link #UNCONFIRMED} while it is in none; then the hash is all zero
      * @param timeS      of its block, or when it was first seen
      * @param amountSat  by how much the wallet's balance changed, its fee included
-     * @param feeSat     when the wallet has paid it
+     * @param feeSat     when the wallet has paid it, or once it was looked up for a sweep; else 0
      * @param claim      whether it took what a channel had left on chain
      * @param ourInputs  those that spent a coin of the wallet
      * @param ourOutputs those that paid the wallet
@@ -79,6 +79,11 @@ public final class WalletTransactions {
     public Optional<Row> find(Bytes32 txid) throws SQLException {
         return Sql.query(dataSource, "SELECT " + TABLE.list() + " FROM wallet_transaction WHERE txid = ?",
                 WalletTransactions::read, txid.unsafeArray()).stream().findFirst();
+    }
+
+    public void setFee(Bytes32 txid, long feeSat) throws SQLException {
+        Sql.transaction(dataSource, connection -> Sql.update(connection,
+                "UPDATE wallet_transaction SET fee_sat = ? WHERE txid = ?", feeSat, txid.unsafeArray()));
     }
 
     /** It will never be in a block. */

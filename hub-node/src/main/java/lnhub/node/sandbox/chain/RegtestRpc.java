@@ -21,10 +21,12 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import lnhub.node.bitcoind.RpcError;
 import lnhub.protocol.units.Bytes32;
 
@@ -247,7 +249,19 @@ final class RegtestRpc {
                     + " transactions.");
         }
         ObjectNode json = RegtestJson.transaction(found);
+        if (params.has(2) && params.verbosity(1, 0) >= 2 && !found.isCoinbase()) {
+            json.put("fee", RegtestJson.amount(feeSat(found, node(params, 2))));
+        }
         return params.verbosity(1, 0) == 0 ? json.get("hex") : json;
+    }
+
+    /** There is no undo data here: the spent outputs are searched for, from the transaction's block backwards. */
+    private static long feeSat(Transaction tx, BlockTree.Node block) {
+        long inputsSat = tx.txIn.stream().map(input -> input.outPoint).mapToLong(spent ->
+                Stream.iterate(block, Objects::nonNull, BlockTree.Node::parent)
+                        .flatMap(node -> node.block().tx.stream()).filter(parent -> parent.txid.equals(spent.txid))
+                        .findFirst().orElseThrow().txOut.get((int) spent.index).amount.toLong()).sum();
+        return inputsSat - tx.txOut.stream().mapToLong(output -> output.amount.toLong()).sum();
     }
 
     private JsonNode rawMempool() {
