@@ -3,22 +3,32 @@ package lnhub.protocol;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Assumptions;
 
-/** The BOLTs' JSON files, as data. */
+/** The BOLTs' own JSON files, from the folder that {@code -Dbolts} names. They are not part of this repository. */
 public final class BoltVectors {
+    /** Tests run in their module's folder, and a relative name is meant from the top of the checkout. */
+    private static final Path FOLDER = Path.of("..").resolve(System.getProperty("bolts", "../shared/bolts"))
+            .toAbsolutePath().normalize();
+
     private BoltVectors() {
     }
 
+    /** Without the folder the test is skipped, or fails with {@code -Dbolts.required}. Call it inside the test. */
     public static JsonNode read(String path) {
-        try (InputStream in = BoltVectors.class.getResourceAsStream("/" + path)) {
-            return new ObjectMapper().readTree(in);
+        Assumptions.assumeTrue(Files.isDirectory(FOLDER) || Boolean.getBoolean("bolts.required"),
+                "there is no folder " + FOLDER + ": name a clone of lightning/bolts with -Dbolts=DIR");
+        try {
+            return new ObjectMapper().readTree(FOLDER.resolve(path).toFile());
         } catch (IOException unreadable) {
-            throw new IllegalStateException("cannot read " + path, unreadable);
+            throw new UncheckedIOException("cannot read the BOLTs' file " + FOLDER.resolve(path), unreadable);
         }
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** By the traces in BOLT 4, "Test Vector", whose lists begin with the last hop. */
 class AttributionTest {
-    private static final JsonNode VECTOR = Vectors.read("attribution.json");
+    private static final JsonNode VECTOR = Vectors.transcribed("attribution.json");
     private static final List<Bytes32> BACKWARDS = Vectors.each(VECTOR.get("shared_secrets"), Vectors::hash);
 
     @ParameterizedTest

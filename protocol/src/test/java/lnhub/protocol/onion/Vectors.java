@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import lnhub.protocol.BoltVectors;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
@@ -20,6 +21,11 @@ final class Vectors {
     }
 
     static JsonNode read(String name) {
+        return BoltVectors.read("bolt04/" + name);
+    }
+
+    /** A vector that BOLT 4 has only in its text. */
+    static JsonNode transcribed(String name) {
         try (InputStream in = Vectors.class.getResourceAsStream("/bolt04/" + name)) {
             return new ObjectMapper().readTree(in);
         } catch (IOException e) {

@@ -3,11 +3,8 @@ package lnhub.protocol.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import lnhub.protocol.BoltVectors;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -16,12 +13,9 @@ import org.junit.jupiter.api.TestFactory;
 class Bolt7VectorsTest {
 
     @TestFactory
-    Stream<DynamicTest> queries() throws IOException {
-        try (InputStream in = Bolt7VectorsTest.class.getResourceAsStream("/bolt07/extended-queries.json")) {
-            JsonNode vectors = new ObjectMapper().readTree(in);
-            return StreamSupport.stream(vectors.spliterator(), false).map(vector ->
-                    DynamicTest.dynamicTest(vector.get("hex").asText(), () -> check(vector)));
-        }
+    Stream<DynamicTest> queries() {
+        return BoltVectors.read("bolt07/extended-queries.json").valueStream().map(vector ->
+                DynamicTest.dynamicTest(vector.get("hex").asText(), () -> check(vector)));
     }
 
     private static void check(JsonNode vector) throws MalformedMessage {
