@@ -12,8 +12,8 @@ tests:
       - {series: 'hub_chain_height{job="hub", instance="a"}', values: '800000x120'}
       - {series: 'hub_chain_height{job="hub", instance="b"}', values: '799999x120'}
       - {series: 'hub_claims_deadline_height{job="hub", instance="a"}', values: '800100x120'}
-      - {series: 'hub_wallet_satoshis{job="hub", instance="a", state="confirmed"}', values: '300000x120'}
-      - {series: 'hub_wallet_fee_reserve_satoshis{job="hub", instance="a"}', values: '300000x120'}
+      - {series: 'hub_wallet_satoshis{job="hub", instance="a", state="confirmed"}', values: '8640000x120'}
+      - {series: 'hub_wallet_fee_reserve_satoshis{job="hub", instance="a"}', values: '8640000x120'}
       - {series: 'hub_wallet_promised_feerate_sat_per_vbyte{job="hub", instance="a"}', values: '100x120'}
       - {series: 'hub_channels{job="hub", instance="a", state="active"}', values: '10x120'}
       - {series: 'hub_channels{job="hub", instance="a", state="inactive"}', values: '9x120'}
@@ -33,7 +33,7 @@ tests:
       - {series: 'hub_claims_deadline_height{job="hub", instance="a"}', values: '800030x120'}
       - {series: 'hub_wallet_satoshis{job="hub", instance="a", state="confirmed"}', values: '100x120'}
       - {series: 'hub_wallet_promised_feerate_sat_per_vbyte{job="hub", instance="a"}', values: '0x120'}
-      - {series: 'hub_wallet_fee_reserve_satoshis{job="hub", instance="a"}', values: '300000x120'}
+      - {series: 'hub_wallet_fee_reserve_satoshis{job="hub", instance="a"}', values: '8640000x120'}
     promql_expr_test:
       - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
         eval_time: 110m

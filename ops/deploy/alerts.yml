@@ -66,8 +66,8 @@ groups:
         annotations:
           summary: The wallet pays for force closes only up to {{ $value | printf "%.0f" }} sat/vB.
           action: >-
-            Deposit the reserve that ops/guide/sweeper.md gives for your channels, or lower this rule's threshold to the
-            feerate that you accept.
+            Fill the wallet up to the reserve that "hub walletbalance" shows. If you have set a smaller reserve than the
+            default, lower this rule's threshold to the feerate that you accept (ops/guide/sweeper.md).
 
       - alert: HubJournalSlow
         expr: hub_journal_lag_seconds > 5

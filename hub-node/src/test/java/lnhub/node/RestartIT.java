@@ -48,7 +48,7 @@ class RestartIT {
             // A payment has succeeded with its preimage; the balance follows once both have signed.
             Await.until("rest", () -> Balances.of(back).atRest());
             // For the fees of closing two channels by force.
-            assertThat(Await.get(back.assembly().wallet().balance()).feeReserveSat()).isEqualTo(300_000);
+            assertThat(Await.get(back.assembly().wallet().balance()).feeReserveSat()).isEqualTo(4_320_000);
             assertThat(Balances.of(back).channels().keySet()).isEqualTo(before.channels().keySet())
                     .contains(Balances.name(funding));
             assertThat(Balances.of(back).localMsat()).isEqualTo(before.localMsat() - EARLY_MSAT);

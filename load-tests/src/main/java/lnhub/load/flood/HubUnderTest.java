@@ -116,8 +116,10 @@ public final class HubUnderTest implements AutoCloseable {
     private void start(FloodSettings.Hub settings, DemoChain chain) throws IOException, InterruptedException {
         List<NodeFile> processes;
         InetSocketAddress reached;
-        // The hub's wallet is empty, and on regtest it counts as having this. With less it refuses large HTLCs.
-        String hub = chain.settings() + "\nchain.fee-reserve-least-sat = 5000000\n" + settings.settings();
+        // The hub's wallet is empty, and on regtest it counts as having its reserve. Builds that are compared get the
+        // same one, since the default of an older build refuses large HTLCs.
+        String reserve = settings.launcher().isPresent() ? "chain.fee-reserve-least-sat = 5000000\n" : "";
+        String hub = chain.settings() + "\n" + reserve + settings.settings();
         HubProcess.Program program = settings.launcher().map(HubProcess.Program::launchedBy)
                 .orElseGet(HubProcess.Program::own);
         if (settings.journal() == FloodSettings.Journal.H2) {

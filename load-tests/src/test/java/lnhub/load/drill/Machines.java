@@ -60,7 +60,7 @@ final class Machines {
         for (int i = 0; i < HOSTS.size(); i++) {
             // The wallet is empty, and on regtest it counts as having the reserve.
             Files.writeString(dataFolder(i).resolve("node.conf"), "hub.chain { rpc-url = \"http://" + BALANCER
-                    + ":18443\", fee-reserve-least-sat = 5000000 }\n", StandardOpenOption.APPEND);
+                    + ":18443\" }\n", StandardOpenOption.APPEND);
         }
         run("chown", "-R", USER + ":" + USER, folder.resolve("cluster").toString(), cookie.toString(),
                 passphrase.toString());

@@ -64,7 +64,7 @@ final class DemoNetwork implements AutoCloseable {
         try {
             List<CompletableFuture<? extends RunningNode>> starting = new ArrayList<>();
             for (String alias : List.of("alice", "bob", "carol")) {
-                Path file = HubProcess.configure(alias, folder.resolve(alias), settings(chain));
+                Path file = HubProcess.configure(alias, folder.resolve(alias), chain.settings());
                 starting.add(starter.start(NodeConfig.read(file), new CompletableFuture<>()).toCompletableFuture());
             }
             if (processes.isPresent()) {
@@ -85,16 +85,8 @@ final class DemoNetwork implements AutoCloseable {
         }
     }
 
-    /**
-     * For its first half minute a node counts on the fee reserve alone to pay for claims, and the default does not
-     * cover many small HTLCs beside a large one. The flood has such a mix, and begins sooner on a fast machine.
-     */
-    private static String settings(DemoChain chain) {
-        return chain.settings() + "\nchain.fee-reserve-least-sat = 5000000";
-    }
-
     private HubProcess startHub(DemoChain chain, Class<?> main, Path folder) throws IOException {
-        Path config = HubProcess.configure("hub", folder, settings(chain));
+        Path config = HubProcess.configure("hub", folder, chain.settings());
         HubProcess process = HubProcess.start(main, config, folder, HUB_OPTIONS);
         hub = process;
         return process;
@@ -109,7 +101,7 @@ final class DemoNetwork implements AutoCloseable {
     private void addCluster(DemoCluster wanted, DemoChain chain, Class<?> main, Path folder)
             throws IOException, InterruptedException {
         LocalCluster cluster = LocalCluster.start(main, wanted.processes(), folder,
-                new LocalCluster.Settings(settings(chain), "", HUB_OPTIONS), wanted.database());
+                new LocalCluster.Settings(chain.settings(), "", HUB_OPTIONS), wanted.database());
         hub = cluster;
         lostProcess = cluster::hasLostProcess;
         page = cluster.page();
