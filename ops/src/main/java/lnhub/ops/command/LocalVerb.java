@@ -10,8 +10,10 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import lnhub.ops.access.DataFiles;
 import lnhub.ops.json.MessageJson;
+import lnhub.protocol.units.VisibleText;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -42,12 +44,13 @@ abstract class LocalVerb implements Callable<Integer> {
 
     /** For people, with the format and arguments of {@link String#format}. */
     final void line(String format, Object... values) {
-        spec.commandLine().getOut().println(String.format(Locale.ROOT, format, values));
+        Stream.of(String.format(Locale.ROOT, format, values).split("\\r?\\n", -1)).map(VisibleText::escape)
+                .forEach(spec.commandLine().getOut()::println);
     }
 
-    /** What is said to a person while waiting; not part of the answer. */
+    /** What is said to a person while waiting; not part of the answer. One line, which may quote a peer. */
     final void progress(String text) {
-        spec.commandLine().getErr().println(text);
+        spec.commandLine().getErr().println(VisibleText.escape(text));
     }
 
     /** The command line is wrong; picocli shows the text and the usage. */

@@ -148,7 +148,7 @@ final class PaymentVerbs {
             shown.put("fee_limit_sat", feeLimitMsat(amountMsat) / 1000);
             shown.put("payee", invoice.getDestination());
             shown.put("description", invoice.getDescription());
-            progress(MessageJson.lncli(shown));
+            MessageJson.lncli(shown).lines().forEach(this::progress);
             String answer = person.readLine("Confirm payment (yes/no): ");
             return answer != null && answer.strip().matches("(?i)y|yes");
         }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.units.VisibleText;
 
 /**
  * Messages as lnd writes them: the proto's own field names, empty fields included, 64-bit integers as strings. lncli
@@ -215,25 +216,9 @@ public final class MessageJson {
     }
 
     private void string(String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\t' -> out.append("\\t");
-                case '\r' -> out.append("\\r");
-                default -> {
-                    // Control characters of a peer's making (an alias) must not reach the terminal.
-                    if (Character.isISOControl(c)) {
-                        out.append(String.format("\\u%04x", (int) c));
-                    } else {
-                        out.append(c);
-                    }
-                }
-            }
-        }
-        out.append('"');
+        String quoted = text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\t", "\\t")
+                .replace("\r", "\\r");
+        // A peer's alias or a payee's description must not steer the terminal.
+        out.append('"').append(VisibleText.escape(quoted)).append('"');
     }
 }
