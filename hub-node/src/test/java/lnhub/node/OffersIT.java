@@ -86,7 +86,7 @@ class OffersIT {
         JsonNode invoice = bob.ask("lookupinvoice " + paid.path("payment_hash").asText());
         assertThat(Stream.of("state", "amt_paid_msat", "memo").map(key -> invoice.path(key).asText()))
                 .containsExactly("SETTLED", "50000000", "tea");
-        assertThat(bob.run("payoffer " + offer).err()).contains("this node's own");
+        assertThat(bob.run("payoffer " + offer).err()).contains("allow_self_payment");
     }
 
     private void refusals() {

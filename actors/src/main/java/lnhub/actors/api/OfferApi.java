@@ -3,9 +3,11 @@ package lnhub.actors.api;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.offer.Bolt12Invoice;
 import lnhub.protocol.offer.Bolt12Offer;
 import lnhub.protocol.offer.InvoiceRequest;
+import lnhub.protocol.units.Bytes;
 
 /** BOLT 12 offers. The invoice of one is paid like any other. A caller's mistake is thrown as a refusal. */
 public interface OfferApi {
@@ -16,6 +18,9 @@ public interface OfferApi {
     Decoded decode(String text);
 
     CompletionStage<Bolt12Invoice> fetchInvoice(String offer, InvoiceRequest.Wanted wanted, Duration timeout);
+
+    /** The path_id of a path of this node alone, as the invoice has that it fetches for an offer of its own. */
+    Optional<Bytes> ownPathId(PaymentPath path);
 
     /** @param amountMsat empty: the payer chooses */
     record NewOffer(Optional<Long> amountMsat, String description, Optional<String> issuer,

@@ -156,7 +156,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             boolean old = Math.abs(clock.millis() - sinceMs) >= READ_AGAIN_MS;
             boolean unsure = state.status() == InvoiceStatus.OPEN ? parts.isEmpty()
                     : state.status() == InvoiceStatus.ACCEPTED && !toldOfHeld;
-            if (state.invoice().isEmpty() || old && unsure) {
+            if (state.invoice().isEmpty() && parts.isEmpty() || old && unsure) {
                 residence.leave().run();
             }
         });
@@ -191,22 +191,26 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         Optional<StoredInvoice> paid = unstored
                 .filter(it -> FinalNode.paysAtOnce(it, receive.delivery().payload(), clock.millis()))
                 .or(() -> keysend(receive.delivery()));
-        if (unasked && paid.isPresent()) {
+        if (unasked && paid.isPresent() && parts.isEmpty()) {
             // Recorded: another delivery may know of fewer blocks, or reckon with fewer, and would be taken.
             return FinalNode.isTooShort(receive.delivery(), height)
                     ? refuse(List.of(receive), late -> unknown(late, height)) : accept(paid.get(), receive);
         }
-        if (state.invoice().isEmpty() || state.isClosed()
-                || FinalNode.mismatches(state.invoice().get(), receive.delivery().payload())) {
+        // The invoice of an offer is stored with the last of its parts.
+        Optional<StoredInvoice> known = state.invoice().or(() -> unstored);
+        if (known.isEmpty() || state.isClosed() || FinalNode.mismatches(known.get(), receive.delivery().payload())) {
             return answer(state, receive, new Settlement.Rejected(unknown(receive, height)));
         }
-        StoredInvoice invoice = state.invoice().get();
+        StoredInvoice invoice = known.get();
         boolean fresh = !parts.have(receive.htlc());
+        if (unasked && listing.isFarBehind()) {
+            return Effect().none().thenRun(this::leaveIfUnknown);
+        }
         if (fresh && (parts.areTooMany() || FinalNode.isLate(invoice, receive.delivery(), height, clock.millis()))) {
             return refuse(List.of(receive), late -> unknown(late, height));
         }
         parts.add(receive);
-        return parts.agree() && !parts.areAll() ? await() : conclude(invoice, height);
+        return parts.agree() && !parts.areAll() ? await() : conclude(invoice, unasked, height);
     }
 
     private Optional<StoredInvoice> keysend(Deliver delivery) {
@@ -248,7 +252,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     }
 
     /** All of them get the preimage, now or later, or none (BOLT 4). The first may have waited for some blocks. */
-    private Effect<InvoiceEvent, InvoiceState> conclude(StoredInvoice invoice, int blockHeight) {
+    private Effect<InvoiceEvent, InvoiceState> conclude(StoredInvoice invoice, boolean unstored, int blockHeight) {
         boolean agree = parts.agree();
         List<Receive> all = taken();
         if (!agree || all.stream().anyMatch(part -> FinalNode.isTooShort(part.delivery(), blockHeight))) {
@@ -260,7 +264,9 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
                     .thenRun(this::tellOfHeld);
         }
         Settlement fulfilled = new Settlement.Fulfilled(invoice.preimage().get());
-        return Effect().persist(all.stream().<InvoiceEvent>map(part -> InvoiceSettled.of(part, nowMs)).toList())
+        List<InvoiceEvent> events = new ArrayList<>(unstored ? List.of(new InvoiceAdded(invoice)) : List.of());
+        all.forEach(part -> events.add(InvoiceSettled.of(part, nowMs)));
+        return Effect().persist(events)
                 .thenRun(after -> {
                     all.forEach(part -> settle(after, part.htlc(), fulfilled));
                     after.view().ifPresent(listing::tell);
@@ -384,7 +390,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     }
 
     private void leaveIfUnknown(InvoiceState state) {
-        if (state.invoice().isEmpty()) {
+        if (state.invoice().isEmpty() && parts.isEmpty()) {
             residence.leave().run();
         }
     }

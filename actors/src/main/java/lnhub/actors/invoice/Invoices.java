@@ -131,7 +131,7 @@ public final class Invoices {
         entity(delivery.paymentHash()).tell(new InvoiceCommand.Receive(channel, delivery, blockHeight, tip, name));
     }
 
-    /** The same for an invoice that is stored only when it is paid, in one part. */
+    /** The same for an invoice that is stored only when it is paid. */
     public void receive(StoredInvoice invoice, ChannelRef channel, Effect.Deliver delivery, int blockHeight, int tip,
             ShortChannelId name) {
         entity(delivery.paymentHash()).tell(new InvoiceCommand.ReceiveUnstored(invoice,

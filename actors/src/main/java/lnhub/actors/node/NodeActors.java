@@ -83,6 +83,7 @@ import lnhub.actors.offer.IssuerReply;
 import lnhub.actors.offer.Messenger;
 import lnhub.actors.offer.OfferInvoices;
 import lnhub.actors.offer.Offers;
+import lnhub.actors.offer.OwnPaths;
 import lnhub.actors.offer.PathEntrances;
 import lnhub.actors.onionmessage.AddressedMessage;
 import lnhub.actors.onionmessage.OnionRelay;
@@ -226,7 +227,8 @@ public final class NodeActors {
         new LedgerBackfill(outside.database(), codec).run();
         this.ledger = ledger(codec);
         InvoiceIssuer issuer = new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets);
-        this.offerInvoices = new OfferInvoices(seed.secret("invoices of offers on " + settings.chainHash()), issuer);
+        this.offerInvoices = new OfferInvoices(seed.secret("invoices of offers on " + settings.chainHash()), issuer,
+                () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(2));
         this.invoices = Invoices.start(system, issuer,
                 this::tell, settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
         this.experience = LearnedPairs.open(outside.database(), system.dispatchers().lookup(ASKING), settings.clock());
@@ -246,7 +248,9 @@ public final class NodeActors {
         this.entrances = new PathEntrances(nodeId, (pathKey, data) -> RouteBlinding.unblind(seed.nodeKey(), pathKey,
                 data), graph::graph, directory, onionMessages::reaches);
         this.offers = new Offers(settings.chainHash(), seed.secret("offers"), offerInvoices,
-                new Messenger(entrances, onionMessages, secrets), settings.clock(), system.executionContext())
+                new OwnPaths(new Messenger(entrances, onionMessages, secrets), graph::peerUpdate,
+                        () -> !portrait.now().addresses().isEmpty(), outside.view()::height),
+                settings.clock(), system.executionContext())
                 .listening(Feed.shared(system, "replies-of-issuers", IssuerReply.class, codec));
         startPeers();
         this.wakeUpCalls = new WakeUpCalls(system, outside.database(), outside.chain(), outside.view(), tables,

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.crypto.PrivateKey;
-import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.offer.Bolt12Invoice;
 import lnhub.protocol.offer.Bolt12Offer;
 import lnhub.protocol.offer.InvoiceError;
@@ -62,7 +61,7 @@ public final class InvoiceFetcher {
             messenger.send(path, content, Optional.of(id));
         }
         return invoice.exceptionallyCompose(failure -> CompletableFuture.failedStage(
-                failure instanceof TimeoutException ? silent(paths.getFirst().firstNodeId(), timeout) : failure));
+                failure instanceof TimeoutException ? silent(paths, timeout) : failure));
     }
 
     private static void answered(CompletableFuture<Bolt12Invoice> invoice, InvoiceRequest request,
@@ -81,8 +80,15 @@ public final class InvoiceFetcher {
         }
     }
 
-    private static Throwable silent(PublicKey first, Duration timeout) {
-        return Refusals.unavailable("no invoice has come in " + timeout.toSeconds() + " s, and nothing was paid: the"
-                + " issuer is away, or onion messages do not reach " + first + "; connect to that node and try again");
+    /** Connecting helps only where a path begins at a node that is neither this one nor a peer. */
+    private Throwable silent(List<RouteBlinding.BlindedRoute> paths, Duration timeout) {
+        PathEntrances entrances = messenger.entrances();
+        String cause = paths.stream().map(RouteBlinding.BlindedRoute::firstNodeId)
+                .filter(first -> !first.equals(entrances.nodeId()) && !entrances.isPeer(first)).findFirst()
+                .map(first -> "the issuer is away, or onion messages do not reach " + first
+                        + "; connect to that node and try again")
+                .orElse("the payee cannot be reached: it is offline or does not answer; try again later");
+        return Refusals.unavailable("no invoice has come in " + timeout.toSeconds() + " s, and nothing was paid: "
+                + cause);
     }
 }

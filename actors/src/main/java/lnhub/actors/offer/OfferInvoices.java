@@ -6,21 +6,19 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import lnhub.actors.invoice.InvoiceIssuer;
 import lnhub.actors.invoice.NewInvoice;
 import lnhub.actors.invoice.StoredInvoice;
-import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.blinding.PaymentPath;
-import lnhub.protocol.blinding.RecipientData;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.crypto.Hashes;
-import lnhub.protocol.crypto.PrivateKey;
-import lnhub.protocol.invoice.Invoice;
 import lnhub.protocol.offer.Bolt12Invoice;
 import lnhub.protocol.offer.InvoiceRequest;
-import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.WireWriter;
 
 /**
@@ -29,8 +27,9 @@ import lnhub.protocol.wire.WireWriter;
  * invoice that this node has made.
  *
  * @param key the same in all processes
+ * @param inParts whether all processes can take a payment in parts
  */
-public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer) {
+public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer, BooleanSupplier inParts) {
     /** Paid invoices are stored: strangers could fill the disk for less. */
     static final long LEAST_MSAT = 1_000;
     private static final int FINAL_CLTV_DELTA = 80;
@@ -38,15 +37,14 @@ public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer) {
     private static final int MAX_MEMO_BYTES = 128;
     private static final int FIXED_BYTES = Bytes32.SIZE + 2 * Long.BYTES;
 
-    /** Signed, with a blinded path of this node alone. @param pathSecret fresh and random */
-    Bytes write(InvoiceRequest request, long amountMsat, long nowSeconds, PrivateKey pathSecret) {
+    /** Signed. @param paths to this node, for a path_id and the blocks that it asks for */
+    Bytes write(InvoiceRequest request, long amountMsat, long nowSeconds,
+            BiFunction<Bytes, Integer, List<PaymentPath>> paths) {
         Bytes pathId = new WireWriter(FIXED_BYTES).bytes(issuer.secrets().next()).u64(amountMsat).u64(nowSeconds)
                 .bytes(Bolt12Invoice.description(request.offer(), MAX_MEMO_BYTES).getBytes(StandardCharsets.UTF_8))
                 .toBytes();
-        BlindedPath path = BlindedPath.of(RouteBlinding.create(pathSecret, List.of(issuer.nodeKey().publicKey()),
-                List.of(RecipientData.last(Optional.of(pathId)).encode())));
-        return Bolt12Invoice.write(request,
-                new PaymentPath(path, new PaymentPath.Terms(0, 0, FINAL_CLTV_DELTA, 1, Invoice.MAX_AMOUNT_MSAT)),
+        return Bolt12Invoice.write(request, paths.apply(pathId, FINAL_CLTV_DELTA),
+                inParts.getAsBoolean() ? Features.of(Features.BASIC_MPP + 1) : Features.EMPTY,
                 nowSeconds, Hashes.sha256(preimage(pathId).unsafeArray()), amountMsat, issuer.nodeKey());
     }
 

@@ -3,22 +3,29 @@ package lnhub.actors.offer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import lnhub.actors.api.OfferApi;
 import lnhub.actors.news.Feed;
 import lnhub.actors.peer.Allowance;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.blinding.BlindedPath;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.Invoice;
+import lnhub.protocol.invoice.InvoiceText;
 import lnhub.protocol.offer.Bolt12Invoice;
 import lnhub.protocol.offer.Bolt12Offer;
 import lnhub.protocol.offer.Bolt12Text;
 import lnhub.protocol.offer.InvoiceError;
 import lnhub.protocol.offer.InvoiceRequest;
+import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.onionmessage.MessageOnion;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -37,6 +44,7 @@ public final class Offers implements OfferApi {
     private final Bytes32 chain;
     private final Bytes32 key;
     private final OfferInvoices invoices;
+    private final OwnPaths paths;
     private final Messenger messenger;
     private final InvoiceFetcher fetcher;
     private final InstantSource clock;
@@ -45,12 +53,13 @@ public final class Offers implements OfferApi {
     private final Allowance answers = new Allowance(50, 10);
 
     /** @param key that seals offers; the same in all processes, and not that of the invoices */
-    public Offers(Bytes32 chain, Bytes32 key, OfferInvoices invoices, Messenger messenger, InstantSource clock,
+    public Offers(Bytes32 chain, Bytes32 key, OfferInvoices invoices, OwnPaths paths, InstantSource clock,
             Executor executor) {
         this.chain = chain;
         this.key = key;
         this.invoices = invoices;
-        this.messenger = messenger;
+        this.paths = paths;
+        this.messenger = paths.messenger();
         this.fetcher = new InvoiceFetcher(messenger);
         this.clock = clock;
         this.executor = executor;
@@ -63,7 +72,8 @@ public final class Offers implements OfferApi {
             if (content.type() != MessageOnion.INVOICE_REQUEST) {
                 arrived.pathId().ifPresent(id -> replies.tell(new IssuerReply(id, content)));
             } else if (arrived.pathId().isEmpty() && arrived.replyPath().isPresent()) {
-                forOwnOffer(content.value()).filter(_ -> answers.take())
+                forOwnOffer(content.value()).filter(request -> cameByItsPath(request.offer(), arrived.pathKey()))
+                        .filter(_ -> answers.take())
                         .ifPresent(request -> executor.execute(() -> answer(request, arrived.replyPath().get())));
             }
         }));
@@ -83,6 +93,15 @@ public final class Offers implements OfferApi {
         }
     }
 
+    /** BOLT 12, "Requirements for Invoice Requests": a request for an offer with paths must arrive by one of them. */
+    private boolean cameByItsPath(Bolt12Offer offer, PublicKey pathKey) {
+        if (offer.paths().isEmpty()) {
+            return true;
+        }
+        PublicKey blindedId = RouteBlinding.blindedKey(invoices.issuer().nodeKey(), pathKey).publicKey();
+        return offer.paths().stream().anyMatch(path -> path.hops().getLast().blindedNodeId().equals(blindedId));
+    }
+
     private void answer(InvoiceRequest request, BlindedPath replyPath) {
         try {
             messenger.entrances().resolve(replyPath)
@@ -94,17 +113,19 @@ public final class Offers implements OfferApi {
 
     private TlvStream.Tlv invoiceOrError(InvoiceRequest request) {
         try {
-            long amountMsat = request.amountMsat(chain, now());
-            return amountMsat < OfferInvoices.LEAST_MSAT ? error("the amount must be at least 1000 msat")
-                    : new TlvStream.Tlv(MessageOnion.INVOICE,
-                            invoices.write(request, amountMsat, now(), messenger.freshKey()));
+            return new TlvStream.Tlv(MessageOnion.INVOICE, invoice(request, paths::forPayments));
         } catch (MalformedMessage wrong) {
-            return error(wrong.getMessage());
+            return new TlvStream.Tlv(MessageOnion.INVOICE_ERROR, InvoiceError.encode(wrong.getMessage()));
         }
     }
 
-    private static TlvStream.Tlv error(String cause) {
-        return new TlvStream.Tlv(MessageOnion.INVOICE_ERROR, InvoiceError.encode(cause));
+    private Bytes invoice(InvoiceRequest request, BiFunction<Bytes, Integer, List<PaymentPath>> over)
+            throws MalformedMessage {
+        long amountMsat = request.amountMsat(chain, now());
+        if (amountMsat < OfferInvoices.LEAST_MSAT) {
+            throw new MalformedMessage(MalformedMessage.NO_TYPE, "the amount must be at least 1000 msat");
+        }
+        return invoices.write(request, amountMsat, now(), over);
     }
 
     @Override
@@ -114,8 +135,8 @@ public final class Offers implements OfferApi {
         wanted.expirySeconds().ifPresent(it -> Refusals.within("the expiry in seconds", it, 1, LONGEST_EXPIRY_SECONDS));
         checkText("the description", wanted.description());
         wanted.issuer().ifPresent(issuer -> checkText("the issuer", issuer));
-        return Bolt12Offer.write(key, chain, messenger.entrances().nodeId(), wanted.amountMsat(), wanted.description(),
-                wanted.issuer(), wanted.expirySeconds().map(seconds -> now() + seconds));
+        return Bolt12Offer.write(key, chain, messenger.entrances().nodeId(), paths.forRequests(), wanted.amountMsat(),
+                wanted.description(), wanted.issuer(), wanted.expirySeconds().map(seconds -> now() + seconds));
     }
 
     private static void checkText(String what, String text) {
@@ -130,23 +151,34 @@ public final class Offers implements OfferApi {
             Bolt12Offer offer = Bolt12Offer.decode(text);
             return new Decoded(offer, offer.isExpired(now()), offer.isSealedWith(key));
         } catch (MalformedMessage malformed) {
-            boolean invoice = text.toLowerCase(Locale.ROOT).matches("(?s)ln(bc|tb|i1).*");
             throw Refusals.invalid("not an offer: "
-                    + (invoice ? "it is an invoice: pay it with payinvoice" : malformed.getMessage()));
+                    + otherKind(InvoiceText.bare(text)).map(kind -> "it is " + kind).orElse(malformed.getMessage()));
         }
+    }
+
+    private static Optional<String> otherKind(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        return lower.matches("ln(bc|tb|i1)[^@]*") ? Optional.of("an invoice: pay it with payinvoice")
+                : InvoiceText.otherKind(text).filter(_ -> !lower.startsWith("lno1"));
     }
 
     @Override
     public CompletionStage<Bolt12Invoice> fetchInvoice(String text, InvoiceRequest.Wanted wanted, Duration timeout) {
         Decoded decoded = decode(text);
-        Refusals.check(!decoded.own(), "the offer is this node's own");
         Refusals.within("the timeout in seconds", timeout.toSeconds(), 1, LONGEST_WAIT.toSeconds());
         wanted.note().ifPresent(note -> checkText("the payer's note", note));
         PrivateKey payerKey = messenger.freshKey();
         try {
-            return fetcher.fetch(InvoiceRequest.of(decoded.offer(), wanted, chain, payerKey, now()), payerKey, timeout);
+            InvoiceRequest request = InvoiceRequest.of(decoded.offer(), wanted, chain, payerKey, now());
+            return !decoded.own() ? fetcher.fetch(request, payerKey, timeout) : CompletableFuture.completedStage(
+                    Bolt12Invoice.answering(request, Optional.empty(), invoice(request, paths::direct)));
         } catch (MalformedMessage | IllegalArgumentException unusable) {
             throw Refusals.invalid(unusable.getMessage());
         }
+    }
+
+    @Override
+    public Optional<Bytes> ownPathId(PaymentPath path) {
+        return messenger.entrances().pathId(path.path());
     }
 }

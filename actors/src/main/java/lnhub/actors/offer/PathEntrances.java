@@ -18,8 +18,10 @@ import lnhub.protocol.blinding.RecipientData;
 import lnhub.protocol.blinding.Unblinder;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.MalformedMessage;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
@@ -39,6 +41,17 @@ public record PathEntrances(PublicKey nodeId, Unblinder key, Supplier<Graph> gra
     public Optional<BlindedTail> tail(PaymentPath path) {
         return resolve(path.path()).map(route -> new BlindedTail(route, path.terms())).flatMap(tail ->
                 tail.route().firstNodeId().equals(nodeId) ? tail.behindFirst(key, this::peer) : Optional.of(tail));
+    }
+
+    /** What a path of this node alone says to it. */
+    Optional<Bytes> pathId(BlindedPath path) {
+        Optional<RouteBlinding.Unblinded> opened =
+                key.unblind(path.firstPathKey(), path.hops().getFirst().encryptedRecipientData());
+        try {
+            return opened.isEmpty() ? Optional.empty() : RecipientData.decode(opened.get().recipientData()).pathId();
+        } catch (MalformedMessage unusable) {
+            return Optional.empty();
+        }
     }
 
     private Optional<PublicKey> peer(RecipientData.NextNode next) {
@@ -91,7 +104,7 @@ public record PathEntrances(PublicKey nodeId, Unblinder key, Supplier<Graph> gra
                 .filter(announced -> announced.features().supports(Features.ONION_MESSAGES)).isPresent();
     }
 
-    private boolean isPeer(PublicKey node) {
+    boolean isPeer(PublicKey node) {
         return connectedHere.test(node) || channels.with(node).stream().anyMatch(NodeChannel::usable);
     }
 }

@@ -13,9 +13,13 @@ import lnhub.actors.payment.PaymentOrder;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.PaymentApi;
 import lnhub.actors.services.Refusals;
+import lnhub.protocol.blinding.PaymentPath;
+import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.invoice.Invoice;
 import lnhub.protocol.invoice.InvoiceText;
 import lnhub.protocol.invoice.RoutingHint;
+import lnhub.protocol.offer.Bolt12Invoice;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 
@@ -94,23 +98,50 @@ final class PaymentCalls {
         Invoice invoice = read(target);
         boolean blinded = !invoice.blindedPaths().isEmpty();
         Refusals.check(!blinded || request.records().isEmpty(), "custom records cannot be sent over blinded paths");
-        Refusals.check(!blinded || !invoice.payee().equals(services.facts().nodeId()),
-                "the invoice is for an offer of this node itself, which cannot be paid from here");
         if (invoice.amountMsat().isPresent()) {
             Refusals.check(target.amountMsat() == 0 || target.amountMsat() == invoice.amountMsat().getAsLong(),
                     "the invoice says what to pay: " + invoice.amountMsat().getAsLong() + " msat");
         } else {
             Refusals.check(target.amountMsat() > 0, "amount must be specified when paying a zero amount invoice");
         }
-        return new PaymentApi.Order(invoice.paymentHash(), invoice.payee(),
-                invoice.amountMsat().orElse(target.amountMsat()),
-                blinded ? 0 : (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
-                Optional.of(invoice.paymentSecret()).filter(_ -> !blinded), invoice.paymentMetadata(),
-                invoice.routingHints().stream().limit(RouteHints.MAX).toList(),
+        long amountMsat = invoice.amountMsat().orElse(target.amountMsat());
+        Payee payee = payee(invoice);
+        return new PaymentApi.Order(invoice.paymentHash(), invoice.payee(), amountMsat, payee.finalDelta(),
+                payee.secret(), payee.metadata(), invoice.routingHints().stream().limit(RouteHints.MAX).toList(),
                 Optional.of(InvoiceText.bare(target.paymentRequest())),
                 request.feeLimitMsat(), cltvLimit, request.timeout().toMillis(), request.outgoingChannels(),
-                parts(invoice.features(), request), request.lastHop(), request.records(), request.maxPartMsat(),
-                invoice.blindedPaths().stream().limit(RouteHints.MAX).toList());
+                parts(invoice.features(), request), request.lastHop(), request.records(),
+                maxPartMsat(target, invoice, request), payee.paths());
+    }
+
+    /** How a route ends: with these values in the payee's payload, or with one of the blinded paths. */
+    private record Payee(int finalDelta, Optional<Bytes32> secret, Optional<Bytes> metadata, List<PaymentPath> paths) {
+    }
+
+    private Payee payee(Invoice invoice) {
+        List<PaymentPath> paths = invoice.blindedPaths().stream().limit(RouteHints.MAX).toList();
+        if (paths.isEmpty()) {
+            return new Payee((int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
+                    Optional.of(invoice.paymentSecret()), invoice.paymentMetadata(), paths);
+        }
+        if (!invoice.payee().equals(services.facts().nodeId())) {
+            return new Payee(0, Optional.empty(), invoice.paymentMetadata(), paths);
+        }
+        // Our own offer is paid in a circle without blinding, with the values that the path would give the payee.
+        Bytes pathId = services.offers().ownPathId(paths.getFirst()).orElseThrow(() -> Refusals.invalid(
+                "this node has made the invoice for another payer: pay its offer with payoffer"));
+        return new Payee(paths.getFirst().terms().cltvExpiryDelta(), Optional.of(Hashes.sha256(pathId.unsafeArray())),
+                Optional.of(pathId), List.of());
+    }
+
+    /** In BOLT 12, unlike BOLT 11, a compulsory basic_mpp means that one part is not enough ("Invoice Features"). */
+    private static long maxPartMsat(PaymentTarget.ToInvoice target, Invoice invoice, SendPayment request) {
+        if (!invoice.features().isSet(Features.BASIC_MPP)
+                || !Bolt12Invoice.isPrefixOf(InvoiceText.bare(target.paymentRequest()))) {
+            return request.maxPartMsat();
+        }
+        Refusals.check(request.maxParts() > 1, "the invoice must be paid in parts, and max_parts is 1");
+        return Math.min(request.maxPartMsat(), Math.ceilDiv(invoice.amountMsat().orElseThrow(), 2));
     }
 
     private static PaymentApi.Order toNode(PaymentTarget.ToNode target, SendPayment request, int cltvLimit) {

@@ -2,6 +2,7 @@ package lnhub.actors.invoice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.payment.Fixtures;
@@ -16,11 +17,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The invoice of an offer comes with its HTLC, and is stored only if that pays it. */
 class UnstoredInvoiceTest extends InvoiceHarness {
     private Settlement deliver(long amountMsat, long totalMsat, int height) {
+        send(0, amountMsat, totalMsat, height);
+        return settlement();
+    }
+
+    private void send(long htlcId, long amountMsat, long totalMsat, int height) {
         long expiry = Fixtures.HEIGHT + 80;
         entity.tell(new InvoiceCommand.ReceiveUnstored(invoice, new InvoiceCommand.Receive(CHANNEL,
-                new Effect.Deliver(0, invoice.paymentHash(), amountMsat, expiry, new HopPayload.Final(amountMsat,
+                new Effect.Deliver(htlcId, invoice.paymentHash(), amountMsat, expiry, new HopPayload.Final(amountMsat,
                         expiry, Optional.of(invoice.paymentSecret()), totalMsat, Optional.empty(), Map.of())),
                 height)));
+    }
+
+    private Settlement settlement() {
         return ((Command.Settle) channels.next().command()).settlement();
     }
 
@@ -39,8 +48,8 @@ class UnstoredInvoiceTest extends InvoiceHarness {
     }
 
     @ParameterizedTest
-    @CsvSource({"50000, 100000", "99999, 99999", "200001, 200001"})
-    void aPartOrAWrongAmountStoresNoInvoice(long amountMsat, long totalMsat) {
+    @CsvSource({"50000, 99999", "99999, 99999", "200001, 200001"})
+    void aWrongAmountStoresNoInvoice(long amountMsat, long totalMsat) {
         assertThat(deliver(amountMsat, totalMsat, Fixtures.HEIGHT)).isInstanceOf(Settlement.Rejected.class);
         assertThat(lookup()).isInstanceOf(InvoiceAnswer.Unknown.class);
     }
@@ -51,5 +60,21 @@ class UnstoredInvoiceTest extends InvoiceHarness {
         crash();
 
         assertThat(deliver(AMOUNT, AMOUNT, Fixtures.HEIGHT)).isInstanceOf(Settlement.Rejected.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100000, true", "100001, false"})
+    void itIsStoredWithItsLastPartIfAllAgree(long secondTotalMsat, boolean paid) {
+        send(0, AMOUNT / 2, AMOUNT, Fixtures.HEIGHT);
+        assertThat(lookup()).isInstanceOf(InvoiceAnswer.Unknown.class);
+        assertThat(channels.isQuiet()).isTrue();
+        assertThat(passivations).as("the part is kept in memory").hasValue(0);
+
+        send(1, AMOUNT / 2, secondTotalMsat, Fixtures.HEIGHT);
+
+        assertThat(List.of(settlement(), settlement())).allMatch(each -> each.isFulfilled() == paid);
+        crash();
+        assertThat(lookup() instanceof InvoiceAnswer.Found).isEqualTo(paid);
+        assertThat(deliver(AMOUNT / 2, AMOUNT, Fixtures.HEIGHT).isFulfilled()).isEqualTo(paid);
     }
 }

@@ -79,8 +79,9 @@ class OnionRelayTest {
 
         relay.received(connected(STRANGER), message());
 
-        assertThat(MessageOnion.peel(NEXT, (OnionMessage) passedOn.remove()))
-                .contains(new PeeledMessage.Arrived(Optional.empty(), Optional.empty(), Optional.of(CONTENT)));
+        OnionMessage last = (OnionMessage) passedOn.remove();
+        assertThat(MessageOnion.peel(NEXT, last)).contains(
+                new PeeledMessage.Arrived(last.pathKey(), Optional.empty(), Optional.empty(), Optional.of(CONTENT)));
         assertThat(passedOn).isEmpty();
     }
 

@@ -13,19 +13,21 @@ public final class InvoiceText {
     private static final Pattern IN_BITCOIN_URI = Pattern.compile("(?i)bitcoin:[^?]*\\?(?:.*&)?lightning=([a-z0-9]+)");
     /** The first that fits; each is matched against the start of the text. */
     private static final List<Map.Entry<Pattern, String>> OTHER_KINDS = List.of(
-            kind("lno1", "a BOLT 12 offer: pay it with payoffer"),
+            kind("lno1|bitcoin:[^?]*\\?(.*&)?lno=", "a BOLT 12 offer: pay it with payoffer"),
             kind("lnr1", "a BOLT 12 invoice request, which this node does not answer"),
             kind("lnurl", "an LNURL, which this node does not resolve: ask for a BOLT 11 invoice"),
             kind("0[23][0-9a-f]{64}(@|$)", "a node id"),
-            kind("[^@]+@", "a Lightning address, which this node does not resolve: ask for a BOLT 11 invoice"),
+            kind("\u20bf[^@]+@", "a BIP 353 name, which this node does not resolve: ask for the offer itself"),
+            kind("[^@]+@", "a Lightning address or a BIP 353 name, which this node does not resolve: ask for an"
+                    + " invoice or an offer"),
             kind("bitcoin:|(bc|tb|bcrt)1", "an on-chain address"));
 
     private InvoiceText() {
     }
 
-    /** The invoice alone: without white space around it, "lightning:" (BOLT 11, "Encoding Overview") or a URI. */
+    /** The invoice alone: without white space, "lightning:" (BOLT 11, "Encoding Overview") or a URI. */
     public static String bare(String pasted) {
-        String text = PastedText.withoutScheme("lightning", pasted);
+        String text = PastedText.joined(PastedText.withoutScheme("lightning", pasted));
         Matcher uri = IN_BITCOIN_URI.matcher(text);
         return uri.lookingAt() ? uri.group(1) : text;
     }

@@ -22,6 +22,7 @@ import lnhub.protocol.wire.TlvCodec;
 import lnhub.protocol.wire.TlvFields;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.WireReader;
+import lnhub.protocol.wire.WireWriter;
 
 /**
  * The invoice for a request (BOLT 12, "Invoices").
@@ -47,11 +48,13 @@ public record Bolt12Invoice(TlvStream records, InvoiceRequest request, List<Paym
     /** As in BOLT 11. */
     private static final int TIMESTAMP_BITS = 35;
 
-    /** One that is paid in one part, within {@link #DEFAULT_EXPIRY_SECONDS}. */
-    public static Bytes write(InvoiceRequest request, PaymentPath path, long createdAt, Bytes32 paymentHash,
-            long amountMsat, PrivateKey nodeKey) {
+    /** One that is paid within {@link #DEFAULT_EXPIRY_SECONDS}. */
+    public static Bytes write(InvoiceRequest request, List<PaymentPath> paths, Features features, long createdAt,
+            Bytes32 paymentHash, long amountMsat, PrivateKey nodeKey) {
         return TlvCodec.encode(MerkleSignature.sign(NAME, Rules.copy(request.records())
-                .put(PATHS, path.path()::write).put(BLINDEDPAY, path.terms()::write)
+                .put(PATHS, out -> paths.forEach(path -> path.path().write(out)))
+                .put(BLINDEDPAY, out -> paths.forEach(path -> path.terms().write(out)))
+                .put(FEATURES, Optional.of(features.bits()).filter(bits -> !bits.isEmpty()), WireWriter::bytes)
                 .put(CREATED_AT, out -> out.truncated(createdAt)).put(PAYMENT_HASH, paymentHash.toBytes())
                 .put(AMOUNT, out -> out.truncated(amountMsat)).put(NODE_ID, out -> out.bytes(nodeKey.publicKey())),
                 nodeKey));
@@ -125,8 +128,12 @@ public record Bolt12Invoice(TlvStream records, InvoiceRequest request, List<Paym
     public Invoice payable(InvoiceNetwork network) {
         return new Invoice(network, OptionalLong.of(amountMsat), createdAt, paymentHash, Bytes32.ZEROES,
                 Optional.of(description(request.offer(), Invoice.MAX_FIELD_SIZE)), Optional.empty(), expirySeconds, 0,
-                List.of(), List.of(), features.supports(Features.BASIC_MPP) ? Features.of(Features.BASIC_MPP + 1)
-                        : Features.EMPTY, Optional.empty(), nodeId, paths);
+                List.of(), List.of(), mpp(), Optional.empty(), nodeId, paths);
+    }
+
+    /** Its one feature that payers act on, optional or compulsory as it is. */
+    private Features mpp() {
+        return Features.of(IntStream.of(Features.BASIC_MPP, Features.BASIC_MPP + 1).filter(features::isSet).toArray());
     }
 
     /** As many whole characters of an offer's description as so many bytes of UTF-8 hold. */

@@ -83,14 +83,16 @@ public record Bolt12Offer(TlvStream records, List<Bytes32> chains, Optional<Stri
     }
 
     /** The text of an offer that {@link #isSealedWith} the key, so that it need not be stored to be known again. */
-    public static String write(Bytes32 key, Bytes32 chain, PublicKey issuerId, Optional<Long> amountMsat,
-            String description, Optional<String> issuer, Optional<Long> expiresAt) {
+    public static String write(Bytes32 key, Bytes32 chain, PublicKey issuerId, List<BlindedPath> paths,
+            Optional<Long> amountMsat, String description, Optional<String> issuer, Optional<Long> expiresAt) {
         TlvBuilder records = new TlvBuilder()
                 .put(CHAINS, Optional.of(chain).filter(named -> !named.equals(Rules.BITCOIN)), WireWriter::bytes)
                 .put(AMOUNT, amountMsat, WireWriter::truncated)
                 .put(DESCRIPTION, Optional.of(description).filter(text -> amountMsat.isPresent() || !text.isEmpty()),
                         Rules::text)
                 .put(ABSOLUTE_EXPIRY, expiresAt, WireWriter::truncated).put(ISSUER, issuer, Rules::text)
+                .put(PATHS, Optional.of(paths).filter(any -> !any.isEmpty()),
+                        (out, all) -> all.forEach(path -> path.write(out)))
                 .put(ISSUER_ID, out -> out.bytes(issuerId));
         return Bolt12Text.encode(PREFIX, records.put(METADATA, seal(key, records.build())).build());
     }

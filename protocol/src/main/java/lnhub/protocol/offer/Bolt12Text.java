@@ -18,14 +18,14 @@ public final class Bolt12Text {
     private static final String CHARSET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
     private static final Pattern JOINT = Pattern.compile("(?<=[a-z0-9])\\+\\s*(?=[a-z0-9])");
     /** BIP 321. */
-    private static final Pattern IN_BITCOIN_URI = Pattern.compile("(?i)bitcoin:[^?]*\\?(?:.*&)?lno=([a-z0-9]+)");
+    private static final Pattern IN_BITCOIN_URI = Pattern.compile("(?i)bitcoin:[^?]*\\?(?:.*&)?lno=([a-z0-9+]+)");
 
     private Bolt12Text() {
     }
 
-    /** Without white space around it, "lightning:" or a URI. */
+    /** Without white space, "lightning:" or a URI. */
     public static String bare(String pasted) {
-        String text = PastedText.withoutScheme("lightning", pasted);
+        String text = PastedText.joined(PastedText.withoutScheme("lightning", pasted));
         Matcher uri = IN_BITCOIN_URI.matcher(text);
         return uri.lookingAt() ? uri.group(1) : text;
     }

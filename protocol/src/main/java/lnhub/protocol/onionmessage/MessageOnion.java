@@ -100,14 +100,15 @@ public final class MessageOnion {
         }
         RecipientData data = RecipientData.decode(opened.get().recipientData());
         if (onion.last()) {
-            return Optional.of(arrived(fields, data));
+            return Optional.of(arrived(pathKey, fields, data));
         }
         return data.next().filter(_ -> fields.left().isEmpty() && data.pathId().isEmpty())
                 .map(next -> new PeeledMessage.Relayed(next,
                         new OnionMessage(data.nextPathKey().orElse(opened.get().nextPathKey()), onion.nextOnion())));
     }
 
-    private static PeeledMessage arrived(TlvFields fields, RecipientData data) throws MalformedMessage {
+    private static PeeledMessage arrived(PublicKey pathKey, TlvFields fields, RecipientData data)
+            throws MalformedMessage {
         Optional<BlindedPath> replyPath = fields.take(REPLY_PATH, BlindedPath::read);
         List<Long> contents = fields.left().stream()
                 .filter(type -> Long.compareUnsigned(type, INVOICE_REQUEST) >= 0).toList();
@@ -118,6 +119,6 @@ public final class MessageOnion {
                     : content;
         }
         fields.requireOnlyOddLeft();
-        return new PeeledMessage.Arrived(data.pathId(), replyPath, content);
+        return new PeeledMessage.Arrived(pathKey, data.pathId(), replyPath, content);
     }
 }

@@ -3,6 +3,7 @@ package lnhub.protocol.onionmessage;
 import java.util.Optional;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.blinding.RecipientData;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.OnionMessage;
 import lnhub.protocol.wire.TlvStream;
@@ -16,10 +17,11 @@ public sealed interface PeeledMessage {
     /**
      * For this node itself.
      *
+     * @param pathKey that it came with, which gives this node's blinded id in its path
      * @param pathId of the path that it came by
      * @param content its one record from type 64 on, if it has one
      */
-    record Arrived(Optional<Bytes> pathId, Optional<BlindedPath> replyPath, Optional<TlvStream.Tlv> content)
-            implements PeeledMessage {
+    record Arrived(PublicKey pathKey, Optional<Bytes> pathId, Optional<BlindedPath> replyPath,
+            Optional<TlvStream.Tlv> content) implements PeeledMessage {
     }
 }

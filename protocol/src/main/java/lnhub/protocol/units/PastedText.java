@@ -28,6 +28,13 @@ public final class PastedText {
         return strip(bare.substring(bare.startsWith("//", after) ? after + 2 : after));
     }
 
+    /** Without white space anywhere: mail programs and terminals break long invoices and offers over lines. */
+    public static String joined(String text) {
+        StringBuilder joined = new StringBuilder(text.length());
+        text.chars().filter(c -> !isInvisible((char) c)).forEach(c -> joined.append((char) c));
+        return joined.toString();
+    }
+
     private static boolean isInvisible(char c) {
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT;
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InvoiceTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"lnbcrt1abc ", "lnbcrt1abc\r\n", "\uFEFF\tlnbcrt1abc\u00A0", "lightning:lnbcrt1abc",
+        "lnbcrt1\r\n  abc",
         "LIGHTNING:lnbcrt1abc", "lightning://lnbcrt1abc", "bitcoin:bcrt1q?amount=1&lightning=lnbcrt1abc&label=x"})
     void whatSurroundsAnInvoiceIsDropped(String pasted) {
         assertThat(InvoiceText.bare(pasted)).isEqualTo("lnbcrt1abc");
@@ -23,6 +24,7 @@ class InvoiceTextTest {
 
     @ParameterizedTest
     @CsvSource({"lno1pgqq, BOLT 12", "LNR1QQGQ, BOLT 12", "lnurl1dp68, LNURL", "alice@example.org, Lightning address",
+        "bitcoin:bc1qw508?amount=1&lno=lno1pgqq, payoffer", "\u20bfalice@example.test, a BIP 353 name",
         "bc1qw508, on-chain", "021111111111111111111111111111111111111111111111111111111111111111@host, node id"})
     void anotherKindIsNamed(String text, String kind) {
         assertThat(InvoiceText.otherKind(text)).get().asString().contains(kind);

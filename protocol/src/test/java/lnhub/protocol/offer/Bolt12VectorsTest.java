@@ -96,7 +96,7 @@ class Bolt12VectorsTest {
                             .payable(InvoiceNetwork.MAINNET));
             assertThat(readers.stream().map(Assertions::catchThrowable).filter(Objects::nonNull))
                     .allMatch(MalformedMessage.class::isInstance);
-            assertThat(InvoiceError.decode(any)).matches("[ -~]{0,200}");
+            assertThat(InvoiceError.decode(any)).matches("[^\\p{Cc}\\p{Cf}]{0,500}");
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.Hashes;
@@ -15,13 +16,16 @@ import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.TlvBuilder;
 import lnhub.protocol.wire.TlvCodec;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** From an offer over its request to the invoice, and what each reader refuses. */
@@ -36,8 +40,8 @@ class InvoiceExchangeTest {
             List.of(ISSUER.publicKey()), List.of(Bytes.EMPTY))), new PaymentPath.Terms(1, 2, 80, 3, 9_000));
 
     private static String text() {
-        return Bolt12Offer.write(SEAL, Rules.BITCOIN, ISSUER.publicKey(), Optional.of(5_000L), "tea \u00e4",
-                Optional.empty(), Optional.of(NOW));
+        return Bolt12Offer.write(SEAL, Rules.BITCOIN, ISSUER.publicKey(), List.of(PATH.path()), Optional.of(5_000L),
+                "tea \u00e4", Optional.empty(), Optional.of(NOW));
     }
 
     private static InvoiceRequest request() throws MalformedMessage {
@@ -45,7 +49,8 @@ class InvoiceExchangeTest {
     }
 
     static Bytes invoice() throws MalformedMessage {
-        return Bolt12Invoice.write(InvoiceRequest.decode(request().signed(PAYER)), PATH, NOW, SEAL, 5_000, ISSUER);
+        return Bolt12Invoice.write(InvoiceRequest.decode(request().signed(PAYER)), List.of(PATH), Features.EMPTY, NOW,
+                SEAL, 5_000, ISSUER);
     }
 
     /** @param hex empty: without that record */
@@ -116,5 +121,26 @@ class InvoiceExchangeTest {
 
         assertThatThrownBy(() -> Bolt12Invoice.answering(request(), Optional.empty(), signed))
                 .hasMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n  ", " ", "+\n", "\u00ad"})
+    void anOfferThatIsBrokenOverLinesIsRead(String joint) throws MalformedMessage {
+        String broken = text().replaceAll("(.{40})(?=.)", "$1" + joint);
+
+        assertThat(Bolt12Offer.decode(Bolt12Text.bare(broken)).isSealedWith(SEAL)).isTrue();
+    }
+
+    static Stream<Arguments> anIssuersReasonIsShown() {
+        return Stream.of(Arguments.of("Failed invreq lnr1" + "q".repeat(400) + ": Sold out",
+                        "Failed invreq lnr1qqqqqqqq...: Sold out"),
+                Arguments.of("ung\u00fcltig\n\u202e", "ung\u00fcltig\\u000a\\u202e"),
+                Arguments.of("a ".repeat(9_000) + "end", "a ".repeat(125) + "..." + "a ".repeat(122) + "end"));
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource
+    void anIssuersReasonIsShown(String sent, String shown) {
+        assertThat(InvoiceError.decode(InvoiceError.encode(sent))).isEqualTo(shown);
     }
 }

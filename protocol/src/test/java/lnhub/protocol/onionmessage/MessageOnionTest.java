@@ -79,7 +79,7 @@ class MessageOnionTest {
 
         assertThat(second.packet().length()).isEqualTo(packetBytes);
         assertThat(MessageOnion.peel(key(2), second))
-                .contains(new PeeledMessage.Arrived(Optional.empty(), back, Optional.of(content)));
+                .contains(new PeeledMessage.Arrived(second.pathKey(), Optional.empty(), back, Optional.of(content)));
     }
 
     @ParameterizedTest
