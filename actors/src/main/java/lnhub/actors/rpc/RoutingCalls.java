@@ -11,7 +11,6 @@ import lnhub.actors.api.NodeApi.Updates;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.NodeChannel;
-import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.PaymentApi;
 import lnhub.actors.services.Refusals;
@@ -114,7 +113,7 @@ final class RoutingCalls implements RoutingApi {
             if (mustBeActive && !channel.connected()) {
                 throw new Refused(Refused.Code.FAILED_PRECONDITION, "the channel is not active: its peer is away");
             }
-            return services.order(channel.ref(), new ChannelCommand.Announce(disabled));
+            return new PolicyCalls(services).setDisabled(channel.ref(), disabled);
         });
     }
 }
