@@ -3,45 +3,73 @@ package lnhub.node.seed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import lnhub.protocol.crypto.NodeSeed;
 
-/** A seed as people enter it: typed, pasted from the numbered list of "hub init", or as a whole seed.txt. */
+/** A seed as people enter it: typed, pasted from a note or from the output of "hub init", or as a whole seed.txt. */
 public final class TypedSeed {
-    private static final int WORDS = 24;
     private static final int MAX_BYTES = 8_192;
-    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
-    private static final Pattern WORD = Pattern.compile("(?:(\\d{1,2})[\\h.:)]*)?(\\p{L}+)");
+    /** With its label and time, if it has them. Only with the year first: 01/02/2026 is ambiguous. */
+    private static final Pattern DATE = Pattern.compile("(?:(?<!\\p{L})\\p{L}+\\h*[:=]\\h*)?"
+            + "(?<date>(?<year>\\d{4})[-/.](?<month>\\d{1,2})[-/.](?<day>\\d{1,2}))(?:[T ]\\d\\d:\\d\\d\\S*)?");
+    private static final String NO_DATE = "none";
 
     private TypedSeed() {
     }
 
-    /** Line by line, until all words are there or a line is empty. */
+    /** Line by line, until a seed is there. A single empty line may be part of what is pasted. */
     public static String ask(Terminal person) {
-        StringBuilder text = new StringBuilder();
-        for (long words = 0; words < WORDS; words = WORD.matcher(text).results().count()) {
-            String line = person.ask(words == 0 ? "The 24 words (they are not shown): "
-                    : "More words (" + words + " so far; empty if that is all): ").orElse("");
-            if (line.isBlank()) {
+        String text = "";
+        while (!isEncrypted(text) && !words(text).isComplete()) {
+            int count = words(text).count();
+            Optional<String> line = person.ask(count == 0 ? "The 24 words (they are not shown): "
+                    : "More words (" + count + " so far; Enter twice if that is all): ").map(String::strip);
+            if (line.isEmpty() || line.get().isEmpty() && (text.endsWith("\n\n") || text.equals("\n"))) {
                 break;
             }
-            text.append(line).append('\n');
+            text += line.get() + "\n";
         }
-        return text.toString();
+        return text;
+    }
+
+    /**
+     * Asks again after a wrong answer, so that the words need not be typed again.
+     *
+     * @return empty if the person does not know it
+     */
+    public static Optional<LocalDate> askDate(Terminal person) throws IOException {
+        String fault = "";
+        while (true) {
+            String line = person.askWithEcho(fault + "The seed's date, like 2026-12-31, or \"" + NO_DATE
+                    + "\" to read the whole chain: ").orElseThrow(() -> new IOException("no date was entered"));
+            if (line.strip().equalsIgnoreCase(NO_DATE)) {
+                return Optional.empty();
+            }
+            try {
+                Optional<LocalDate> date = notAhead(earliestDate(line));
+                if (date.isPresent()) {
+                    return date;
+                }
+                fault = line.isBlank() ? "" : "Write the year first.\n";
+            } catch (IOException wrong) {
+                fault = wrong.getMessage() + "\n";
+            }
+        }
     }
 
     /** From a pipe or a file. */
     public static String read(InputStream in) throws IOException {
-        byte[] bytes = in.readNBytes(MAX_BYTES);
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
+            throw new IOException("the text with the seed is longer than " + MAX_BYTES + " bytes: give only its words");
+        }
         boolean utf16 = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe;
         return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     }
@@ -52,28 +80,38 @@ public final class TypedSeed {
      * @return in plain words
      */
     public static SeedFile parse(String text, Optional<LocalDate> made, Passphrase passphrase) throws IOException {
-        if (SeedCipher.isEncrypted(text.replace("\uFEFF", "").strip())) {
+        if (isEncrypted(text)) {
             SeedFile file = SeedFile.parse("the seed to restore", text);
             return SeedFile.of(file.open(passphrase), notAhead(made.or(file::made)));
         }
         try {
-            Matcher date = DATE.matcher(text);
-            Optional<LocalDate> written = date.find() ? Optional.of(LocalDate.parse(date.group())) : Optional.empty();
-            return SeedFile.of(NodeSeed.fromMnemonic(words(date.replaceAll(" "))), notAhead(made.or(() -> written)));
-        } catch (DateTimeParseException invalid) {
-            throw new IOException(invalid.getParsedString() + " is no date like 2026-12-31");
+            return SeedFile.of(words(text).seed(), notAhead(made.isPresent() ? made : earliestDate(text)));
         } catch (IllegalArgumentException invalid) {
-            throw new IOException("these words are no seed: " + invalid.getMessage()
-                    + ". The words of lnd (aezeed) cannot be used");
+            throw new IOException("these words are no seed: " + invalid.getMessage());
         }
     }
 
-    /** A list in columns is read by its numbers. */
-    private static List<String> words(String text) {
-        List<MatchResult> found = WORD.matcher(text.toLowerCase(Locale.ROOT)).results().toList();
-        boolean numbered = found.stream().allMatch(word -> word.group(1) != null);
-        return found.stream().sorted(Comparator.comparingInt(word -> numbered ? Integer.parseInt(word.group(1)) : 0))
-                .map(word -> word.group(2)).toList();
+    private static boolean isEncrypted(String text) {
+        return SeedCipher.isEncrypted(text.replace("\uFEFF", "").strip());
+    }
+
+    private static WrittenWords words(String text) {
+        return new WrittenWords(DATE.matcher(text).replaceAll(" "));
+    }
+
+    /** Too early a date costs time; too late a one hides funds. */
+    private static Optional<LocalDate> earliestDate(String text) throws IOException {
+        List<LocalDate> dates = new ArrayList<>();
+        Matcher found = DATE.matcher(text);
+        while (found.find()) {
+            try {
+                dates.add(LocalDate.of(Integer.parseInt(found.group("year")), Integer.parseInt(found.group("month")),
+                        Integer.parseInt(found.group("day"))));
+            } catch (DateTimeException invalid) {
+                throw new IOException(found.group("date") + " is no date like 2026-12-31");
+            }
+        }
+        return dates.stream().min(Comparator.naturalOrder());
     }
 
     /** The wallet would miss every coin before that day. One day ahead is the same moment in another time zone. */
