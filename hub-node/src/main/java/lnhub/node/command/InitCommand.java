@@ -31,6 +31,8 @@ import picocli.CommandLine.Spec;
         + " once. At a terminal it offers to encrypt the seed. It never overwrites one.")
 final class InitCommand implements Callable<Integer> {
     private static final int WORDS_IN_A_ROW = 4;
+    private static final String NETWORKS = "mainnet, testnet, testnet4, signet or regtest";
+    private static final String DEFAULT_NETWORK = "regtest";
 
     @Spec
     private CommandSpec spec;
@@ -38,9 +40,9 @@ final class InitCommand implements Callable<Integer> {
     @Mixin
     private SeedOptions options;
 
-    @Option(names = {"-n", "--network"}, defaultValue = "regtest", paramLabel = "NAME",
-            description = "mainnet, testnet, testnet4, signet or regtest (default: ${DEFAULT-VALUE})")
-    private String network;
+    @Option(names = {"-n", "--network"}, paramLabel = "NAME",
+            description = NETWORKS + " (default: " + DEFAULT_NETWORK + ")")
+    private Optional<String> network;
 
     @Option(names = "--alias", defaultValue = "hub", paramLabel = "NAME",
             description = "the node's name in gossip (default: ${DEFAULT-VALUE})")
@@ -54,7 +56,7 @@ final class InitCommand implements Callable<Integer> {
     private Optional<Path> cookieFile;
 
     @Option(names = "--restore", description = "take the words of an old seed from the terminal or standard input;"
-            + " a whole seed.txt will do")
+            + " a whole seed.txt will do. At a terminal it asks for the network, database and date that are not given")
     private boolean restore;
 
     @Option(names = "--seed-date", paramLabel = "DATE", description = "with --restore: when that seed was made, like"
@@ -70,9 +72,18 @@ final class InitCommand implements Callable<Integer> {
     public Integer call() throws IOException, GeneralSecurityException {
         NewFolders folders = folders();
         folders.check(restore);
-        Passphrase passphrase = options.passphrase();
+        Optional<Terminal> atInput = Terminal.ofProcess();
+        Optional<Terminal> person = restore ? atInput.or(Terminal::besideInput) : atInput;
+        if (restore && !folders.haveSettings()) {
+            completeSettings(person);
+            folders = folders();
+            folders.check(restore);
+        }
+        Passphrase passphrase = options.passphrase(() -> person);
         SecureRandom random = new SecureRandom();
-        SeedFile plain = restore ? TypedSeed.parse(words(), seedDate, passphrase) : SeedFile.generate(random);
+        SeedFile plain = !restore ? SeedFile.generate(random)
+                : oldSeed(atInput.isPresent() ? TypedSeed.ask(atInput.get()) : TypedSeed.read(System.in), passphrase,
+                        person);
         Optional<String> secret = passphrase.toEncrypt();
         List<Path> kept = folders.write(secret.isPresent() ? plain.encrypted(secret.get(), random) : plain);
 
@@ -98,17 +109,46 @@ final class InitCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--seed-date goes with --restore");
         }
         try {
-            return new NewFolders(options.folder(), new FirstSettings(network, alias, database,
-                    cookieFile.map(Path::toAbsolutePath), options.lastingPassphraseFile()),
+            return new NewFolders(options.folder(), settings(),
                     cluster.map(ProcessAddress::parse).orElse(List.of()));
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
         }
     }
 
-    private static String words() throws IOException {
-        Optional<Terminal> person = Terminal.ofProcess();
-        return person.isPresent() ? TypedSeed.ask(person.get()) : TypedSeed.read(System.in);
+    private FirstSettings settings() {
+        return new FirstSettings(network.orElse(DEFAULT_NETWORK), alias, database,
+                cookieFile.map(Path::toAbsolutePath), options.lastingPassphraseFile());
+    }
+
+    /** The defaults are for a trial: a node that is restored with them finds no funds. A script is only warned. */
+    private void completeSettings(Optional<Terminal> person) throws IOException {
+        if (network.isEmpty() && person.isPresent()) {
+            network = Optional.of(answer(person.get(), "The node's network (" + NETWORKS + "): ")
+                    .orElseThrow(() -> new IOException("a restore needs the network: " + NETWORKS)));
+        } else if (network.isEmpty()) {
+            spec.commandLine().getErr().println("warning: no --network is given, so it is " + DEFAULT_NETWORK);
+        }
+        Optional<String> usual = settings().url(cluster.isPresent());
+        if (database.isEmpty() && person.isPresent()) {
+            database = answer(person.get(), "Its database, as jdbc:postgresql://host:port/name (empty for "
+                    + usual.orElse("H2 in the data folder") + "): ");
+        } else if (database.isEmpty()) {
+            spec.commandLine().getErr().println("warning: no --jdbc is given, so the database is "
+                    + usual.orElse("H2"));
+        }
+    }
+
+    /** @return empty for an empty line */
+    private static Optional<String> answer(Terminal person, String question) throws IOException {
+        return Optional.of(person.askWithEcho(question).orElseThrow(() -> new IOException("no answer was entered")))
+                .map(String::strip).filter(line -> !line.isEmpty());
+    }
+
+    private SeedFile oldSeed(String text, Passphrase passphrase, Optional<Terminal> person) throws IOException {
+        SeedFile seed = TypedSeed.parse(text, seedDate, passphrase);
+        return seed.made().isPresent() || person.isEmpty() ? seed
+                : SeedFile.of(seed.open(passphrase), TypedSeed.askDate(person.get()));
     }
 
     private static void show(PrintWriter out, List<String> words, LocalDate made) {

@@ -2,13 +2,12 @@ package lnhub.node.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
 import java.util.concurrent.Callable;
 import lnhub.node.DataFolder;
 import lnhub.node.seed.SeedFile;
+import lnhub.node.seed.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -51,14 +50,10 @@ final class SeedCommand implements Runnable {
             if (plain.isEncrypted()) {
                 throw new IOException(file + " is encrypted already");
             }
-            String secret = options.passphrase().toEncrypt().orElseThrow(() -> new IOException(
+            String secret = options.passphrase(Terminal::ofProcess).toEncrypt().orElseThrow(() -> new IOException(
                     "there is no passphrase, and nothing was changed: type one, or give --passphrase-file"));
             // Root may do this for a service, which has to read the file at its next start.
-            UserPrincipal owner = Files.getOwner(file);
-            plain.encrypted(secret, new SecureRandom()).write(file);
-            if (!Files.getOwner(file).equals(owner)) {
-                Files.setOwner(file, owner);
-            }
+            plain.encrypted(secret, new SecureRandom()).replace(file);
             PrintWriter out = spec.commandLine().getOut();
             out.println(file + " is encrypted. Every start needs the passphrase now: from hub.seed.passphrase-file,");
             out.println("the systemd credential seed-passphrase, or the terminal. Copies of the file are still plain.");

@@ -3,7 +3,9 @@ package lnhub.node.command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import lnhub.node.seed.Passphrase;
+import lnhub.node.seed.Terminal;
 import picocli.CommandLine.Option;
 
 /** What the commands share that write a seed. */
@@ -23,8 +25,8 @@ final class SeedOptions {
         return folder;
     }
 
-    Passphrase passphrase() {
-        return Passphrase.of(passphraseFile);
+    Passphrase passphrase(Supplier<Optional<Terminal>> terminal) {
+        return Passphrase.of(passphraseFile, terminal);
     }
 
     /** Not a pipe or standard input, which a start would not find. */

@@ -17,9 +17,14 @@ public record FirstSettings(String network, String alias, Optional<String> datab
         Optional<Path> passphraseFile) {
     private static final String LOCAL_DATABASE = "jdbc:postgresql://127.0.0.1:5432/hub";
 
+    /** The database's URL in the settings; empty for H2. */
+    public Optional<String> url(boolean cluster) {
+        return cluster || network.equals("mainnet") ? database.or(() -> Optional.of(LOCAL_DATABASE)) : database;
+    }
+
     /** The file of a node that runs on one process. */
     String alone(Path folder) {
-        return file(folder, network.equals("mainnet") ? database.or(() -> Optional.of(LOCAL_DATABASE)) : database, """
+        return file(folder, url(false), """
                   # Where peers connect. A public node listens on 0.0.0.0.
                   listen { host = "127.0.0.1", port = 9735 }
 
@@ -34,7 +39,7 @@ public record FirstSettings(String network, String alias, Optional<String> datab
 
     /** The file of one process of a cluster. */
     String member(Path folder, ProcessAddress at) {
-        return file(folder, database.or(() -> Optional.of(LOCAL_DATABASE)), """
+        return file(folder, url(true), """
                   # Where the load balancer reaches this process: peers, gRPC, REST, and its health checks.
                   listen { host = %1$s, port = %2$s }
                   rpc { host = %1$s, port = %3$s }

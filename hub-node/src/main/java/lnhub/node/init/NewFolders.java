@@ -39,6 +39,11 @@ public final class NewFolders {
                 : IntStream.rangeClosed(1, processes.size()).mapToObj(number -> root.resolve("hub" + number)).toList();
     }
 
+    /** Whether every folder has its settings already, so that none are written. */
+    public boolean haveSettings() {
+        return folders().stream().allMatch(folder -> Files.exists(folder.resolve(SETTINGS), LinkOption.NOFOLLOW_LINKS));
+    }
+
     /** Whoever has it can make a process that controls the node's funds. */
     public Path authorityKey() {
         return root.resolve("authority.key");

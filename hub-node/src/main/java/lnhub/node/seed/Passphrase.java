@@ -27,8 +27,13 @@ public final class Passphrase {
 
     /** With the credentials and the terminal of this process. */
     public static Passphrase of(Optional<Path> file) {
+        return of(file, Terminal::ofProcess);
+    }
+
+    /** With the credentials of this process. */
+    public static Passphrase of(Optional<Path> file, Supplier<Optional<Terminal>> terminal) {
         return new Passphrase(file, Optional.ofNullable(System.getenv("CREDENTIALS_DIRECTORY")).map(Path::of),
-                Terminal::ofProcess);
+                terminal);
     }
 
     /** Whether a file or a credential is there for it. */

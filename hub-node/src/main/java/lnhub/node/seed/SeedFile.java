@@ -117,6 +117,11 @@ public final class SeedFile {
         DataFiles.write(file, text().getBytes(StandardCharsets.UTF_8), true);
     }
 
+    /** The same for a file that is there: its owner, group and mode stay. */
+    public void replace(Path file) throws IOException {
+        DataFiles.replace(file, text().getBytes(StandardCharsets.UTF_8));
+    }
+
     private String text() {
         return mnemonic + "\n" + made.map(day -> day + "\n").orElse("");
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -151,6 +152,24 @@ class InitCommandTest {
 
         assertThat(err.toString()).contains(error);
         assertThat(data).doesNotExist();
+    }
+
+    /** Only root can give a file away; for others the mode is checked. */
+    @ParameterizedTest
+    @CsvSource({"0, 4321, rw-r-----", "4321, 4321, r--------"})
+    void anEncryptedSeedKeepsOwnerGroupAndMode(int owner, int group, String mode) throws IOException {
+        Path file = Files.createDirectories(data).resolve("seed.txt");
+        SeedFile.generate(new SecureRandom()).write(file);
+        if (Files.getAttribute(file, "unix:uid").equals(0)) {
+            Files.setAttribute(Files.setAttribute(file, "unix:uid", owner), "unix:gid", group);
+        }
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+        Map<String, Object> before = Files.readAttributes(file, "unix:uid,gid,mode");
+
+        assertThat(run("seed", "encrypt", "--passphrase-file", secret.toString())).as(err.toString()).isZero();
+
+        assertThat(SeedFile.read(file).isEncrypted()).isTrue();
+        assertThat(Files.readAttributes(file, "unix:uid,gid,mode")).isEqualTo(before);
     }
 
     @Test

@@ -5,11 +5,15 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -56,9 +60,19 @@ public final class DataFiles {
         write(file, content, secret, disk -> disk);
     }
 
+    /** As {@link #write}, for a file that is there: its owner, group and mode stay. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        write(file, content, true, disk -> disk, Optional.of(Files.readAttributes(file, PosixFileAttributes.class)));
+    }
+
     /** @param disk what is written through: a full disk takes a part, and says so only when there is more */
     static void write(Path link, byte[] content, boolean secret, UnaryOperator<WritableByteChannel> disk)
             throws IOException {
+        write(link, content, secret, disk, Optional.empty());
+    }
+
+    private static void write(Path link, byte[] content, boolean secret, UnaryOperator<WritableByteChannel> disk,
+            Optional<PosixFileAttributes> access) throws IOException {
         if (Files.isSymbolicLink(link) && !Files.exists(link)) {
             throw new IOException(link + " cannot be written: it is a link to what is not there");
         }
@@ -69,6 +83,9 @@ public final class DataFiles {
             fill(partial, ByteBuffer.wrap(content), secret, disk);
             if (!Arrays.equals(Files.readAllBytes(partial), content)) {
                 throw new IOException("the disk does not hold what was written to it");
+            }
+            if (access.isPresent()) {
+                setAccess(partial, access.get());
             }
             rename(partial, file);
         } catch (IOException failed) {
@@ -82,6 +99,15 @@ public final class DataFiles {
             }
             throw told;
         }
+    }
+
+    /** The mode comes last, so that no other group ever reads the file. */
+    private static void setAccess(Path file, PosixFileAttributes access) throws IOException {
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        view.setGroup(access.group());
+        view.setOwner(access.owner());
+        view.setPermissions(access.permissions());
     }
 
     private static void fill(Path partial, ByteBuffer content, boolean secret,
