@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
@@ -291,8 +292,9 @@ public final class HubNode implements RunningNode {
         Path backups = DataFiles.networks(dataFolder).resolve(config.network());
         NodeApi node = assembly.api(config.network(), lightning, new KeptBackup(backups), this::stopAsTold);
         own(BackupFile.keep(backups, node.channelBackups()));
+        List<String> wrongSettings = Stream.concat(config.misread().stream(), config.warnings().stream()).toList();
         api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access,
-                new ProcessControl(config.misread(), databaseChecks, new LogLevels(), versions)));
+                new ProcessControl(wrongSettings, databaseChecks, new LogLevels(), versions)));
     }
 
     private ServerAccess access(NodeConfig config, NodeSeed seed, HikariDataSource tables) throws IOException {

@@ -74,7 +74,8 @@ final class NodeWallet {
             case SEED -> SeedWallet.open(chain, seed.walletAccount(network.isMainnet()), network.bitcoin(),
                     () -> seedMade.map(day -> BirthHeight.of(chain, day)).orElse(0),
                     store("seed", "wallet.dat", takenOver),
-                    TransactionLog.open(new WalletTransactions(tables), InstantSource.system(), changed));
+                    TransactionLog.open(new WalletTransactions(tables), InstantSource.system(), changed),
+                    config.recoveryWindow());
             case BITCOIND -> {
                 // Who looked for a payment in the list of the seed's wallet would not find it, and pay again.
                 new WalletTransactions(tables).end();

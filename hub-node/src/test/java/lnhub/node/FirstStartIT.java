@@ -47,12 +47,26 @@ class FirstStartIT {
             HubNode again = network.start(network.configure("hub", MISREAD));
             assertThat(again.assembly().actors().directory().policy(new ChannelRef(Bytes32.ZEROES))
                     .feeProportionalMillionths()).as("as it did").isZero();
-            try (HttpClient browser = HttpClient.newHttpClient()) {
-                HttpRequest page = HttpRequest.newBuilder(URI.create("http://localhost:" + again.restAddress().getPort()
-                        + "/hub/overview")).build();
-                assertThat(new ObjectMapper().readTree(browser.send(page, HttpResponse.BodyHandlers.ofString()).body())
-                        .at("/findings/0/what").asText()).startsWith("A setting is wrong").contains("millionths");
-            }
+            assertThat(firstFinding(again)).startsWith("A setting is wrong").contains("millionths");
+        }
+    }
+
+    @Test
+    void aSettingForARestoreIsOnThePageUntilItIsRemoved() throws Exception {
+        try (TestNetwork network = new TestNetwork(folder)) {
+            HubNode restored = network.start(network.configure("hub", "journal.older-database = recover"));
+            assertThat(firstFinding(restored)).contains("older-database = recover", "Remove it");
+            network.stop(restored);
+            assertThat(firstFinding(network.start(network.configure("hub", "")))).doesNotContain("older-database");
+        }
+    }
+
+    private static String firstFinding(HubNode node) throws Exception {
+        try (HttpClient browser = HttpClient.newHttpClient()) {
+            HttpRequest page = HttpRequest.newBuilder(URI.create("http://localhost:" + node.restAddress().getPort()
+                    + "/hub/overview")).build();
+            return new ObjectMapper().readTree(browser.send(page, HttpResponse.BodyHandlers.ofString()).body())
+                    .at("/findings/0/what").asText();
         }
     }
 

@@ -19,16 +19,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import lnhub.actors.chain.FeeRates;
 import lnhub.node.bitcoind.zmq.ZmqSubscriber;
+import lnhub.node.wallet.SeedWallet;
 import lnhub.ops.access.HomePaths;
 
 /**
  * The settings of a node, read and checked. What each means, its unit and its default are in reference.conf.
  *
  * @param rgbColor 0xRRGGBB
+ * @param recoveryWindow how many unused addresses in a row the wallet looks past
  * @param health   where probes are answered, if they are
  * @param misread  a message for each setting that is not read as it was meant. "hub config check" and a first start
  *                 refuse these; a node that has run before starts with them, so that no upgrade keeps it down
- * @param warnings what the operator should know, and need not change
+ * @param warnings what the operator should change, although it refuses no start
  */
 public record NodeConfig(
         String network,
@@ -43,6 +45,7 @@ public record NodeConfig(
         Optional<InetSocketAddress> health,
         Members cluster,
         Chain chain,
+        int recoveryWindow,
         Journal journal,
         Relay relay,
         FeeConfig fees,
@@ -58,6 +61,7 @@ public record NodeConfig(
     private static final int MAX_ALIAS_BYTES = 32;
     /** 10,000 satoshi per virtual byte: beyond it there is a slip of units. */
     private static final int MAX_FEERATE_PER_KW = 2_500_000;
+    private static final int MAX_RECOVERY_WINDOW = 1_000_000;
     /** A host's, perhaps with a star for its first part, or an address. */
     private static final Pattern NAME = Pattern.compile(
             "(\\*\\.)?[A-Za-z][A-Za-z0-9.-]{0,252}|[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:]*");
@@ -194,7 +198,8 @@ public record NodeConfig(
                 health,
                 cluster,
                 chain(hub.section("chain"), network),
-                journal(hub.section("journal"), network),
+                (int) hub.section("chain").integer("recovery-window", SeedWallet.RECOVERY_WINDOW, MAX_RECOVERY_WINDOW),
+                journal(hub.section("journal"), network, warnings),
                 relay(hub.section("relay")),
                 FeeConfig.read(hub.section("fees"), network),
                 channel(hub.section("channel")),
@@ -312,7 +317,7 @@ public record NodeConfig(
                 : address(section);
     }
 
-    private static Journal journal(Settings journal, String network) {
+    private static Journal journal(Settings journal, String network, List<String> warnings) {
         JournalKind kind = JournalKind.valueOf(
                 journal.oneOf("kind", Set.of("h2", "postgres")).toUpperCase(Locale.ROOT));
         if (kind == JournalKind.H2 && network.equals("mainnet") && !journal.flag("h2-with-real-money")) {
@@ -328,6 +333,11 @@ public record NodeConfig(
         }
         OlderDatabase older = OlderDatabase.valueOf(
                 journal.oneOf("older-database", Set.of("refuse", "recover", "trust")).toUpperCase(Locale.ROOT));
+        if (older != OlderDatabase.REFUSE) {
+            warnings.add("hub.journal.older-database = " + older.name().toLowerCase(Locale.ROOT) + " is only for the"
+                    + " first start of a restore. Remove it after that start: at a later one it can "
+                    + (older == OlderDatabase.RECOVER ? "close all channels" : "accept a database that lacks commits"));
+        }
         return new Journal(kind, url, journal.text("user"), journal.text("password"), older);
     }
 

@@ -144,8 +144,9 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
         boolean recovered = policy == OlderDatabase.RECOVER && Epoch.wasAccepted(found, next.get().epoch());
         if (policy == OlderDatabase.RECOVER && !recovered) {
-            LOG.warn("hub.journal.older-database = recover has given up no channel at this start. If the database is "
-                    + "an older one that was not recovered yet, stop all processes, delete {} and start again", file);
+            LOG.warn("hub.journal.older-database = recover has given up no channel at this start. If the restore is "
+                    + "over, remove that setting. If this is the first start on an old copy of the database, stop at "
+                    + "once, and see \"Restore an old database\" in ops/guide/backup.md");
         }
         Noted now = new Noted(next.get(), !recovered && (noted.adopted() || known.epoch() == 0 && found != 0), true,
                 Schema.madeAt(tables));

@@ -94,6 +94,11 @@ final class SeedCoins {
 
     // --- the chain ---
 
+    /** Before the first block is read. */
+    synchronized void widenWindow(int addresses) {
+        keys.widenWindow(addresses);
+    }
+
     /** @param caughtUp whether the chain has been read up to its tip, so that a coin not found is not there */
     synchronized void connect(Block block, boolean caughtUp) {
         tipHeight = block.height();

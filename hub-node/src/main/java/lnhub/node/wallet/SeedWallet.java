@@ -44,6 +44,8 @@ import org.bitcoinj.crypto.DeterministicKey;
  * wallet restored without its store does not spend what it has published before.
  */
 public final class SeedWallet implements Wallet, FeeUtxos {
+    /** How many unused addresses in a row a rescan looks past, unless it is told more: as many as lnd. */
+    public static final int RECOVERY_WINDOW = 2_500;
     /** Anybody can offer us any number of coins, and each costs a call that claims would wait behind. */
     static final int MAX_UNCONFIRMED = 500;
     /** For a child, its parent, and the coins of that. No more: a stranger can take back a crumb during each. */
@@ -82,13 +84,24 @@ public final class SeedWallet implements Wallet, FeeUtxos {
     /** The same, with a list of its transactions. */
     public static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
             IntSupplier birthHeight, WalletStore store, TransactionLog transactions) {
-        return open(chain, account, network, birthHeight, store, transactions.whileHeld(store),
-                Sweeper.FIRST_ROUND_AFTER);
+        return open(chain, account, network, birthHeight, store, transactions, RECOVERY_WINDOW);
+    }
+
+    /** @param recoveryWindow at least {@link #RECOVERY_WINDOW} */
+    public static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
+            IntSupplier birthHeight, WalletStore store, TransactionLog transactions, int recoveryWindow) {
+        SeedCoins coins = new SeedCoins(account, store, transactions.whileHeld(store));
+        coins.widenWindow(recoveryWindow);
+        return start(chain, network, birthHeight, coins, Sweeper.FIRST_ROUND_AFTER);
     }
 
     static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
             IntSupplier birthHeight, WalletStore store, LedgerListener transactions, Duration firstRoundAfter) {
-        SeedCoins coins = new SeedCoins(account, store, transactions);
+        return start(chain, network, birthHeight, new SeedCoins(account, store, transactions), firstRoundAfter);
+    }
+
+    private static SeedWallet start(Chain chain, BitcoinNetwork network, IntSupplier birthHeight, SeedCoins coins,
+            Duration firstRoundAfter) {
         SeedWallet wallet = new SeedWallet(chain, network, coins, firstRoundAfter);
         wallet.follower.start(birthHeight);
         return wallet;

@@ -26,7 +26,7 @@ import org.bitcoinj.crypto.DeterministicKey;
  * out, so that a rescan without the wallet's store finds the coins.
  */
 final class WalletKeys {
-    /** How many unused keys in a row a rescan looks past. BIP 44 says 20; whoever asks for addresses may want more. */
+    /** How many unused keys for change in a row a rescan looks past. The wallet never leaves more. */
     static final int GAP = 1_000;
     /** Of addresses, in twenty megabytes at most. */
     private static final int MOST_FURTHER = 100_000;
@@ -38,6 +38,8 @@ final class WalletKeys {
     private final int[] derived = new int[branches.length];
     private final Map<Bytes, Path> byScript = new HashMap<>();
     private final Bytes account;
+    /** The same as {@link #GAP} for addresses, of which clients may leave any number unused. */
+    private int window = SeedWallet.RECOVERY_WINDOW;
     private int further;
     /** No key for change from this one on is known to have been paid in a block. */
     private int unpaidChange;
@@ -97,7 +99,11 @@ final class WalletKeys {
 
     private void derive(Branch branch) {
         int of = branch.ordinal();
-        int end = branch == Branch.CLOSING ? CLOSING_KEYS : next[of] + GAP + (branch == Branch.EXTERNAL ? further : 0);
+        int end = switch (branch) {
+            case EXTERNAL -> next[of] + window + further;
+            case INTERNAL -> next[of] + GAP;
+            case CLOSING -> CLOSING_KEYS;
+        };
         for (; derived[of] < end; derived[of]++) {
             Path path = new Path(branch, derived[of]);
             byScript.put(script(privateKey(path)), path);
@@ -110,8 +116,13 @@ final class WalletKeys {
         return Bytes.wrap(ByteBuffer.allocate(22).put((byte) 0).put((byte) 20).put(hash).array());
     }
 
+    void widenWindow(int addresses) {
+        window = Math.max(window, addresses);
+        derive(Branch.EXTERNAL);
+    }
+
     /**
-     * So many addresses beyond the gap. A shop asks for one for each invoice, and most are never paid: the longer a
+     * So many addresses beyond the window. A shop asks for one for each invoice, and most are never paid: the longer a
      * node has lived, the more of them may lie between two coins.
      *
      * @return how many it is now

@@ -59,6 +59,7 @@ class NodeConfigTest {
         "hub.listen.port = none | hub.listen.port must be a whole number",
         "hub.rpc.names = [\"a b\"] | hub.rpc.names must be a list of host names and addresses",
         "hub.journal.older-database = ignore | hub.journal.older-database must be one of recover, refuse, trust",
+        "hub.chain.recovery-window = 20 | hub.chain.recovery-window must be a whole number from 2500 to 1000000",
         "hub.relay.fee-base-msat = -1 | hub.relay.fee-base-msat must be a whole number from 0 to 4294967295, got -1",
         "hub.relay.cltv-expiry-delta = 33 | hub.relay.cltv-expiry-delta must be a whole number from 34",
         "hub.fees.mode = on | hub.fees.mode must be one of auto, off, suggest, got on",

@@ -40,7 +40,7 @@ class RecoveryBesideALaggingBitcoindTest extends SeedWalletFixture {
     /** @return the first block with a coin; the wallet is closed and its store is lost */
     private Bytes32 paidOutOfOrder() throws Exception {
         List<String> addresses = new ArrayList<>();
-        for (int customer = 0; customer < WalletKeys.GAP + 300; customer++) {
+        for (int customer = 0; customer < SeedWallet.RECOVERY_WINDOW + 300; customer++) {
             addresses.add(get(wallet.newAddress()));
         }
         wallet.close();

@@ -3,8 +3,11 @@ package lnhub.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import fr.acinq.bitcoin.Transaction;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -18,11 +21,17 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.WalletTakenOver;
 import lnhub.node.bitcoind.TestMoney;
+import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.tables.Schema;
+import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the wallet counts its coins, and funds channels with them. */
 @Tag("proof")
@@ -125,9 +134,9 @@ class SeedWalletTest extends SeedWalletFixture {
 
     /** A shop asks for an address for each invoice on chain, and most of those are paid over Lightning, or never. */
     @Test
-    void findsWhatWasPaidAfterMoreThanAThousandAddressesThatWereNot() throws Exception {
+    void findsWhatWasPaidAfterMoreThanAWindowOfAddressesThatWereNot() throws Exception {
         String address = "";
-        for (int i = 0; i < WalletKeys.GAP + 20; i++) {
+        for (int i = 0; i < SeedWallet.RECOVERY_WINDOW + 20; i++) {
             address = get(wallet.newAddress());
         }
         regtest.generate(1, wallet.scriptOf(address));
@@ -138,11 +147,29 @@ class SeedWalletTest extends SeedWalletFixture {
         balance(0, REWARD_SAT, 0);
     }
 
+    /** The address with that number is the only one that is paid. Each block that is read adds one to the window. */
+    @ParameterizedTest
+    @CsvSource({"1200, 2500, true", "2500, 2500, true", "4000, 2500, false", "4000, 4000, true"})
+    void aRestoreLooksAsFarAsItsWindow(int number, int window, boolean found, @TempDir Path tables) throws Exception {
+        WalletKeys keys = new WalletKeys(WalletKeysTest.account(1, 0));
+        keys.advance(WalletKeys.Branch.EXTERNAL, number - 1);
+        wallet.close();
+        kept.delete();
+        regtest.generate(1, keys.takeNext(WalletKeys.Branch.EXTERNAL));
+        try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(tables), 2)) {
+            Schema.migrate(database);
+            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store(),
+                    TransactionLog.open(new WalletTransactions(database), InstantSource.system(), _ -> { }), window);
+
+            assertThat(get(wallet.utxos())).hasSize(found ? 1 : 0);
+        }
+    }
+
     /** Reading the chain takes hours, in which the process may end or another one take the wallet over. */
     @Test
     void findsItAlsoWhenTheRecoveryIsInterrupted() throws Exception {
         String address = "";
-        for (int i = 0; i < WalletKeys.GAP + 150; i++) {
+        for (int i = 0; i < SeedWallet.RECOVERY_WINDOW + 150; i++) {
             address = get(wallet.newAddress());
         }
         wallet.close();

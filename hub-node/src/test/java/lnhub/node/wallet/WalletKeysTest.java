@@ -58,12 +58,12 @@ class WalletKeysTest {
     @Test
     void knowsScriptsAheadOfWhatWasHandedOut() {
         WalletKeys far = new WalletKeys(account(0, 0));
-        far.advance(Branch.EXTERNAL, WalletKeys.GAP + 5);
+        far.advance(Branch.EXTERNAL, SeedWallet.RECOVERY_WINDOW + 5);
         Bytes beyond = far.takeNext(Branch.EXTERNAL);
         WalletKeys fresh = new WalletKeys(account(0, 0));
         assertThat(fresh.path(beyond)).isEmpty();
         fresh.advance(Branch.EXTERNAL, 6);
-        assertThat(fresh.path(beyond)).contains(new WalletKeys.Path(Branch.EXTERNAL, WalletKeys.GAP + 5));
+        assertThat(fresh.path(beyond)).contains(new WalletKeys.Path(Branch.EXTERNAL, SeedWallet.RECOVERY_WINDOW + 5));
         assertThat(fresh.advance(Branch.EXTERNAL, 2)).isFalse();
         assertThat(fresh.next(Branch.EXTERNAL)).isEqualTo(6);
     }

@@ -173,7 +173,7 @@ class WalletLossTest extends WalletFixture {
 
     private List<TxOut> deposits() throws Exception {
         List<TxOut> deposits = new ArrayList<>();
-        for (int customer = 0; customer < 2 * WalletKeys.GAP; customer++) {
+        for (int customer = 0; customer < SeedWallet.RECOVERY_WINDOW + 600; customer++) {
             deposits.add(TestMoney.pay(CLOSED_SAT, wallet.scriptOf(get(wallet.newAddress()))));
         }
         return deposits;
