@@ -7,8 +7,6 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,19 +39,28 @@ final class ConfigFile {
      * @throws IllegalArgumentException when it is not there or not HOCON
      */
     static Config read(Path file) {
-        return new ConfigFile(file).read();
+        try {
+            return new ConfigFile(file).read();
+        } catch (StackOverflowError tooDeep) {
+            // Dotted keys and substitutions nest without brackets.
+            throw ConfigText.unreadable(file, "its keys or substitutions are nested deeper than "
+                    + ConfigText.MAX_DEPTH + " levels");
+        }
     }
 
     private Config read() {
-        String text = text(file);
+        boolean pipe = Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
+        String text = pipe ? ConfigText.read(file) : text(file);
         if (text.indexOf('\0') >= 0) {
             throw unreadable("it is saved as UTF-16 (\"Unicode\" on Windows), or is no text: save it as UTF-8");
         }
         Config own;
         Config all;
         try {
-            own = ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false)
-                    .setIncluder(new Includes(misread::add)));
+            ConfigParseOptions options = ConfigParseOptions.defaults().setAllowMissing(false)
+                    .setIncluder(new Includes(misread::add));
+            own = pipe ? ConfigFactory.parseString(text, options.setOriginDescription(file.toString()))
+                    : ConfigFactory.parseFile(file.toFile(), options);
             all = own.withFallback(ConfigFactory.parseResourcesAnySyntax(NodeActors.class.getClassLoader(),
                     "lnhub/actors/cluster.conf")).withFallback(ConfigFactory.defaultReference()).resolve();
         } catch (ConfigException e) {
@@ -93,15 +100,11 @@ final class ConfigFile {
     }
 
     /** Empty for a pipe, which can be read only once, and for what the parser will refuse in its own words. */
-    private String text(Path source) {
-        try {
-            return Files.isRegularFile(source) ? new String(Files.readAllBytes(source), StandardCharsets.UTF_8) : "";
-        } catch (IOException e) {
-            throw unreadable(e.toString());
-        }
+    private static String text(Path source) {
+        return Files.isRegularFile(source) ? ConfigText.read(source) : "";
     }
 
     private IllegalArgumentException unreadable(String why) {
-        return new IllegalArgumentException("cannot read the configuration " + file + ": " + why);
+        return ConfigText.unreadable(file, why);
     }
 }

@@ -8,9 +8,12 @@ import com.typesafe.config.ConfigIncluderFile;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Includes files as HOCON does, and reports those that are missing, which HOCON skips without a word. */
 final class Includes implements ConfigIncluder, ConfigIncluderFile {
@@ -34,14 +37,24 @@ final class Includes implements ConfigIncluder, ConfigIncluderFile {
 
     @Override
     public ConfigObject include(ConfigIncludeContext context, String name) {
+        requireWithinLimits(name, each -> Optional.ofNullable(context.relativeTo(each))
+                .map(found -> found.origin().filename()));
         return checked(name, context.parseOptions(),
                 options -> standard.orElseThrow().include(context.setParseOptions(options), name));
     }
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File file) {
+        requireWithinLimits(file.toString(), Optional::of);
         return checked(file.toString(), context.parseOptions(),
                 options -> ConfigFactory.parseFileAnySyntax(file, options).root());
+    }
+
+    /** A name may lack its extension. @param locate gives the file that a name stands for */
+    private static void requireWithinLimits(String name, Function<String, Optional<String>> locate) {
+        Stream.of("", ".conf", ".json", ".properties").flatMap(extension -> locate.apply(name + extension).stream())
+                .map(Path::of).filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
+                .forEach(ConfigText::read);
     }
 
     private ConfigObject checked(String name, ConfigParseOptions options,

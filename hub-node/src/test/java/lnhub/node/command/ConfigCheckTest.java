@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import lnhub.node.config.NodeConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +121,39 @@ class ConfigCheckTest {
     void anLndConfIsRecognised(String lines) throws IOException {
         assertThat(check(file(lines, StandardCharsets.UTF_8))).isEqualTo(1);
         assertThat(said.toString()).contains("looks like an lnd.conf", "from-lnd.md");
+    }
+
+    /** A restore needs it for one start, so the check passes. */
+    @ParameterizedTest
+    @CsvSource({"recover, close all channels", "trust, lacks commits"})
+    void aSettingForARestoreIsToBeRemoved(String policy, String risk) throws IOException {
+        assertThat(check(file(CHAIN + "hub.journal.older-database = " + policy, StandardCharsets.UTF_8))).isZero();
+        assertThat(said.toString()).contains("warning: hub.journal.older-database = " + policy, "Remove it", risk);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        '# padding;' | 500000 | ''  | larger than 4 MiB
+        'a {'        | 20000  | '}' | nested deeper than 64 levels
+        'a = [{'     | 20000  | ''  | nested deeper than 64 levels
+        'a.'         | 200000 | ''  | nested deeper than 64 levels
+        """)
+    void aLimitIsNamedAlsoForAnIncludedFile(String opening, int times, String closing, String limit)
+            throws IOException {
+        Path file = file(opening.repeat(times) + "b = 1" + closing.repeat(times), StandardCharsets.UTF_8);
+        for (String include : List.of("\"node\"", "file(\"" + file + "\")")) {
+            assertThat(check(Files.writeString(folder.resolve("outer.conf"), "include " + include))).isEqualTo(1);
+        }
+        assertThat(check(file)).isEqualTo(1);
+        assertThat(said.toString().split(limit, -1)).hasSize(4);
+        assertThat(said.toString()).hasSizeLessThan(1_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"# %s", "note = \"\\\"%s\"", "note = \"\"\";%s;\"\"\""})
+    void bracesInCommentsAndStringsAreNoNesting(String line) throws IOException {
+        assertThat(check(file(CHAIN + line.formatted("{".repeat(100)), StandardCharsets.UTF_8)))
+                .as(said.toString()).isZero();
     }
 
     @Test

@@ -93,7 +93,7 @@ public final class ApiServer implements AutoCloseable {
                 .maxInboundMetadataSize(MAX_HEADER_BYTES)
                 .permitKeepAliveTime(ASKED_SECONDS, TimeUnit.SECONDS).permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(ASKING_SECONDS, TimeUnit.SECONDS)
-                .addServices(services)
+                .addServices(services.stream().map(UnreadableRequests::refusedIn).toList())
                 .fallbackHandlerRegistry(new UnknownMethods())
                 .build()
                 .start();

@@ -1,11 +1,11 @@
 package lnhub.ops.command;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.util.JsonFormat;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import lnhub.ops.json.JsonInput;
 import lnhub.ops.lnrpc.BatchOpenChannelRequest;
 import lnhub.ops.lnrpc.PendingUpdate;
 import picocli.CommandLine.Command;
@@ -36,7 +36,7 @@ final class BatchOpenChannel extends Verb {
     int ask(NodeClient node) {
         var request = BatchOpenChannelRequest.newBuilder();
         try {
-            JsonFormat.parser().merge("{\"channels\":" + IDS.matcher(channels).replaceAll(found -> found.group(1)
+            JsonInput.merge("{\"channels\":" + IDS.matcher(channels).replaceAll(found -> found.group(1)
                     + Base64.getEncoder().encodeToString(bytes("node_pubkey", found.group(2)).toByteArray()) + "\"")
                     + "}", request);
         } catch (InvalidProtocolBufferException e) {

@@ -1,7 +1,7 @@
 package lnhub.ops.command;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.util.JsonFormat;
+import lnhub.ops.json.JsonInput;
 import lnhub.ops.lnrpc.AbandonChannelRequest;
 import lnhub.ops.lnrpc.EstimateFeeRequest;
 import lnhub.ops.lnrpc.ListAliasesRequest;
@@ -62,7 +62,7 @@ final class PluginVerbs {
         int ask(NodeClient node) {
             var request = EstimateFeeRequest.newBuilder().setTargetConf(blocks);
             try {
-                JsonFormat.parser().merge("{\"AddrToAmount\":" + amounts + "}", request);
+                JsonInput.merge("{\"AddrToAmount\":" + amounts + "}", request);
             } catch (InvalidProtocolBufferException e) {
                 throw wrong("JSON must be {\"ADDRESS\": SATOSHI, ...}: " + e.getMessage());
             }

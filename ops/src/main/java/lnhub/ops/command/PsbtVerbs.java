@@ -2,13 +2,13 @@ package lnhub.ops.command;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.util.JsonFormat;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import lnhub.ops.json.JsonInput;
 import lnhub.ops.lnrpc.OutPoint;
 import lnhub.ops.walletrpc.FinalizePsbtRequest;
 import lnhub.ops.walletrpc.FinalizePsbtResponse;
@@ -99,7 +99,7 @@ final class PsbtVerbs {
         private TxTemplate raw() {
             TxTemplate.Builder raw = TxTemplate.newBuilder();
             try {
-                JsonFormat.parser().merge("{\"outputs\":" + outputs + "}", raw);
+                JsonInput.merge("{\"outputs\":" + outputs + "}", raw);
             } catch (InvalidProtocolBufferException e) {
                 throw wrong("--outputs must be {\"ADDRESS\": SATOSHI, ...}: " + e.getMessage());
             }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import lnhub.ops.json.JsonInput;
 import lnhub.ops.lnrpc.QueryRoutesResponse;
 import lnhub.ops.lnrpc.Route;
 import lnhub.ops.routerrpc.BuildRouteRequest;
@@ -96,7 +97,7 @@ final class RouteVerbs {
 
         private static <T extends Message.Builder> T parse(String json, T message)
                 throws InvalidProtocolBufferException {
-            JsonFormat.parser().ignoringUnknownFields().merge(json, message);
+            JsonInput.merge(JsonFormat.parser().ignoringUnknownFields(), json, message);
             return message;
         }
 

@@ -2,7 +2,7 @@ package lnhub.ops.command;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.util.JsonFormat;
+import lnhub.ops.json.JsonInput;
 import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.ops.lnrpc.OutPoint;
 import lnhub.ops.lnrpc.SendManyRequest;
@@ -39,7 +39,7 @@ final class TransactionVerbs {
             SendManyRequest.Builder request = SendManyRequest.newBuilder().setSatPerVbyte(satPerVbyte)
                     .setTargetConf(target).setMinConfs(leastConfirmations).setLabel(label);
             try {
-                JsonFormat.parser().merge("{\"AddrToAmount\":" + payments + "}", request);
+                JsonInput.merge("{\"AddrToAmount\":" + payments + "}", request);
             } catch (InvalidProtocolBufferException e) {
                 throw wrong("the payments must be {\"ADDRESS\": SATOSHI, ...}: " + e.getMessage());
             }

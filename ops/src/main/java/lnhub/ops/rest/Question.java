@@ -2,7 +2,6 @@ package lnhub.ops.rest;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
@@ -10,6 +9,7 @@ import io.grpc.StatusRuntimeException;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
 import java.util.Map;
+import lnhub.ops.json.JsonInput;
 
 /**
  * The call that an HTTP request means.
@@ -48,8 +48,9 @@ record Question(MethodDescriptor<Message, Message> method, String verb, String u
             new QueryStringDecoder(uri).parameters()
                     .forEach((name, texts) -> RequestFields.set(message, name, texts));
         } else if (!body.isBlank()) {
+            JsonInput.check(body);
             EndlessNumbers.refuse(body, message.getDescriptorForType());
-            JsonFormat.parser().merge(body, message);
+            JsonInput.merge(body, message);
         }
         inPath.forEach((name, text) -> RequestFields.set(message, name, List.of(text)));
         return message.build();

@@ -14,7 +14,6 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
-import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -88,7 +87,7 @@ public final class RestServer implements AutoCloseable {
                                 new IdleStateHandler(true, 0, 0, IDLE_SECONDS, TimeUnit.SECONDS),
                                 new HttpServerCodec(limits()),
                                 new HttpServerKeepAliveHandler(), new Doorman(connections, access.bakery(), said),
-                                new HttpObjectAggregator(maxBytes),
+                                new BodyLimit(maxBytes),
                                 new RestHandler(methods, services, unread));
                     }
                 }).bind(bind).awaitUninterruptibly();

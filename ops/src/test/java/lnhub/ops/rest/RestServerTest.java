@@ -37,6 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The REST API over real HTTP and TLS, as lnd's tools use it. */
 @Timeout(60)
@@ -94,6 +96,21 @@ class RestServerTest {
         assertThat(answer(200, asAdmin("/v1/invoice/" + FakeNode.HASH.toHex())).path("state").asText())
                 .isEqualTo("SETTLED");
         assertThat(answer(200, asAdmin("/v1/switch").POST(body(""))).path("forwarding_events")).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"memo":     | [     | 20000   | 400 | nested deeper than 64 levels
+        {"memo":     | {"a": | 20000   | 400 | nested deeper than 64 levels
+        {"r_hash":{" | x     | 50000   | 400 | Unterminated string
+        {"memo":"    | x     | 1100000 | 413 | larger than 1048576 bytes
+        """)
+    void aRefusalIsShortAndNamesTheLimit(String start, String part, int times, int status, String cause)
+            throws Exception {
+        assertThat(answer(status, asAdmin("/v1/invoices").POST(body(start + part.repeat(times)))).path("message")
+                .asText()).contains(cause).hasSizeLessThan(400);
+        assertThat(answer(400, asAdmin("/v1/invoices").POST(body("{\"" + "x".repeat(50_000) + "\":1}")))
+                .path("message").asText()).startsWith("Cannot find field").hasSizeLessThan(400);
     }
 
     @Test
