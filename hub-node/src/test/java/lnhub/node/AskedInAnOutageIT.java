@@ -38,6 +38,7 @@ class AskedInAnOutageIT {
                 assertThatThrownBy(() -> shop.lightning().addInvoice(Invoice.newBuilder().setValueMsat(1_000).build()))
                         .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("no answer in time");
             }
+            assertThat(new Cli(hub).run("listinvoices").err()).startsWith("the database does not answer");
             assertThat(log.list).noneMatch(line -> line.getThrowableProxy() != null);
         } finally {
             logger.detachAppender(log);

@@ -1,18 +1,16 @@
 package lnhub.node.command;
 
-import akka.pattern.CircuitBreakerOpenException;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
-import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import lnhub.actors.BriefFailure;
+import lnhub.actors.DatabaseOutage;
 import lnhub.node.membership.Membership;
 import org.slf4j.Marker;
 
@@ -49,7 +47,7 @@ public final class OutageFilter extends TurboFilter {
         Object last = arguments == null || arguments.length == 0 ? null : arguments[arguments.length - 1];
         Throwable why = last instanceof BriefFailure brief ? brief.failure()
                 : last instanceof Throwable failure ? failure : thrown;
-        while (why != null && !isOutage(why)) {
+        while (why != null && !DatabaseOutage.is(why)) {
             why = why.getCause();
         }
         long now = nanos.getAsLong();
@@ -69,22 +67,5 @@ public final class OutageFilter extends TurboFilter {
         Throwable why = outage instanceof SQLTransientConnectionException && outage.getCause() != null
                 ? outage.getCause() : outage;
         return String.valueOf(why.getMessage()).lines().findFirst().orElse("");
-    }
-
-    private static boolean isOutage(Throwable why) {
-        String text = String.valueOf(why.getMessage());
-        return switch (why) {
-            // A pool that is merely exhausted has connections.
-            case SQLTransientConnectionException pool -> text.contains("(total=0,");
-            // The pool's, of one that broke at a commit: Slick uses it once more, and forgets the first failure.
-            case SQLException closed when text.equals("Connection is closed") -> true;
-            // The connection has broken, or stalled in a transaction, or the server ends, starts or only reads
-            // (PostgreSQL, "Error Codes").
-            case SQLException sql -> String.valueOf(sql.getSQLState()).matches("08...|57P0[123]|25006|25P03");
-            // The journal's, after ten failures.
-            case CircuitBreakerOpenException open -> true;
-            case TimeoutException late -> text.startsWith("Circuit Breaker");
-            default -> false;
-        };
     }
 }

@@ -35,4 +35,10 @@ public final class CallPermissions {
     public static Optional<Set<Permission>> of(String fullMethod) {
         return Optional.ofNullable(NEEDED.get(fullMethod));
     }
+
+    /** Whether the call needs no more than permission to read, so that repeating it is harmless. */
+    public static boolean onlyReads(String fullMethod) {
+        return of(fullMethod).filter(needed -> needed.stream().allMatch(each -> each.action().equals("read")))
+                .isPresent();
+    }
 }

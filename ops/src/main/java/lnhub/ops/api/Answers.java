@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import lnhub.actors.DatabaseOutage;
 import lnhub.actors.StageFailure;
 import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.NodeApi.Subscription;
@@ -77,8 +78,9 @@ final class Answers {
             }
             default -> {
                 LOG.error("A call of the API failed", cause);
-                yield Status.INTERNAL.withDescription("the node failed to answer (" + cause.getClass().getSimpleName()
-                        + "); its log says more").asRuntimeException();
+                yield Status.INTERNAL.withDescription(DatabaseOutage.caused(cause) ? "the database does not answer"
+                        : "the node failed to answer (" + cause.getClass().getSimpleName() + "); its log says more")
+                        .asRuntimeException();
             }
         };
     }

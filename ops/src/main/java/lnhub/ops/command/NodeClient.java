@@ -1,7 +1,12 @@
 package lnhub.ops.command;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
@@ -15,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import lnhub.ops.access.AccessCheck;
+import lnhub.ops.access.CallPermissions;
 import lnhub.ops.access.ClientAccess;
 import lnhub.ops.hubrpc.FeesGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
@@ -45,6 +51,7 @@ public final class NodeClient implements AutoCloseable {
             HubGrpc.SERVICE_NAME, List.of("Stats", "ChannelBalancesMsat"));
 
     private final ManagedChannel channel;
+    private volatile boolean onlyRead = true;
 
     public NodeClient(InetSocketAddress address, ClientAccess access) {
         this(builder(address, access));
@@ -70,7 +77,21 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private NodeClient(NettyChannelBuilder builder) {
-        channel = builder.keepAliveTime(SILENT_SECONDS, TimeUnit.SECONDS).build();
+        channel = builder.keepAliveTime(SILENT_SECONDS, TimeUnit.SECONDS).intercept(new ClientInterceptor() {
+            @Override
+            public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options,
+                    Channel next) {
+                if (!CallPermissions.onlyReads(method.getFullMethodName())) {
+                    onlyRead = false;
+                }
+                return next.newCall(method, options);
+            }
+        }).build();
+    }
+
+    /** Whether no call so far can have changed anything. */
+    boolean hasOnlyRead() {
+        return onlyRead;
     }
 
     /** Asks again when the process that it has asked is gone. @param address in front of all processes of a node */

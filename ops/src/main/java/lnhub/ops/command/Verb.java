@@ -31,10 +31,11 @@ abstract class Verb extends LocalVerb {
 
     @Override
     public final Integer call() throws IOException {
-        try (NodeClient node = asked.connect(spec())) {
+        NodeClient node = asked.connect(spec());
+        try (node) {
             return ask(node);
         } catch (StatusRuntimeException e) {
-            progress(explain(e));
+            progress(explain(e, node.hasOnlyRead()));
             return ExitCode.SOFTWARE;
         }
     }
@@ -44,7 +45,8 @@ abstract class Verb extends LocalVerb {
         return "look before you repeat it";
     }
 
-    private String explain(StatusRuntimeException failure) {
+    /** @param onlyRead whether no call can have changed anything, so that no outcome is in doubt */
+    private String explain(StatusRuntimeException failure, boolean onlyRead) {
         Status status = failure.getStatus();
         String rpcServer = asked.server();
         if (status.getCode() == Status.Code.UNAVAILABLE && status.getCause() instanceof SSLHandshakeException) {
@@ -56,13 +58,17 @@ abstract class Verb extends LocalVerb {
                     + " and is --rpcserver right?";
         }
         if (isCut(status)) {
-            return "the connection to " + rpcServer + " ended before the answer came: what was asked for may have been"
-                    + " done, so " + beforeRepeating() + (!asked.isPlaintext() ? "" : ". Or the node lets nobody in"
+            return "the connection to " + rpcServer + " ended before the answer came"
+                    + (onlyRead ? "" : ": what was asked for may have been done, so " + beforeRepeating())
+                    + (!asked.isPlaintext() ? "" : ". Or the node lets nobody in"
                     + " without a certificate and a macaroon, and there is no " + asked.certificate()
                     + ": say with --data-folder where its data are");
         }
         String why = (status.getDescription() == null ? status.getCode() : status.getDescription())
                 + " (" + status.getCode() + ")";
+        if (onlyRead && (status.getCode() == Status.Code.DEADLINE_EXCEEDED || isBroken(failure))) {
+            return why;
+        }
         // With that code the node says that it may yet do what was asked for, and what to do about it.
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED ? "the outcome is not known: " + why
                 : isBroken(failure) ? "the outcome is not known: " + why + "; " + beforeRepeating()
