@@ -16,6 +16,8 @@ final class DatabaseStartup {
     /** SQL's class of failed connections; PostgreSQL's own for one that starts or stops. */
     private static final String NO_CONNECTION = "08";
     private static final String NOT_NOW = "57P0";
+    /** The driver's, when the server asks for what it lacks, such as a password: waiting does not help. */
+    private static final String REJECTED = "08004";
 
     private DatabaseStartup() {
     }
@@ -30,7 +32,7 @@ final class DatabaseStartup {
             } catch (PoolInitializationException failed) {
                 if (!isAway(failed.getCause()) || System.nanoTime() - began > within.toNanos()) {
                     throw new IllegalStateException("the database cannot be opened, see hub.journal: "
-                            + failed.getMessage(), failed);
+                            + failed.getMessage() + adviceOn(failed), failed);
                 }
                 if (!said) {
                     LOG.warn("waiting for the database: {}", failed.getMessage());
@@ -41,8 +43,13 @@ final class DatabaseStartup {
         }
     }
 
+    private static String adviceOn(PoolInitializationException failed) {
+        return String.valueOf(failed.getMessage()).contains("password")
+                ? " (the password comes from HUB_JOURNAL_PASSWORD, unless hub.journal.password is set)" : "";
+    }
+
     private static boolean isAway(Throwable cause) {
-        return cause instanceof SQLException why && why.getSQLState() != null
+        return cause instanceof SQLException why && why.getSQLState() != null && !why.getSQLState().equals(REJECTED)
                 && (why.getSQLState().startsWith(NO_CONNECTION) || why.getSQLState().startsWith(NOT_NOW));
     }
 }

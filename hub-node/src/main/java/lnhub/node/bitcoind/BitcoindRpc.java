@@ -102,8 +102,8 @@ public final class BitcoindRpc implements AutoCloseable {
     private JsonNode result(String method, HttpPosts.Answer response) {
         switch (response.status()) {
             case 401, 403 -> throw new ChainException(Kind.UNAUTHORIZED, "bitcoind at " + config.uri()
-                    + " refuses us (HTTP " + response.status() + "): check the RPC user and password or the cookie,"
-                    + " and rpcallowip, and that an rpcwhitelist has " + method);
+                    + " refuses us (HTTP " + response.status() + "): check the RPC user and password"
+                    + " (HUB_CHAIN_PASSWORD) or the cookie, and rpcallowip, and that an rpcwhitelist has " + method);
             case 503 -> throw new ChainException(Kind.BUSY, "bitcoind at " + config.uri()
                     + " has too many calls queued (rpcworkqueue), or is stopping");
             default -> { }

@@ -55,6 +55,12 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
             send(context, noise.actOne());
         }
 
+        /** Act one is encrypted to the node id, so any other node can only hang up. */
+        @Override
+        String hungUp() {
+            return super.hungUp() + ": the public key may be wrong for that address, or the peer takes no connections";
+        }
+
         @Override
         void read(ChannelHandlerContext context, ByteBuf in) throws HandshakeFailed {
             if (in.readableBytes() >= NoiseHandshake.ACT_TWO_SIZE) {
@@ -95,6 +101,11 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
 
     abstract void read(ChannelHandlerContext context, ByteBuf in) throws HandshakeFailed;
 
+    /** What to say when the other side closes or resets the connection. */
+    String hungUp() {
+        return "connection closed during the handshake";
+    }
+
     @Override
     public void channelActive(ChannelHandlerContext context) {
         deadline = context.executor().schedule(
@@ -118,7 +129,7 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        fail(context, new IOException("connection closed during the handshake"));
+        fail(context, new IOException(hungUp()));
     }
 
     @Override
@@ -126,7 +137,8 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
         if (!(cause instanceof IOException)) {
             LOG.error("handshake with {} failed here", context.channel().remoteAddress(), cause);
         }
-        fail(context, cause);
+        boolean reset = String.valueOf(cause.getMessage()).contains("Connection reset");
+        fail(context, reset ? new IOException(hungUp(), cause) : cause);
     }
 
     final void finish(ChannelHandlerContext context, Established established) {

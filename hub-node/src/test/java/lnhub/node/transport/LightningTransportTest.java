@@ -246,7 +246,7 @@ class LightningTransportTest {
     void onlyTheExpectedNodeIsAccepted() {
         assertThatThrownBy(() -> alice.transport.dial(RecordingPeer.secret(77).publicKey(), "127.0.0.1",
                 address.getPort()).toCompletableFuture().get(60, TimeUnit.SECONDS))
-                .hasMessageContaining("closed during the handshake");
+                .hasMessageContaining("closed during the handshake: the public key may be wrong");
         assertThat(bob.opened).isEmpty();
     }
 
