@@ -2,6 +2,7 @@
   <turboFilter class="lnhub.node.command.OutageFilter"/>
   <turboFilter class="lnhub.node.command.FenceFilter"/>
   <turboFilter class="lnhub.node.command.AcceptFilter"/>
+  <turboFilter class="lnhub.node.command.CoordinatorFilter"/>
   <!-- Standard error: what a command answers goes to standard output. -->
   <appender name="stderr" class="lnhub.node.command.ImpatientConsole">
     <target>System.err</target>
