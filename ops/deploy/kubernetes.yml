@@ -17,7 +17,17 @@ data:
         zmq-tx = "tcp://bitcoind:28333"
       }
       journal { kind = postgres, url = "jdbc:postgresql://postgres:5432/hub", user = "hub" }
-      rpc.names = ["hub-api"]
+
+      # For the API's certificate: the service hub-api, and this pod in the service hub, from any namespace.
+      rpc.names = [
+        "hub-api"
+        "hub-api."${POD_NAMESPACE}".svc"
+        "hub-api."${POD_NAMESPACE}".svc.cluster.local"
+        ${POD_NAME}".hub"
+        ${POD_NAME}".hub."${POD_NAMESPACE}
+        ${POD_NAME}".hub."${POD_NAMESPACE}".svc"
+        ${POD_NAME}".hub."${POD_NAMESPACE}".svc.cluster.local"
+      ]
 
       data-folder = "/var/lib/hub"
       seed.passphrase-file = "/etc/hub/passwords/seed-passphrase"
@@ -86,6 +96,9 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
             - name: HUB_JOURNAL_PASSWORD
               valueFrom:
                 secretKeyRef: {name: hub-passwords, key: journal}
@@ -157,7 +170,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: hub
 ---
-# Each pod by name, as Prometheus wants them.
+# Each pod by name, such as hub-0.hub:8080, as Prometheus wants them.
 apiVersion: v1
 kind: Service
 metadata:
