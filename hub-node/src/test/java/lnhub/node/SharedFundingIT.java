@@ -45,7 +45,7 @@ class SharedFundingIT {
         void open(NodeClient client, List<PublicKey> peers);
     }
 
-    private static void opens(Path folder, Opening opening) throws Exception {
+    private static void opens(Path folder, int withAlice, Opening opening) throws Exception {
         try (TestNetwork network = new TestNetwork(folder)) {
             HubNode hub = network.start("hub");
             HubNode alice = network.start("alice");
@@ -58,19 +58,24 @@ class SharedFundingIT {
             }
             network.mine(TestNetwork.DEPTH);
             network.awaitUsable(hub, 2);
-            network.awaitUsable(alice, 1);
-            network.awaitUsable(bob, 1);
+            network.awaitUsable(alice, withAlice);
+            network.awaitUsable(bob, 2 - withAlice);
         }
     }
 
     @Test
     void theHubPaysForSeveral(@TempDir Path folder) throws Exception {
-        opens(folder, SharedFundingIT::openBatch);
+        opens(folder, 1, SharedFundingIT::openBatch);
     }
 
     @Test
     void aProgramPaysForSeveral(@TempDir Path folder) throws Exception {
-        opens(folder, SharedFundingIT::openAsAProgram);
+        opens(folder, 1, SharedFundingIT::openAsAProgram);
+    }
+
+    @Test
+    void theHubPaysForTwoWithOnePeer(@TempDir Path folder) throws Exception {
+        opens(folder, 2, (client, peers) -> openBatch(client, List.of(peers.getFirst(), peers.getFirst())));
     }
 
     private static void openBatch(NodeClient client, List<PublicKey> peers) {
