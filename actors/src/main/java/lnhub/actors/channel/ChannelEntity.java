@@ -26,6 +26,7 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.wakeup.WakingOrder;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.protocol.channel.Barrier;
 import lnhub.protocol.channel.Channel;
 import lnhub.protocol.channel.ChannelState;
@@ -282,6 +283,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return switch (hasWritten ? decision : Barrier.afterRecovery(state, decision)) {
             case Decision.Recorded ours when Reflection.isAcceptedBy(ours, services) ->
                 decide(state, Reflection.REFUSAL);
+            case Decision.Recorded recorded when isUnknownToLastRelease(recorded) -> Effect().none();
             case Decision.Recorded recorded when Channel.mayWaitForSignature(state, command, recorded) ->
                 heard(() -> unwritten = Optional.of(new Steps(List.of(step(state, command, recorded)))));
             case Decision.Recorded recorded -> write(state, new Steps(List.of(step(state, command, recorded))));
@@ -299,6 +301,12 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                 yield Effect().none();
             }
         };
+    }
+
+    /** Until the upgrade is committed, a late alias is ignored as the release before ignores it. */
+    private boolean isUnknownToLastRelease(Decision.Recorded decision) {
+        return decision.events().getLast() instanceof Event.AliasReceived
+                && !AkkaKryoSerializer.registry(context.getSystem()).clusterVersion().allows(2);
     }
 
     private ChannelRecords.Step step(ChannelState before, Command cause, Decision.Recorded decision) {

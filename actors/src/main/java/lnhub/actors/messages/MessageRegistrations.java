@@ -48,6 +48,19 @@ public final class MessageRegistrations {
         }
     }
 
+    private record OpenV2(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, long fundingSat,
+            long pushMsat, boolean announce, CommitmentFormat format, Bytes closeScript, OptionalInt feeratePerKw) {
+        static OpenV2 of(Command.Open open) {
+            return new OpenV2(open.ref(), open.remoteNodeId(), open.temporaryChannelId(), open.fundingSat(),
+                    open.pushMsat(), open.announce(), open.format(), open.closeScript(), open.feeratePerKw());
+        }
+
+        Command.Open now() {
+            return new Command.Open(ref, remoteNodeId, temporaryChannelId, fundingSat, pushMsat, announce, format,
+                    closeScript, feeratePerKw);
+        }
+    }
+
     private record AcceptV1(ChannelRef ref, PublicKey remoteNodeId, OpenChannel message, Bytes closeScript) {
         Command.Accept now() {
             return new Command.Accept(ref, remoteNodeId, message, closeScript);
@@ -99,6 +112,18 @@ public final class MessageRegistrations {
         }
     }
 
+    private record OpenWithPeerV2(long fundingSat, long pushMsat, boolean announce, boolean anchors,
+            Optional<String> closeAddress, ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw) {
+        static OpenWithPeerV2 of(PeerCommand.Open open) {
+            return new OpenWithPeerV2(open.fundingSat(), open.pushMsat(), open.announce(), open.anchors(),
+                    open.closeAddress(), open.replyTo(), open.feeratePerKw());
+        }
+
+        PeerCommand.Open now() {
+            return new PeerCommand.Open(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo, feeratePerKw);
+        }
+    }
+
     public static void register(KryoRegistry.Builder table) {
         table.with(MessageRegistrations::channelMessages).with(MessageRegistrations::fromPeerAndOperator)
                 .with(MessageRegistrations::fromChain).with(MessageRegistrations::fromOtherChannels)
@@ -131,8 +156,10 @@ public final class MessageRegistrations {
         table.register(613, Command.Disconnected.class, 1);
         table.register(614, Command.PeerFeatures.class, 2);
         table.former(Command.PeerFeatures.class, 1, PeerFeaturesV1.class, PeerFeaturesV1::now);
-        table.register(615, Command.Open.class, 2);
+        table.register(615, Command.Open.class, 3);
         table.former(Command.Open.class, 1, OpenV1.class, OpenV1::now);
+        table.former(Command.Open.class, 2, OpenV2.class, OpenV2::now);
+        table.since(2, Command.Open.class, OpenV2::of);
         table.register(616, Command.Accept.class, 2);
         table.former(Command.Accept.class, 1, AcceptV1.class, AcceptV1::now);
         table.register(617, Command.Close.class, 4);
@@ -211,8 +238,10 @@ public final class MessageRegistrations {
         table.register(665, PeerCommand.Unrouted.class, 1);
         table.register(666, PeerCommand.Failed.class, 1);
         table.register(667, PeerCommand.Connect.class, 1);
-        table.register(668, PeerCommand.Open.class, 2);
+        table.register(668, PeerCommand.Open.class, 3);
         table.former(PeerCommand.Open.class, 1, OpenWithPeerV1.class, OpenWithPeerV1::now);
+        table.former(PeerCommand.Open.class, 2, OpenWithPeerV2.class, OpenWithPeerV2::now);
+        table.since(2, PeerCommand.Open.class, OpenWithPeerV2::of);
         table.register(669, PeerCommand.Query.class, 1);
         table.register(670, PeerCommand.Status.class, 1);
         table.register(671, PeerCommand.Answer.Done.class, 1);

@@ -73,9 +73,16 @@ public sealed interface PeerCommand {
      * The operator wants a channel. Outcomes go to {@code replyTo} as they come.
      *
      * @param feeratePerKw of the funding transaction; empty: as the chain estimates
+     * @param aliasOnly as in {@link Command.Open}, and so is {@code zeroConf}
      */
     record Open(long fundingSat, long pushMsat, boolean announce, boolean anchors, Optional<String> closeAddress,
-            ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw) implements PeerCommand {
+            ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw, boolean aliasOnly, boolean zeroConf)
+            implements PeerCommand {
+        public Open(long fundingSat, long pushMsat, boolean announce, boolean anchors, Optional<String> closeAddress,
+                ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw) {
+            this(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo, feeratePerKw, false, false);
+        }
+
         public Open(long fundingSat, long pushMsat, boolean announce, boolean anchors, Optional<String> closeAddress,
                 ActorRef<Effect.Outcome> replyTo) {
             this(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo, OptionalInt.empty());

@@ -56,8 +56,8 @@ public final class InitMessages {
         return new Command.PeerFeatures(both(theirs, ours, Features.SHUTDOWN_ANYSEGWIT),
                 both(theirs, ours, Features.UPFRONT_SHUTDOWN_SCRIPT), both(theirs, ours, Features.LARGE_CHANNELS),
                 both(theirs, ours, Features.ANCHORS),
-                Features.of(IntStream.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA, Features.SCID_ALIAS)
-                        .filter(feature -> both(theirs, ours, feature)).toArray()));
+                Features.of(IntStream.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA, Features.SCID_ALIAS,
+                        Features.ZEROCONF).filter(feature -> both(theirs, ours, feature)).toArray()));
     }
 
     private static boolean both(Features a, Features b, int feature) {

@@ -291,7 +291,8 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         ownOpenings.begun(ref);
         start(temporaryId, ref, Optional.of(open.replyTo()), open.closeAddress().isPresent());
         Command.Open order = new Command.Open(ref, nodeId, temporaryId, open.fundingSat(), open.pushMsat(),
-                open.announce(), CommitmentFormat.ANCHORS, script, open.feeratePerKw());
+                open.announce(), CommitmentFormat.ANCHORS, script, open.feeratePerKw(), open.aliasOnly(),
+                open.zeroConf());
         channel(ref, new ChannelCommand.Ask(prepared.order(order), open.replyTo()));
     }
 

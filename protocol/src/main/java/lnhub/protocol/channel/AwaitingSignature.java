@@ -125,7 +125,10 @@ public record AwaitingSignature(Funded funded) implements Live {
                         new Effect.PublishTx(transaction),
                         new Effect.Answer(new Effect.Outcome.FundingPublished(funding))))
                 .orElseGet(() -> List.of(Live.watch(funded), new Effect.Answer(new Effect.Outcome.Agreed(funding))));
-        return new Decision.Recorded(link, List.of(new Event.FundingSignedReceived(message.signature())), effects);
+        Decision signed =
+                new Decision.Recorded(link, List.of(new Event.FundingSignedReceived(message.signature())), effects);
+        return funded.params().zeroConf() ? signed.and(Decision.of(link,
+                new Effect.Send(Reestablish.channelReady(funded.params(), link, context.signer())))) : signed;
     }
 
     Decision abandon(Link link, String reason) {

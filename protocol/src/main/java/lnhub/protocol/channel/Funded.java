@@ -104,6 +104,12 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
                 chosenClosingPerKw, localShutdownFirst);
     }
 
+    Funded aliased(ShortChannelId alias) {
+        return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, Optional.of(alias), remoteHalf,
+                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
+                localShutdownFirst);
+    }
+
     Funded announced(Event.AnnouncementSigned half) {
         return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, Optional.of(half),
                 localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
@@ -143,6 +149,11 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
     /** Whether it is a zero-conf channel whose funding is not deep yet. */
     boolean isOnTrust() {
         return params().zeroConf() && shortChannelId.isEmpty();
+    }
+
+    /** The same, and the funding is the peer's. Our own is never given up: it may confirm at any time. */
+    boolean trustsFunder() {
+        return isOnTrust() && !params().funder();
     }
 
     /** No earlier block has its close. Since the height was recorded the blocks just below it may have given way. */

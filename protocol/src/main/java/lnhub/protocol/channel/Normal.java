@@ -24,6 +24,7 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReady;
+import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.RevokeAndAck;
@@ -63,7 +64,7 @@ public record Normal(Funded funded) implements Live {
             return Decision.recorded(link, new Event.DataLost(FORGOTTEN))
                     .and(new DataLost(funded, FORGOTTEN).decide(spent, link, context));
         }
-        Decision decision = Live.super.decide(command, link, context);
+        Decision decision = withAlias(command, Live.super.decide(command, link, context));
         if (decision.link().trust().isMatchedByPeer() && !link.trust().isMatchedByPeer()) {
             return UnilateralClose.longExpired(funded, link, context)
                     .map(why -> UnilateralClose.fail(this, link, context, why)).orElse(decision);
@@ -78,6 +79,19 @@ public record Normal(Funded funded) implements Live {
         Decision asked = decision.and(Holding.askAgain(this, decision.link(), context));
         Decision waited = asked.and(CommitmentDance.waited(this, asked.link(), context));
         return EarlyShutdown.afterTick(this, followFeerate(waited, context), context);
+    }
+
+    /**
+     * When option_scid_alias is first negotiated for an open private channel, lnd sends its alias once, perhaps before
+     * channel_reestablish, and no longer forwards by the real id. Only the first is taken, which bounds the writes.
+     */
+    private Decision withAlias(Command command, Decision decision) {
+        if (command instanceof Command.FromPeer(ChannelReady ready) && funded.remoteAlias().isEmpty()
+                && !funded.params().announced() && decision.link().phase() != Link.Phase.DOWN) {
+            return ChannelTlvs.alias(ready.tlvs()).map(alias ->
+                    decision.and(Decision.recorded(decision.link(), new Event.AliasReceived(alias)))).orElse(decision);
+        }
+        return decision;
     }
 
     private boolean isClose(OutPoint output, Bytes transaction, Context context) {
@@ -212,6 +226,7 @@ public record Normal(Funded funded) implements Live {
             case Event.RevocationReceived revoked -> revocationReceived(revoked);
             case Event.ForwardAssigned assigned -> with(commitments.withReceived(commitments.received().change(
                     assigned.htlcId(), htlc -> htlc.assigned(assigned.assignment()))));
+            case Event.AliasReceived late -> new Normal(funded.aliased(late.alias()));
             case Event.AnnouncementSigned half -> new Normal(funded.announced(half));
             case Event.ShutdownDecided shutdown -> new Normal(funded.shutdownDecided(shutdown));
             case Event.ShutdownReceived shutdown -> new Normal(funded.shutdownReceived(shutdown.script()));

@@ -48,7 +48,7 @@ final class Opening {
                 keys.funding(), keys.revocation(), keys.payment(), keys.delayedPayment(), keys.htlc(),
                 context.signer().commitmentPoint(0), terms.announce() ? ANNOUNCE_CHANNEL : 0,
                 ChannelTlvs.opening(Optional.of(local.upfrontShutdownScript().orElse(Bytes.EMPTY)),
-                        channelType(terms.format())));
+                        channelType(terms.format()).or(terms.variations())));
     }
 
     /** @param channelType that of open_channel, which is repeated */
@@ -83,7 +83,7 @@ final class Opening {
         return named;
     }
 
-    /** The basic channel_type of this format. Only a peer opens channels with variations. */
+    /** The basic channel_type of this format. */
     static Features channelType(CommitmentFormat format) {
         return switch (format) {
             case STATIC_REMOTE_KEY -> Features.of(Features.STATIC_REMOTEKEY);

@@ -11,6 +11,7 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.Features;
 
 /**
  * What has been said of a channel whose funding does not exist yet. It is lost with the connection, as BOLT 2 wants.
@@ -31,6 +32,11 @@ public record OpeningTerms(ChannelRef ref, PublicKey remoteNodeId, Bytes32 tempo
         return new OpeningTerms(ref, remoteNodeId, temporaryChannelId, funder, announce, format, fundingSat, pushMsat,
                 feeratePerKw, local, Optional.of(remote), Optional.of(remoteFirstPoint), minimumDepth, closeScript,
                 fundingFeeratePerKw, coins, aliasOnly, zeroConf);
+    }
+
+    /** What the funder adds to the basic channel_type. */
+    Features variations() {
+        return Opening.variations(aliasOnly, zeroConf);
     }
 
     long localMsat() {

@@ -103,13 +103,23 @@ public record Unfunded() implements ChannelState {
         if (open.format() == CommitmentFormat.ANCHORS && !features.anchors()) {
             return gone(link, "the peer does not support option_anchors");
         }
+        if (open.aliasOnly() && !link.has(Features.SCID_ALIAS)) {
+            return gone(link, "the peer does not support option_scid_alias");
+        }
+        if (open.zeroConf() && !link.has(Features.ZEROCONF)) {
+            return gone(link, "the peer does not support option_zeroconf");
+        }
+        if (open.aliasOnly() && open.announce()) {
+            return gone(link, "only a private channel can have option_scid_alias in its type");
+        }
         // The peer's dust limit is not known yet: a reserve as high as the highest we accept fits any.
         SideParams local = Opening.ours(open.fundingSat(), ChannelPolicy.MAX_DUST_LIMIT_SAT, features, context,
                 open.closeScript());
         OpeningTerms terms = new OpeningTerms(open.ref(), open.remoteNodeId(), open.temporaryChannelId(), true,
                 open.announce(), open.format(), open.fundingSat(), open.pushMsat(),
                 CommitmentFeerate.opening(open.format(), context), local,
-                Optional.empty(), Optional.empty(), 0, open.closeScript(), open.feeratePerKw(), coins, false, false);
+                Optional.empty(), Optional.empty(), 0, open.closeScript(), open.feeratePerKw(), coins,
+                open.aliasOnly(), open.zeroConf());
         return Decision.of(link.with(Optional.of(terms)), new Effect.Send(Opening.open(terms, context)));
     }
 
@@ -117,8 +127,10 @@ public record Unfunded() implements ChannelState {
         OpeningTerms terms = link.negotiation().filter(n -> n.funder() && n.remote().isEmpty())
                 .orElseThrow(() -> Violation.warn("accept_channel without open_channel"));
         Command.PeerFeatures features = link.features().orElseThrow();
-        Violation.check(Opening.format(ChannelTlvs.channelType(accept.tlvs()), Features.EMPTY) == terms.format(),
+        Violation.check(Opening.format(ChannelTlvs.channelType(accept.tlvs()), terms.variations()) == terms.format(),
                 "channel_type is not the one that open_channel asked for");
+        Violation.check(!terms.zeroConf() || accept.minimumDepth() == 0,
+                "minimum_depth of a zero-conf channel is " + accept.minimumDepth() + ", not 0");
         SideParams remote = Opening.theirs(accept, features.anySegwit());
         Opening.check(remote, terms.fundingSat(), context.policy());
         Violation.check(remote.channelReserveSat() >= terms.local().dustLimitSat(),

@@ -206,7 +206,7 @@ final class UnilateralClose {
             return Decision.recorded(link, new Event.FundingAbandoned("no funding transaction for "
                     + FUNDING_TIMEOUT_BLOCKS + " blocks"));
         }
-        if (state.funded().isOnTrust() && isUnfundedFor(FUNDING_TIMEOUT_BLOCKS, state, link, height)
+        if (state.funded().trustsFunder() && isUnfundedFor(FUNDING_TIMEOUT_BLOCKS, state, link, height)
                 && state.mayForwardLater()) {
             return fail(state, link, context, "the funding of this zero-conf channel has not confirmed in "
                     + FUNDING_TIMEOUT_BLOCKS + " blocks");
@@ -229,7 +229,7 @@ final class UnilateralClose {
      */
     static boolean isNeverFunded(Live state, Link link, int height) {
         // A zero-conf channel is closed first, and forgotten when every HTLC that it may have had has expired.
-        return state.funded().isOnTrust()
+        return state.funded().trustsFunder()
                 ? !state.mayForwardLater() && isUnfundedFor(2 * FUNDING_TIMEOUT_BLOCKS, state, link, height)
                 : state.funded().awaitsFunding() && isUnfundedFor(FUNDING_TIMEOUT_BLOCKS, state, link, height);
     }

@@ -117,6 +117,7 @@ class TransitionsTest {
         Stream.of(pair.bob, pair.alice).map(end -> end.journal.records()).flatMap(Collection::stream)
                 .flatMap(record -> record.events().stream()).filter(TransitionsTest::fitsAnywhere).forEach(this::add);
         add(new Event.FundingAbandoned("why"), new Event.DataLost("why"), new Event.WriteBarrier(),
+                new Event.AliasReceived(pair.scid),
                 new Event.Restored(pair.alice.commitments().params(), Optional.empty(), 1));
         Origin.Local payment = new Origin.Local(Onions.hash(1), 1);
         add(new Event.LocalRefused(payment, Bytes.EMPTY), new Event.OfferRefused(pair.alice.ref, 0, 0),

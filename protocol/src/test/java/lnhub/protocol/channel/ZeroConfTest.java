@@ -2,7 +2,9 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -22,8 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Channels with the variations of channel_type, which only a peer opens. Bob is the hub. */
+/** Channels with aliases and the variations of channel_type. Alice funds them. */
 class ZeroConfTest {
     private static final Features ZERO_CONF = Features.of(Features.ZEROCONF);
     private static final Features ALIAS = Features.of(Features.SCID_ALIAS);
@@ -40,7 +43,7 @@ class ZeroConfTest {
         pair.features = new Command.PeerFeatures(true, true, true, true, features);
     }
 
-    /** Alice cannot ask for a variation: it is put into her open_channel. */
+    /** The variation is put into Alice's open_channel, so that she may ask for what the hub never would. */
     private Message answerTo(Features variation, boolean announced, FundeeTerms terms) {
         pair.announced = announced;
         pair.negotiate(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, PUSHED_MSAT, UnaryOperator.identity());
@@ -189,5 +192,103 @@ class ZeroConfTest {
 
         assertThat(((Closed) pair.bob.state()).debts().upstream().values()).singleElement()
                 .isInstanceOf(Settlement.Rejected.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void thePeersFirstAliasIsKeptWheneverItComes(boolean beforeReestablish) {
+        pair.announced = false;
+        pair.negotiate(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 0, UnaryOperator.identity());
+        pair.exchange();
+        pair.fund();
+        pair.exchange();
+        pair.alice.tell(new Command.FundingDeep(pair.scid));
+        ChannelReady ready = (ChannelReady) End.decode(pair.alice.wire.remove());
+        pair.bob.receive(Records.with(ready, "tlvs", TlvStream.EMPTY));
+        pair.bob.tell(new Command.FundingDeep(pair.scid));
+        assertThat(funded().remoteAlias()).isEmpty();
+        if (beforeReestablish) {
+            pair.bob.tell(new Command.Connected(pair.features));
+        }
+        pair.bob.receive(ready);
+        pair.bob.receive(Records.with(ready, "tlvs", ChannelTlvs.ofAlias(pair.scid)));
+        pair.bob.crash();
+        assertThat(funded().remoteAlias()).contains(pair.alice.commitments().params().alias());
+    }
+
+    // --- the hub as funder ---
+
+    private void ask(boolean announced, boolean aliasOnly, boolean zeroConf) {
+        pair.alice.tell(new Command.Connected(pair.features));
+        pair.bob.tell(new Command.Connected(pair.features));
+        pair.alice.tell(new Command.Open(pair.alice.ref, pair.bob.node.id, Onions.hash(1), Pair.CAPACITY_SAT, 0,
+                announced, CommitmentFormat.ANCHORS, pair.alice.node.closeScript(pair.alice.ref), OptionalInt.empty(),
+                aliasOnly, zeroConf));
+    }
+
+    private AcceptChannel accepted(FundeeTerms terms) {
+        pair.bob.tell(new Command.Accept(pair.bob.ref, pair.alice.node.id,
+                (OpenChannel) End.decode(pair.alice.wire.remove()), pair.bob.node.closeScript(pair.bob.ref), terms));
+        return (AcceptChannel) End.decode(pair.bob.wire.remove());
+    }
+
+    private void open(boolean aliasOnly, boolean zeroConf) {
+        ask(false, aliasOnly, zeroConf);
+        pair.alice.receive(accepted(zeroConf ? FundeeTerms.TRUSTED : FundeeTerms.AS_ALWAYS));
+        pair.fund();
+        pair.exchange();
+    }
+
+    private String refusal() {
+        return ((Effect.Outcome.Refused) pair.alice.last(Effect.Answer.class).orElseThrow().outcome()).reason();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, Normal", "true, false, AwaitingReady", "false, true, Normal"})
+    void theFunderGetsTheTypeThatItAsksFor(boolean aliasOnly, boolean zeroConf, String state) {
+        open(aliasOnly, zeroConf);
+        assertThat(List.of(pair.alice, pair.bob)).allSatisfy(end -> {
+            assertThat(end.state().name()).isEqualTo(state);
+            assertThat(end.commitments().params().aliasOnly()).isEqualTo(aliasOnly);
+            assertThat(end.commitments().params().zeroConf()).isEqualTo(zeroConf);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, true, false, does not support option_scid_alias",
+        "false, false, false, true, does not support option_zeroconf", "true, true, true, false, only a private"})
+    void theFunderAsksForNothingThatCannotBe(boolean offered, boolean announced, boolean aliasOnly, boolean zeroConf,
+            String reason) {
+        offer(offered ? ALIAS.or(ZERO_CONF) : Features.EMPTY);
+        ask(announced, aliasOnly, zeroConf);
+        assertThat(refusal()).contains(reason);
+        assertThat(pair.alice.wire).isEmpty();
+    }
+
+    static Stream<Arguments> wrongAnswers() {
+        return Stream.of(Arguments.of("minimumDepth", 1L, "minimum_depth"),
+                Arguments.of("tlvs", type(Features.EMPTY), "channel_type"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("wrongAnswers")
+    void theFunderPaysForNoOtherChannelThanItAskedFor(String field, Object value, String reason) {
+        ask(false, false, true);
+        pair.alice.receive(Records.with(accepted(FundeeTerms.TRUSTED), field, value));
+        assertThat(refusal()).contains(reason);
+        assertThat(pair.alice.last(Effect.FundChannel.class)).isEmpty();
+    }
+
+    /** Its funding may confirm at any time, and only the channel could get the money back. */
+    @Test
+    void theFunderNeverForgetsAnUnconfirmedChannel() {
+        open(false, true);
+        pair.alice.tell(new Command.CaughtUp(TestNode.HEIGHT));
+        pair.alice.node.height += 5_000;
+        pair.alice.tell(new Command.NewBlock(pair.alice.node.height));
+        assertThat(pair.alice.state()).isInstanceOf(Normal.class);
+        pair.alice.tell(new Command.ForceClose("the operator"));
+        pair.alice.tell(new Command.NewBlock(++pair.alice.node.height));
+        assertThat(pair.alice.state()).isInstanceOf(OnChain.class);
     }
 }

@@ -18,7 +18,7 @@ import lnhub.protocol.units.ShortChannelId;
  * @param closeScript where a mutual close pays us
  * @param anySegwit whether shutdown scripts of any segwit version were negotiated (option_shutdown_anysegwit)
  * @param aliasOnly whether no HTLC may name it by its short channel id (channel_type option_scid_alias)
- * @param zeroConf whether it is used before its funding confirms (channel_type option_zeroconf): we trust its funder
+ * @param zeroConf whether it is used before its funding confirms (option_zeroconf): the fundee trusts the funder
  */
 public record ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNodeId, PublicKey remoteNodeId,
         boolean funder, boolean announced, CommitmentFormat format, OutPoint funding, long capacitySat,
