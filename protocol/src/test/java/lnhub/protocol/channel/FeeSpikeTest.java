@@ -20,7 +20,7 @@ class FeeSpikeTest {
             row("limit: an hour's spike takes the only UTXO for a part of the batch",
                     wallet(1, 300_000).fees(0, 1).fees(1, 200, 25).fees(2, 200).fees(8, 25)
                     .channel(c -> c.incoming(50, 40_000, 60).hubCloses(0)))
-                    .mayLose(),
+                    .losesAtMost(1_400_000),
             row("HTLCs that have time share a spike with one that is due", wallet(2, 1_000_000).spike(1, 29, 200)
                     .channel(c -> c.incoming(1, 30_000, 30).incoming(30, 30_000, 130).peerCloses(0).peerPaysForIt()))
                     .losesAtMost(30_000),
@@ -39,25 +39,25 @@ class FeeSpikeTest {
                     .savesFrom(3_000_000),
             row("limit: blocks ask for a little more than half of a forward", wallet(20, 1_000_000).fees(0, 475)
                     .channel(c -> c.outgoing(1, 135_000, 20).balance(5_000_000).peerCloses(86).peerPaysForIt()))
-                    .mayLose(),
+                    .losesAtMost(135_000).paysAtMost(299_000),
             row("the UTXO pays what blocks ask but not a tenth more than the claim",
                     wallet(1, 153_000).fees(0, 1).fees(10, 500, 480).fees(12, 500)
                     .channel(c -> c.incoming(1, 4_000_000, 30, 10).hubCloses(0))),
             row("limit: late preimages come one by one, and none pays 500 sat/vB alone",
                     wallet(10, 2_000_000).spike(20, 22, 500)
                     .channel(c -> c.incoming(5, 260_000, 40, 38).hubCloses(0)))
-                    .mayLose(),
+                    .losesAtMost(1_300_000).paysAtMost(7_000),
             row("an HTLC is worth twice its second stage at 500 sat/vB", wallet(10, 1_000_000).fees(0, 475, 500)
                     .channel(c -> c.incoming(1, 300_000, 30))),
             row("limit: HTLCs are worth less than twice their second stages", wallet(10, 1_000_000).fees(0, 475, 500)
                     .channel(c -> c.incoming(20, 150_000, 30)))
-                    .mayLose(),
+                    .losesAtMost(3_000_000).paysAtMost(720_000),
             row("HTLCs on the peer's commitment pay 500 sat/vB only together", wallet(2, 1_000_000).fees(0, 500)
                     .channel(c -> c.incoming(30, 130_000, 30).peerCloses(11).peerPaysForIt())),
             row("limit: an HTLC without a balance is worth less than twice its commitment",
                     wallet(20, 1_000_000).fees(0, 475, 500)
                     .channel(c -> c.incoming(1, 490_000, 30).balance(0)))
-                    .mayLose(),
+                    .losesAtMost(490_000).paysAtMost(0),
             row("forwards expire a block apart at 500 sat/vB", wallet(20, 1_000_000).fees(0, 475, 500)
                     .channel(c -> c.outgoingInTurn(16, 270_000, 20))),
             row("forwards with time upstream meet a short spike after an outage",

@@ -83,7 +83,7 @@ class HtlcSuccessSweepTest {
             row("limit: an HTLC that is not worth F cannot outbid its batch of small ones",
                     wallet(1, 1_000_000).fees(0, 1).fees(1, 20, 8).fees(2, 20)
                     .channel(c -> c.incoming(60, 3_000, 40).incoming(1, 50_000, 40).hubCloses(0)))
-                    .mayLose(),
+                    .losesAtMost(230_000).paysAtMost(3_000),
             row("a hundred small HTLCs are worth their claims together", wallet(6, 50_000).fees(0, 7)
                     .channel(c -> c.incoming(100, 3_400, 24).balance(0))),
             row("a very large HTLC is claimed eight blocks before its deadline", wallet(1, 2_000_000_000)

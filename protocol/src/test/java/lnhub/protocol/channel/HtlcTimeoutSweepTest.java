@@ -33,7 +33,7 @@ class HtlcTimeoutSweepTest {
             row("limit: fees climb until a large forward cannot outbid its own batch",
                     wallet(30, 200_000).fees(0, 32).rising(20, 18, 500)
                     .channel(c -> c.outgoing(1, 740_000, 20).outgoing(8, 70_000, 20).hubCloses(0)))
-                    .mayLose(),
+                    .losesAtMost(1_300_000).paysAtMost(87_000),
             row("the peer takes a small forward out of the batch of a large one", wallet(1, 300_000).fees(0, 52)
                     .channel(c -> c.outgoing(1, 3_000_000, 30).outgoing(1, 40_000, 30, 110, 30)
                             .outgoingInTurn(25, 40_000, 31).peerBids(50_000)))
@@ -45,7 +45,7 @@ class HtlcTimeoutSweepTest {
             row("limit: small forwards hold the whole wallet while the estimate is too low",
                     wallet(6, 50_000).fees(0, 10).fees(20, 58, 10).fees(45, 78)
                     .channel(c -> c.outgoing(45, 25_000, 20).outgoing(1, 100_000, 21).hubCloses(0)))
-                    .mayLose(),
+                    .losesAtMost(1_225_000).paysAtMost(26_000),
             row("the peer is outbid for a forward that was failed upstream",
                     wallet(4, 300_000).fees(0, 1).fullMempool(20, 1_000).fees(100, new Fees(50, 50, 50, 1))
                     .channel(c -> c.outgoing(1, 200_000, 20).hubCloses(0).peerBids(2_000))),

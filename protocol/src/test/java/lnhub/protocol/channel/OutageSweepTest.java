@@ -83,7 +83,7 @@ class OutageSweepTest {
                     .channel(c -> c.incoming(1, 400_000, 30).incoming(2, 190_000, 30).incoming(4, 90_000, 30)
                             .incoming(9, 42_000, 30).incoming(19, 20_000, 30).hubCloses(0).peerBids(600_000)
                             .inOneTransaction()))
-                    .mayLose(),
+                    .losesAtMost(1_898_000).paysAtMost(1_000),
             row("only a claim for the large HTLC is light enough to outbid the peer",
                     wallet(3, 1_000_000).fees(0, 1).away(1, 29).fees(2, 100)
                     .channel(c -> c.incoming(1, 2_000_000, 30).incoming(10, 20_000, 30).hubCloses(0).peerBids(700_000)
@@ -100,7 +100,7 @@ class OutageSweepTest {
                     wallet(4, 50_000).fees(0, 1).away(1, 29).fees(2, 5)
                     .channel(c -> c.incoming(1, 2_000_000, 30).incoming(40, 20_000, 30).hubCloses(0).peerBids(150_000)
                             .inOneTransaction()))
-                    .mayLose(),
+                    .losesAtMost(2_260_000),
             row("HTLCs of four channels expire in one outage", wallet(4, 75_000).fees(0, 1).away(1, 29).fees(2, 5)
                     .channels(4, c -> c.incoming(12, 500_000, 30).outgoing(4, 250_000, 50).hubCloses(0))),
             row("races in five channels leave enough for a busy one",

@@ -52,7 +52,7 @@ class PinningTest {
                     wallet(3, 2_000_000).fees(0, 40).fees(23, 10_000, 40).fees(24, 40)
                     .channel(c -> c.incoming(1, 400_000, 24, 22).incoming(10, 400_000, 124, 22).hubCloses(22)
                             .peerPinsUnseen()))
-                    .mayLose(),
+                    .losesAtMost(4_400_000).paysAtMost(99_000),
             row("unseen pins on small HTLCs do not keep three larger ones",
                     wallet(5, 4_000_000).fees(0, 75, 100).fees(28, 125, 100).fees(30, 75, 100)
                     .channel(c -> c.incoming(1, 350_000, 60, 27).incoming(2, 170_000, 60, 27)
@@ -62,7 +62,7 @@ class PinningTest {
                     wallet(2, 1_000_000).spike(1, 29, 200)
                     .channel(c -> c.incoming(1, 30_000, 30).incoming(30, 30_000, 130).peerCloses(0).peerPaysForIt()
                             .peerPinsUnseen()))
-                    .mayLose(),
+                    .losesAtMost(930_000).paysAtMost(3_000),
             row("the peer pins what expired in a spike, and the others have time",
                     wallet(2, 1_000_000).fees(1, 1_400, 10).fees(30, 10)
                     .channel(c -> c.incoming(10, 135_000, 30).incoming(2, 140_000, 110).peerCloses(0).peerPaysForIt()
@@ -90,7 +90,7 @@ class PinningTest {
                     wallet(1, 150_000).fees(0, 1).fees(19, 24).cheapBlocks(18, 12, 24)
                     .channel(c -> c.pinnableInTurn(1, 56_000, 20).outgoing(45, 11_000, 30).hubCloses(0)
                             .peerPinsUnseen()))
-                    .mayLose().paysAtMost(178_000),
+                    .losesAtMost(331_000).paysAtMost(178_000),
             row("cheap pins on expired HTLCs are outbid", wallet(40, 200_000).fees(0, 1).away(1, 29).fees(2, 8)
                     .channel(c -> c.incoming(10, 100_000, 30).hubCloses(0).peerPins(3_000))));
 

@@ -101,7 +101,7 @@ class ScarceUtxosTest {
             row("limit: an estimate far above what blocks ask makes small UTXOs look worthless",
                     wallet(8, 25_000).fees(0, 1).fees(1, 150, 400)
                     .channel(c -> c.incoming(1, 4_000_000, 60).hubCloses(0)))
-                    .mayLose(),
+                    .losesAtMost(4_000_000).paysAtMost(50_000),
             row("small UTXOs do not keep out a large one that comes later",
                     wallet(12, 50_000).fees(0, 1).fees(35, 475, 500).deposit(42, 1_000_000)
                     .channel(c -> c.outgoing(1, 500_000, 40).hubCloses(0))),
@@ -109,7 +109,7 @@ class ScarceUtxosTest {
                     wallet(12, 50_000).wallet(1, 1_000_000).fees(0, 1).fees(40, 200, 100).fees(41, 475, 200)
                     .fees(42, 475, 500)
                     .channel(c -> c.outgoing(1, 330_000, 40).hubCloses(0)))
-                    .mayLose(),
+                    .losesAtMost(330_000).paysAtMost(62_000),
             row("a hundred tiny UTXOs do not hold a claim back",
                     wallet(100, 330).fees(0, 1).fees(35, 100).deposit(41, 300_000)
                     .channel(c -> c.outgoing(1, 4_000_000, 40).hubCloses(0))),

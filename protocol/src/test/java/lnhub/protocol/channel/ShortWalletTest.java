@@ -16,7 +16,7 @@ class ShortWalletTest {
             row("limit: a batch that uses up the wallet stays below blocks that ask twice the estimate",
                     wallet(1, 300_000).fees(0, 64, 32)
                     .channel(c -> c.incoming(20, 200_000, 24)))
-                    .mayLose(),
+                    .losesAtMost(4_000_000).paysAtMost(558_000),
             row("none is given up for a small one that is due earlier", wallet(1, 300_000).fees(0, 72, 40).fees(27, 40)
                     .channel(c -> c.incoming(20, 200_000, 64).incoming(1, 50_000, 24)))
                     .savesFrom(200_000),
@@ -25,18 +25,18 @@ class ShortWalletTest {
             row("limit: six channels need nearly all the wallet, and blocks ask for a little more",
                     wallet(6, 50_000).fees(0, 17, 16)
                     .channels(6, c -> c.incoming(10, 200_000, 24)))
-                    .mayLose(),
+                    .losesAtMost(5_400_000),
             row("five balances leave the reserve to an HTLC", wallet(3, 100_000).fees(0, 150)
                     .channels(5, c -> c.hubCloses(0))
                     .channel(c -> c.incoming(1, 4_000_000, 28))),
             row("limit: the haste of one HTLC spends what forty that have time need",
                     wallet(3, 105_000).fees(0, 25).spike(18, 6, 50)
                     .channel(c -> c.incoming(1, 200_000, 24, 18).incoming(40, 200_000, 124, 18).balance(0)))
-                    .mayLose(),
+                    .losesAtMost(3_400_000),
             row("limit: a spike before the first expiry spends what later HTLCs need",
                     wallet(3, 58_000).fees(0, 25).fees(17, new Fees(56, 75, 25, 1)).fees(24, 25)
                     .channel(c -> c.incoming(1, 400_000, 24, 17).incoming(20, 400_000, 124, 17).balance(0)))
-                    .mayLose(),
+                    .losesAtMost(6_400_000),
             row("a full mempool lets the wallet pay for a third", wallet(1, 100_000).fees(0, 1).fullMempool(1, 20)
                     .channel(c -> c.incoming(60, 50_000, 40).hubCloses(0)))
                     .losesAtMost(2_000_000),
@@ -56,7 +56,7 @@ class ShortWalletTest {
             row("limit: one HTLC is due in a batch just below the mempool minimum",
                     wallet(1, 102_000).fees(0, 10).fees(3, 27, 10).fees(5, new Fees(27, 30, 30, 11))
                     .channel(c -> c.incoming(1, 40_000, 24).incoming(20, 40_000, 64).hubCloses(2)))
-                    .mayLose(),
+                    .losesAtMost(120_000),
             row("rising fees do not spend the wallet on a single HTLC",
                     wallet(1, 100_000).fees(0, 1).fees(1, 10).rising(1, 20, 60)
                     .channel(c -> c.incoming(30, 30_000, 30).hubCloses(0)))
@@ -68,7 +68,7 @@ class ShortWalletTest {
             row("limit: a slow rise uses up the replacements",
                     wallet(1, 930_000).fees(0, 1).fees(19, 292, 240).rising(34, 4, 400)
                     .channel(c -> c.outgoing(20, 300_000, 20).hubCloses(0)))
-                    .mayLose(),
+                    .losesAtMost(6_000_000).paysAtMost(966_000),
             row("the wallet goes to the largest of many overdue forwards",
                     wallet(1, 390_000).fees(0, 1).away(10, 66).fees(20, 100)
                     .channel(c -> c.outgoingInTurn(35, 66_000, 20).outgoing(8, 600_000, 65).hubCloses(0)))
@@ -131,16 +131,16 @@ class ShortWalletTest {
             row("limit: small HTLCs that have time spend the wallet before a large one's preimage comes",
                     wallet(3, 40_000).fees(0, 1).fees(1, new Fees(7, 10, 2, 1))
                     .channel(c -> c.incoming(100, 16_000, 160).incoming(1, 800_000, 60, 20).hubCloses(0)))
-                    .mayLose(),
+                    .losesAtMost(1_264_000),
             row("limit: small UTXOs cannot follow twice the estimate in four blocks",
                     wallet(27, 12_500).fees(0, 1).fees(20, 100, 50)
                     .channel(c -> c.incoming(1, 157_590, 24, 19).incoming(7, 75_000, 24, 19).hubCloses(19)))
-                    .mayLose(),
+                    .losesAtMost(682_590).paysAtMost(458_000),
             row("limit: a large HTLC learns its preimage five blocks after the small ones",
                     wallet(1, 120_000).cheapBlocks(18, 20, 50)
                     .channel(c -> c.incoming(1, 4_000_000, 46, 17).hubCloses(12))
                     .channels(4, c -> c.incoming(1, 60_000, 24, 12).balance(0).hubCloses(12)))
-                    .mayLose());
+                    .losesAtMost(4_060_000));
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("ROWS")

@@ -35,13 +35,9 @@ record SweepCase(String name, Scenario scenario, long savedFromSat, long mostLos
         return new SweepCase(name, scenario, sat, mostLostSat, mostFeesSat);
     }
 
+    /** A row that may lose all its HTLCs needs {@link #paysAtMost} as well, or nothing could fail it. */
     SweepCase losesAtMost(long sat) {
         return new SweepCase(name, scenario, Long.MAX_VALUE, sat, mostFeesSat);
-    }
-
-    /** A limit of the planner: any HTLC may be lost. */
-    SweepCase mayLose() {
-        return losesAtMost(Long.MAX_VALUE);
     }
 
     /** For all claims in blocks, those of balances included. */

@@ -26,16 +26,20 @@ record SweepChecks(ScenarioRun run) {
                             .map(from -> from.outputs().get(input.index()).amountSat())
                             .orElseGet(() -> run.chain.book.paidSat(input))).sum();
             long feeSat = inSat - transaction.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
-            long budgetSat = parent.isPresent() ? childBudgetSat(channel.plan)
+            long budgetSat = parent.isPresent() ? childBudgetSat(channel.plan, parent.get())
                     : run.chain.book.takenSat(run.hub, transaction) / (channel.plan.revoked ? 1 : 2);
             assertThat(feeSat).as("no transaction pays more than its budget").isLessThanOrEqualTo(budgetSat);
         });
         return this;
     }
 
-    private static long childBudgetSat(ChannelPlan plan) {
-        return plan.revoked ? Long.MAX_VALUE : Math.max(plan.bump.map(bump -> bump.getValue().budgetSat()).orElse(0L),
-                plan.htlcs.stream().mapToLong(htlc -> htlc.sat() + plan.htlcs.size()).sum() / 2 + plan.hubSat / 20);
+    /** A penalty can wait, so it adds at most twice what the commitment and its child cost at F or the estimate. */
+    private long childBudgetSat(ChannelPlan plan, ChainTransaction commitment) {
+        long htlcsSat = plan.htlcs.stream().mapToLong(htlc -> htlc.sat() + plan.htlcs.size()).sum();
+        long rate = run.scenario.fees.values().stream().mapToLong(Scenario.Fees::estimate).reduce(F, Math::max);
+        long patientSat = plan.revoked ? 2 * rate * (CLOSE_VBYTES + SLOT_VBYTES * commitment.outputs().size())
+                : plan.hubSat / 20;
+        return Math.max(plan.bump.map(bump -> bump.getValue().budgetSat()).orElse(0L), htlcsSat / 2 + patientSat);
     }
 
     /** @param rate up to which the wallet keeps it, in sat/vB */

@@ -29,7 +29,7 @@ class SweepWithoutAnchorsTest {
             row("limit: our commitment is below what blocks ask until its HTLC has expired",
                     wallet(2, 300_000).fees(0, 20).fees(40, 3)
                     .channel(c -> c.withoutAnchors().incoming(1, 1_000_000, 30)))
-                    .mayLose());
+                    .losesAtMost(1_000_000).paysAtMost(1_000));
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("ROWS")
