@@ -35,8 +35,8 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
 
     /**
      * The peer's where the mempool has that, since ours would have to outbid it; else the one that we publish. Both
-     * once the peer's has waited: it may be too heavy for the wallet, or gone. None before the funding is confirmed: a
-     * stranger could have the wallet pay for channels that he never funds.
+     * once the peer's has waited, and the planner falls back on ours if it must. None before the funding is confirmed:
+     * a stranger could have the wallet pay for channels that he never funds.
      */
     static List<WaitingCommitment> of(OnChain state, VolatileChainState chain, Context context) {
         if (state.facts().spend().isPresent() || state.funded().shortChannelId().isEmpty()) {
@@ -118,8 +118,9 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                 ours ? ClaimWeight.ofOwedHtlcs(commitments) : 0,
                 chain.haste().map(Command.Hasten::feeratePerKw).orElse(0),
                 chain.haste().map(Command.Hasten::budgetSat).orElse(0L));
-        // The anchors of two commitments cannot share a child.
-        return new SweepRequest(anchor.outPoint(), ours ? 0 : 1, valueSat, dueSat / 2 + Math.min(patientSat, usualSat),
+        boolean seen = !ours && chain.spend().filter(spend -> spend.transaction().equals(transaction)).isPresent();
+        int group = seen ? SweepRequest.SEEN_ANCHOR : SweepRequest.PUBLISHED_ANCHOR;
+        return new SweepRequest(anchor.outPoint(), group, valueSat, dueSat / 2 + Math.min(patientSat, usualSat),
                 anchor.amountSat(), anchor.weight(), 0, deadline, Optional.of(parent));
     }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -100,6 +101,21 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
         return requests.getFirst().parent().isPresent();
     }
 
+    /** Whether it pays for a commitment of the peer's that was seen in the mempool. */
+    boolean isChildOfSeen() {
+        return isChild() && requests.getFirst().group() == SweepRequest.SEEN_ANCHOR;
+    }
+
+    /** Whether the mempool lacks a transaction for it that was published before the last block. */
+    boolean isKeptOut() {
+        return !ours && attempts().anyMatch(attempt -> attempt.waited() > 0);
+    }
+
+    private Stream<ChannelSweeps.Attempt> attempts() {
+        Set<OutPoint> outputs = requests.stream().map(SweepRequest::output).collect(Collectors.toSet());
+        return channel.attempts().stream().filter(attempt -> attempt.outputs().stream().anyMatch(outputs::contains));
+    }
+
     Optional<MempoolTx> own() {
         return conflict.filter(_ -> ours);
     }
@@ -157,11 +173,8 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
      * block then has to outbid the whole budget each time.
      */
     Bid lastBid() {
-        Set<OutPoint> outputs = requests.stream().map(SweepRequest::output).collect(Collectors.toSet());
         boolean counts = conflict.isPresent() || blocksLeft() <= SweepPromise.LEAD_BLOCKS;
-        return channel.attempts().stream()
-                .filter(attempt -> counts && attempt.outputs().stream().anyMatch(outputs::contains))
-                .map(attempt -> new Bid(attempt.feeratePerKw(), attempt.waited()))
+        return attempts().filter(_ -> counts).map(attempt -> new Bid(attempt.feeratePerKw(), attempt.waited()))
                 .max(Comparator.comparingLong(Bid::feeratePerKw))
                 .orElseGet(() -> new Bid(waitingPerKw(), ours ? 0 : parent().waited()));
     }

@@ -42,6 +42,16 @@ final class Sweep {
         return Math.max(wantedPerKw, batch.parent().bumpPerKw());
     }
 
+    /**
+     * Whether this order, or without one what is in the mempool, pays about what the sweep asks for or what an
+     * alternative to it would pay.
+     */
+    boolean isPaidBy(Optional<SweepOrder> order, Optional<SweepOrder> alternative) {
+        long paidPerKw = order.map(SweepOrder::feeratePerKw).orElseGet(batch::waitingPerKw);
+        return Math.min(highestPerKw(), alternative.map(SweepOrder::feeratePerKw).orElse(Long.MAX_VALUE))
+                <= paidPerKw + paidPerKw / LEAST_STEP;
+    }
+
     /** See {@link FeeSchedule#least}. */
     long leastPerKw() {
         return schedule.least(batch);

@@ -19,6 +19,10 @@ import lnhub.protocol.transactions.OutPoint;
 public record SweepRequest(OutPoint output, int group, long valueSat, long budgetSat, long inputSat, int weight,
         int fromHeight, int deadline, Optional<Parent> parent) {
     public static final int NO_DEADLINE = Integer.MAX_VALUE;
+    /** The group of the anchor on the commitment that the channel publishes. */
+    public static final int PUBLISHED_ANCHOR = 0;
+    /** The group of the anchor on a commitment of the peer's that was seen in the mempool. */
+    public static final int SEEN_ANCHOR = 1;
 
     /**
      * An unconfirmed commitment.

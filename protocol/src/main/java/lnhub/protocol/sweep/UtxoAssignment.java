@@ -44,7 +44,8 @@ final class UtxoAssignment {
             wallet.put(utxo.outPoint(), utxo);
             Optional.ofNullable(spenders.get(utxo.outPoint())).ifPresentOrElse(holders::add, () -> free.add(utxo));
         }
-        sweeps = batches.stream().sorted(Comparator.comparingInt(Batch::deadline))
+        sweeps = batches.stream().sorted(Comparator.comparingInt(Batch::deadline)
+                        .thenComparing(batch -> !batch.isChildOfSeen()))
                 .map(batch -> new Sweep(batch, schedule)).toList();
         allowances = Allowances.of(sweeps, channels, SweepPlanner.spendableSat(utxos, schedule.estimates()),
                 schedule.estimates().nextBlock());
@@ -72,10 +73,23 @@ final class UtxoAssignment {
         List<FeeInput> utxos = filled(sweep, held, allowanceSat,
                 Math.max(sweep.wantedPerKw, providesAhead ? schedule.promisedPerKw() : 0));
         Optional<SweepOrder> order = sweep.order(utxos, allowanceSat, List.of());
+        if (yieldsToPeers(sweep, order)) {
+            return;
+        }
         order.ifPresent(made -> place(sweep, made));
         if (sweep.batch.hasDeadline() && sweep.missingSat(utxos, sweep.wantedPerKw, allowanceSat) > 0) {
             starved.put(sweep, order.isPresent() ? utxos : held);
         }
+    }
+
+    /**
+     * Our commitment would replace the peer's, and delay our balance by to_self_delay. So it gets a child only if the
+     * peer's is too heavy to pay for, or the mempool keeps its child out, or an HTLC is due: miners may lack it.
+     */
+    private boolean yieldsToPeers(Sweep sweep, Optional<SweepOrder> order) {
+        return !sweep.batch.isChildOfSeen() && sweep.batch.blocksLeft() > SweepPromise.LEAD_BLOCKS
+                && sharing(sweep).anyMatch(peers -> peers.batch.isChildOfSeen() && !peers.batch.isKeptOut()
+                        && peers.isPaidBy(Optional.ofNullable(orders.get(peers)), order));
     }
 
     private Stream<Sweep> sharing(Sweep sweep) {

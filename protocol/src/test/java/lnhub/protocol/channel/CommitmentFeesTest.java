@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import static lnhub.protocol.channel.SweepCase.row;
 import static lnhub.protocol.channel.SweepCase.wallet;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.channel.Scenario.Fees;
@@ -85,6 +86,40 @@ class CommitmentFeesTest {
             row("a balance does not wait for ever while fees stay high",
                     wallet(1, 600_000).fees(0, new Fees(11, 30, 12, 1))
                     .channel(c -> c.hubCloses(0))));
+
+    /** The hub closes too, as it does on the peer's error. Its own commitment would delay its balance. */
+    static final List<SweepCase> PEER_IS_FIRST = List.of(
+            row("four blocks pass over it while the estimate stays", passedOver(4)
+                    .channel(c -> c.outgoing(1, 250_000, 40).peerCloses(0).hubCloses(1))),
+            row("thirty blocks pass over it", passedOver(30)
+                    .channel(c -> c.outgoing(1, 250_000, 40).peerCloses(0).hubCloses(1))),
+            row("an incoming HTLC has time", passedOver(12)
+                    .channel(c -> c.incoming(1, 250_000, 60).peerCloses(0).hubCloses(1))),
+            row("nothing has a deadline", passedOver(30).channel(c -> c.peerCloses(0).hubCloses(1))),
+            row("the child has reached its budget", passedOver(90)
+                    .channel(c -> c.balance(200_000).peerCloses(0).hubCloses(1))),
+            row("the hub restarts meanwhile", passedOver(16).restart(6)
+                    .channel(c -> c.outgoing(1, 250_000, 40).peerCloses(0).hubCloses(1))),
+            row("the wallet is filled only after blocks have passed over it",
+                    new Scenario().fees(0, 10_000, 2).fees(12, 2).deposit(6, 1_000_000)
+                    .channel(c -> c.outgoing(1, 250_000, 40).peerCloses(0).hubCloses(1))),
+            row("it is revoked", passedOver(12).channel(c -> c.outgoing(1, 250_000, 40).breach(0).hubCloses(1))));
+
+    private static Scenario passedOver(int blocks) {
+        return wallet(2, 1_000_000).fees(0, 10_000, 2).fees(blocks + 1, 2);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @FieldSource("PEER_IS_FIRST")
+    void thePeersCommitmentIsPaidForAndNotReplaced(SweepCase row) {
+        ScenarioRun run = ScenarioRun.until(row.lastBlock(), row.scenario(), SweepFault.NONE);
+
+        row.check(run);
+        ScenarioChannel channel = run.channels.getFirst();
+        assertThat(run.published.keySet().stream().flatMap(claim -> claim.parent().stream()).map(channel::isPeers))
+                .as("whether the hub's children are of the peer's commitment").containsOnly(true);
+        assertThat(channel.isPeers(channel.closedBy().orElseThrow().raw())).as("it has confirmed").isTrue();
+    }
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("ROWS")

@@ -256,6 +256,10 @@ final class ScenarioChannel {
         return Optional.ofNullable(chain.book.spends(Set.of(funding)).get(funding));
     }
 
+    boolean isPeers(Bytes transaction) {
+        return transaction.equals(commitment.transaction());
+    }
+
     /** The HTLCs at stake that the hub neither has, nor was paid for upstream. */
     List<ChannelPlan.Htlc> lost() {
         return IntStream.range(0, amounts.size()).filter(index -> plan.htlcs.get(index).isAtStake() && !isWon(index))
