@@ -27,6 +27,7 @@ import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
+import lnhub.protocol.channel.CurrentCommitments;
 import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.crypto.PublicKey;
@@ -302,13 +303,15 @@ public final class FakeNode implements NodeApi {
                         new PendingClaim(FUNDING, 5_000, 260, Optional.empty(), Optional.empty()),
                         new PendingClaim(FUNDING, 6_000, 100, Optional.of(270), Optional.empty()),
                         new PendingClaim(FUNDING, 7_000, 200, Optional.of(280), Optional.of(new PublishedClaim(
-                                FUNDING.txid(), Bytes.EMPTY, List.of(FUNDING), List.of(), 900, 253, 199)))));
+                                FUNDING.txid(), Bytes.EMPTY, List.of(FUNDING), List.of(), 900, 253, 199)))),
+                Optional.of(new CurrentCommitments(new CurrentCommitments.Summary(FUNDING.txid(), 2_810),
+                        new CurrentCommitments.Summary(Bytes32.ZEROES, 2_820), Optional.empty())));
     }
 
     @Override
     public CompletionStage<List<ClosedChannel>> closedChannels() {
         return answer(List.of(new ClosedChannel(FUNDING, Optional.of(SCID), PEER, 50_000, FUNDING.txid(), 120, 39_000,
-                CloseKind.COOPERATIVE, true, Optional.empty(), Bytes32.ZEROES)));
+                CloseKind.COOPERATIVE, true, Optional.empty(), Bytes32.ZEROES, List.of())));
     }
 
     @Override

@@ -9,7 +9,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.Paced;
+import lnhub.protocol.channel.CurrentCommitments;
 import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.Resolution;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -261,18 +263,20 @@ public interface NodeApi extends NodeParts {
     }
 
     /**
-     * @param closingTxid when one is known @param closingTransaction the same, signed
+     * @param closingTxid the one in a block, else in the mempool, else ours @param closingTransaction the same, signed
      * @param limboSat ours, in outputs that nobody has spent yet
      * @param recoveredSat ours, in outputs that we have spent: it is in the wallet, or will be when that confirms
      * @param maturityHeight the first block that may have the claim of our balance, 0 when unknown or claimed
      * @param htlcs of {@code limboSat}, what is in HTLCs
      * @param claims of a channel that was closed by force, all of {@code limboSat} that is known in outputs
+     * @param commitments of a channel that waits for its close
      */
     record PendingChannel(PendingState state, OutPoint channelPoint, PublicKey remoteNodeId, long capacitySat,
             long localMsat, long remoteMsat, long localReserveSat, long remoteReserveSat, boolean initiator,
             boolean announced, CommitmentFormat format, long commitFeeSat, int commitWeight, int feeratePerKw,
             Optional<Bytes32> closingTxid, Optional<Bytes> closingTransaction, int confirmationsNeeded, long limboSat,
-            long recoveredSat, int maturityHeight, List<PendingHtlc> htlcs, List<PendingClaim> claims) {
+            long recoveredSat, int maturityHeight, List<PendingHtlc> htlcs, List<PendingClaim> claims,
+            Optional<CurrentCommitments> commitments) {
     }
 
     /** @param stage 1: an output of the commitment, 2: that of our HTLC transaction @param maturityHeight as above */
@@ -287,7 +291,7 @@ public interface NodeApi extends NodeParts {
      */
     record ClosedChannel(OutPoint channelPoint, Optional<ShortChannelId> shortChannelId, PublicKey remoteNodeId,
             long capacitySat, Bytes32 closingTxid, int closeHeight, long settledSat, CloseKind kind,
-            boolean initiator, Optional<Boolean> localShutdownFirst, Bytes32 chainHash) {
+            boolean initiator, Optional<Boolean> localShutdownFirst, Bytes32 chainHash, List<Resolution> resolutions) {
     }
 
     record Graph(List<GraphNode> nodes, List<GraphEdge> edges) {

@@ -34,6 +34,7 @@ import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.OnChainBalances;
+import lnhub.protocol.channel.Resolution;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Signer;
@@ -293,7 +294,18 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         }
         return new ChannelClosings.Closing(change.ref().toHex(), change.revision(), params.funding(),
                 params.remoteNodeId(), id, params.capacitySat(), params.funder(), kind.name(), txid, height,
-                settledSat, ended, localShutdownFirst);
+                settledSat, ended, localShutdownFirst, resolutions(change));
+    }
+
+    /** Written down with each change: a channel that wakes up closed does not know them any more. */
+    private List<Resolution> resolutions(ChannelStateChanges.Change change) throws SQLException {
+        ChannelState last = change.after() instanceof Closed ? change.before().orElse(change.after()) : change.after();
+        return switch (last) {
+            case OnChain onChain -> Resolution.of(onChain, signers.apply(change.ref()));
+            case Closed _ -> tables.closings().get(change.ref().toHex()).map(ChannelClosings.Closing::resolutions)
+                    .orElse(List.of());
+            default -> List.of();
+        };
     }
 
     private static ChannelDirectory.Listing listing(ChannelStateChanges.Change change, ChannelParams params,

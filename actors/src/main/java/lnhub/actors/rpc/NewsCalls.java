@@ -1,5 +1,6 @@
 package lnhub.actors.rpc;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -107,6 +108,6 @@ final class NewsCalls implements NodeNews {
                 params.capacitySat(), spender.transaction().txid(), spender.height(),
                 kind != CloseKind.COOPERATIVE ? 0
                         : ClosingTransactions.settledSat(spender.transaction(), state.funded().deliveryScript()),
-                kind, params.funder(), state.funded().localShutdownFirst(), services.facts().chainHash());
+                kind, params.funder(), state.funded().localShutdownFirst(), services.facts().chainHash(), List.of());
     }
 }

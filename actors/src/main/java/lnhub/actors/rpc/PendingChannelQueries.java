@@ -12,7 +12,6 @@ import lnhub.actors.api.NodeApi.ClosedChannel;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.actors.api.NodeApi.PendingHtlc;
 import lnhub.actors.api.NodeApi.PendingState;
-import lnhub.actors.chain.ChainView;
 import lnhub.actors.directory.ClosingTransactions;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.directory.Tables;
@@ -25,19 +24,22 @@ import lnhub.persistence.tables.ChannelClosings;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Balances;
+import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closing;
+import lnhub.protocol.channel.CurrentCommitments;
 import lnhub.protocol.channel.DataLost;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.MempoolSpends;
 import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.OnChainBalances;
-import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.units.ChannelRef;
 
 /** Channels that open or close, from the states that their processes show; those that ended, from a table. */
 final class PendingChannelQueries {
@@ -48,17 +50,18 @@ final class PendingChannelQueries {
     private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(3);
 
     private final ApiServices services;
+    private final ClaimQueries claims;
 
     PendingChannelQueries(ApiServices services) {
         this.services = services;
+        this.claims = new ClaimQueries(services);
     }
 
     // --- opening and closing ---
 
     CompletionStage<List<PendingChannel>> pending() {
         return new AwakeChannels(services).soon().thenCompose(this::written).thenCompose(this::withoutImpostors)
-                .thenApply(all -> all.stream().flatMap(seen -> seen.state() instanceof Live live
-                        ? pending(seen.ref(), live).stream() : Stream.empty()).toList()).thenCompose(this::checked);
+                .thenCompose(this::pending);
     }
 
     private CompletionStage<List<ShownChannel>> written(List<ShownChannel> all) {
@@ -94,80 +97,68 @@ final class PendingChannelQueries {
      * is not refused, since one transaction may honestly pay for channels in both directions.
      */
     private CompletionStage<List<ShownChannel>> withoutImpostors(List<ShownChannel> all) {
-        if (all.stream().allMatch(seen -> awaitedFromPeer(seen).isEmpty())) {
+        if (all.stream().allMatch(seen -> awaitedFromPeer(seen.state()).isEmpty())) {
             return CompletableFuture.completedFuture(all);
         }
         return new UnpublishedFunding(services).unsigned(all).thenApply(unsigned ->
-                all.stream().filter(seen -> awaitedFromPeer(seen).filter(unsigned).isEmpty()).toList());
+                all.stream().filter(seen -> awaitedFromPeer(seen.state()).filter(unsigned).isEmpty()).toList());
     }
 
-    private static Optional<Bytes32> awaitedFromPeer(ShownChannel seen) {
-        return seen.state() instanceof Live live && live.funded().awaitsFunding() && !live.funded().params().funder()
+    private static Optional<Bytes32> awaitedFromPeer(ChannelState state) {
+        return state instanceof Live live && live.funded().awaitsFunding() && !live.funded().params().funder()
                 ? Optional.of(live.funded().params().funding().txid()) : Optional.empty();
     }
 
-    private CompletionStage<List<PendingChannel>> checked(List<PendingChannel> all) {
-        List<PendingClaim> claims = all.stream().flatMap(channel -> channel.claims().stream()).toList();
-        return ClaimsInTheMempool.check(services.chain(), claims).thenApply(checked ->
-                all.stream().map(channel -> with(channel, channel.claims().stream().map(checked).toList())).toList());
+    private CompletionStage<List<PendingChannel>> pending(List<ShownChannel> all) {
+        List<Live> live = all.stream().map(ShownChannel::state).filter(Live.class::isInstance).map(Live.class::cast)
+                .filter(state -> kind(state).isPresent()).toList();
+        return claims.mempool(live.stream().filter(state -> !(state instanceof AwaitingReady)).toList())
+                .thenApplyAsync(mempool -> live.stream().map(state -> pending(state, mempool)).toList());
     }
 
-    private static PendingChannel with(PendingChannel c, List<PendingClaim> claims) {
-        return new PendingChannel(c.state(), c.channelPoint(), c.remoteNodeId(), c.capacitySat(), c.localMsat(),
-                c.remoteMsat(), c.localReserveSat(), c.remoteReserveSat(), c.initiator(), c.announced(), c.format(),
-                c.commitFeeSat(), c.commitWeight(), c.feeratePerKw(), c.closingTxid(), c.closingTransaction(),
-                c.confirmationsNeeded(), c.limboSat(), c.recoveredSat(), c.maturityHeight(), c.htlcs(), claims);
-    }
-
-    private Optional<PendingChannel> pending(ChannelRef ref, Live state) {
+    /** Empty for a channel that is not listed as pending. */
+    private static Optional<PendingState> kind(Live state) {
         return switch (state) {
             // Programs publish their transaction once its channels are in any of the lists, as lnd has none before.
-            case AwaitingSignature s -> Optional.empty();
-            case DataLost s when UnpublishedFunding.isUnsigned(s) -> Optional.empty();
-            case AwaitingReady s -> Optional.of(pending(s, PendingState.OPENING));
-            case Normal s -> ChannelQueries.isShuttingDown(s) ? Optional.of(pending(s, PendingState.WAITING_CLOSE))
-                    : Optional.empty();
-            case NegotiatingClose s -> Optional.of(pending(s, PendingState.WAITING_CLOSE));
-            case Closing s -> Optional.of(pending(s, PendingState.WAITING_CLOSE));
-            case OnChain s -> Optional.of(OnChainBalances.of(s, services.channels().signers().apply(ref))
-                    .filter(balances -> !(s.spend().orElse(null) instanceof FundingSpend.MutualClose))
-                    .map(balances -> pending(s, PendingState.FORCE_CLOSING, balances))
-                    .orElseGet(() -> pending(s, PendingState.WAITING_CLOSE, waiting(s))));
-            case DataLost s -> Optional.of(pending(s, PendingState.WAITING_CLOSE));
+            case AwaitingSignature _ -> Optional.empty();
+            case DataLost lost when UnpublishedFunding.isUnsigned(lost) -> Optional.empty();
+            case AwaitingReady _ -> Optional.of(PendingState.OPENING);
+            case Normal normal when !ChannelQueries.isShuttingDown(normal) -> Optional.empty();
+            case OnChain onChain when onChain.spend().filter(spend -> !(spend instanceof FundingSpend.MutualClose))
+                    .isPresent() -> Optional.of(PendingState.FORCE_CLOSING);
+            case Normal _, NegotiatingClose _, Closing _, OnChain _, DataLost _ ->
+                    Optional.of(PendingState.WAITING_CLOSE);
         };
     }
 
-    private List<PendingClaim> waiting(OnChain state) {
-        ChainView view = services.chain().view();
-        int delta = services.channels().all().policy(state.funded().params().ref()).cltvExpiryDelta();
-        return PendingClaim.ofCommitment(state, view.height(), delta, view::feerateWithin).stream().toList();
-    }
-
-    private static PendingChannel pending(Live state, PendingState kind) {
-        return pending(state, kind, List.of());
-    }
-
-    private static PendingChannel pending(Live state, PendingState kind, List<PendingClaim> claims) {
-        Balances balances = Balances.of(state);
-        long costsSat = state.funded().params().funder() ? balances.commitFeeSat() + balances.anchorsSat() : 0;
-        long limboSat = kind == PendingState.OPENING ? 0 : Math.max(0, balances.localMsat() / 1000 - costsSat);
-        return pending(state, kind, new OnChainBalances(limboSat, 0, 0, List.of(), claims));
-    }
-
-    private static PendingChannel pending(Live state, PendingState kind, OnChainBalances onChain) {
+    private PendingChannel pending(Live state, MempoolSpends mempool) {
         Funded funded = state.funded();
         ChannelParams params = funded.params();
+        PendingState kind = kind(state).orElseThrow();
+        Signer signer = services.channels().signers().apply(params.ref());
         Balances balances = Balances.of(state);
-        boolean opening = kind == PendingState.OPENING;
+        long costsSat = params.funder() ? balances.commitFeeSat() + balances.anchorsSat() : 0;
+        OnChainBalances onChain = switch (kind) {
+            case OPENING -> new OnChainBalances(0, 0, 0, List.of());
+            case WAITING_CLOSE ->
+                    new OnChainBalances(Math.max(0, balances.localMsat() / 1000 - costsSat), 0, 0, List.of());
+            case FORCE_CLOSING -> OnChainBalances.of((OnChain) state, signer).orElseThrow();
+        };
+        Optional<ChainTransaction> close = mempool.close(state);
+        // Strangers can have a thousand channels that they never fund, and commitments take time to build.
+        boolean waits = kind == PendingState.WAITING_CLOSE && awaitedFromPeer(state).isEmpty();
         return new PendingChannel(kind, params.funding(), params.remoteNodeId(), params.capacitySat(),
                 balances.localMsat(), balances.remoteMsat(), params.remote().channelReserveSat(),
                 params.local().channelReserveSat(), params.funder(), params.announced(), params.format(),
                 balances.commitFeeSat(), balances.commitWeight(), balances.feeratePerKw(),
-                ClosingTransactions.known(state), ClosingTransactions.transaction(state),
-                opening && !funded.localReady() ? params.minimumDepth() : 0, onChain.limboSat(),
+                close.map(ChainTransaction::txid).or(() -> ClosingTransactions.known(state)),
+                close.map(ChainTransaction::raw).or(() -> ClosingTransactions.transaction(state)),
+                kind == PendingState.OPENING && !funded.localReady() ? params.minimumDepth() : 0, onChain.limboSat(),
                 onChain.recoveredSat(), onChain.maturityHeight(), onChain.htlcs().stream()
                         .map(htlc -> new PendingHtlc(htlc.incoming(), htlc.amountSat(), htlc.outPoint(),
-                                htlc.maturityHeight(), htlc.stage())).toList(), onChain.claims());
+                                htlc.maturityHeight(), htlc.stage())).toList(),
+                state instanceof OnChain ended ? claims.of(ended, mempool) : List.of(),
+                waits ? CurrentCommitments.of(state, signer) : Optional.empty());
     }
 
     // --- ended ---
@@ -183,6 +174,6 @@ final class PendingChannelQueries {
     private ClosedChannel closed(ChannelClosings.Closing closing) {
         return new ClosedChannel(closing.funding(), closing.shortChannelId(), closing.peer(), closing.capacitySat(),
                 closing.txid(), closing.height(), closing.settledSat(), CloseKind.valueOf(closing.kind()),
-                closing.initiator(), closing.localShutdownFirst(), services.facts().chainHash());
+                closing.initiator(), closing.localShutdownFirst(), services.facts().chainHash(), closing.resolutions());
     }
 }

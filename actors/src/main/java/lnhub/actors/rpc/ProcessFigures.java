@@ -4,7 +4,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,6 @@ import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.OnChainBalances;
 import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Tally;
@@ -35,11 +33,6 @@ final class ProcessFigures implements FiguresApi {
     private final ApiServices services;
     private final NodeChannels channels;
     private volatile Instant lastBlock;
-    private volatile Map<ChannelRef, Claims> known = Map.of();
-
-    /** What a channel on chain has still to take, as of one of its events: not cheap to find out. */
-    private record Claims(long revision, List<PendingClaim> pending) {
-    }
 
     ProcessFigures(ApiServices services) {
         this.services = services;
@@ -119,31 +112,10 @@ final class ProcessFigures implements FiguresApi {
 
     @Override
     public CompletionStage<List<PendingClaim>> claims() {
-        return services.tables().ask(this::allPending).thenCompose(all -> ClaimsInTheMempool
-                .check(services.chain(), all).thenApply(checked -> all.stream().map(checked).toList()));
-    }
-
-    private List<PendingClaim> allPending() {
-        Map<ChannelRef, Claims> before = known;
-        Map<ChannelRef, Claims> now = new HashMap<>();
-        List<PendingClaim> all = new ArrayList<>();
-        ChainView view = services.chain().view();
-        for (NodeChannels.Seen seen : channels.seen()) {
-            if (seen.state() instanceof OnChain ended) {
-                PendingClaim.ofCommitment(ended, view.height(), channels.policy(seen.ref()).cltvExpiryDelta(),
-                        view::feerateWithin).ifPresent(all::add);
-                Claims claims = before.get(seen.ref());
-                now.put(seen.ref(), claims != null && claims.revision() == seen.revision() ? claims
-                        : new Claims(seen.revision(), pending(seen.ref(), ended)));
-            }
-        }
-        known = now;
-        now.values().forEach(claims -> all.addAll(claims.pending()));
-        return all;
-    }
-
-    private List<PendingClaim> pending(ChannelRef ref, OnChain ended) {
-        return OnChainBalances.of(ended, services.channels().signers().apply(ref)).map(OnChainBalances::claims)
-                .orElse(List.of());
+        List<OnChain> closing = channels.seen().stream().map(NodeChannels.Seen::state)
+                .filter(OnChain.class::isInstance).map(OnChain.class::cast).toList();
+        ClaimQueries claims = new ClaimQueries(services);
+        return claims.mempool(closing).thenApplyAsync(mempool ->
+                closing.stream().flatMap(state -> claims.of(state, mempool).stream()).toList());
     }
 }

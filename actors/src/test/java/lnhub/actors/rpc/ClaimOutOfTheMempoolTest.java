@@ -3,6 +3,7 @@ package lnhub.actors.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.claims.ChainTransaction;
@@ -48,9 +49,24 @@ class ClaimOutOfTheMempoolTest extends HubFixture {
         assertAwaitsBlock(true);
     }
 
+    @Test
+    void theClosingTransactionIsTheOneInTheMempool() throws Exception {
+        ChainTransaction peers = ChainTransaction.parse(Bytes.fromHex(commitment.raw().toHex()
+                .replace("e803000000000000", "d007000000000000")));
+        assertThat(TestHub.get(hub.api.pendingChannels()).getFirst().closingTxid()).contains(commitment.txid());
+
+        hub.chain.children.add(peers);
+
+        PendingChannel listed = TestHub.get(hub.api.pendingChannels()).getFirst();
+        assertThat(listed.closingTxid()).contains(peers.txid());
+        assertThat(listed.closingTransaction()).contains(peers.raw());
+        assertThat(listed.commitments()).isPresent();
+    }
+
     private void assertAwaitsBlock(boolean expected) throws Exception {
         PendingClaim listed = TestHub.get(hub.api.pendingChannels()).getFirst().claims().getFirst();
-        assertThat(listed.awaitsBlock(LEAST_PER_KW)).as("waits for a block").isEqualTo(expected);
+        assertThat(listed.waitsFor(FakeChain.HEIGHT, LEAST_PER_KW) == PendingClaim.WaitsFor.CONFIRMATION)
+                .as("waits for a block").isEqualTo(expected);
         assertThat(TestHub.get(hub.api.figures().claims())).as("in the metrics").containsExactly(listed);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Optional;
 import lnhub.actors.api.NodeApi.CloseKind;
 import lnhub.actors.api.NodeApi.ClosedChannel;
@@ -18,7 +19,7 @@ class ClosedBesideStrangersOpeningsTest extends HubFixture {
     void aRealChannelIsStillListed() throws Exception {
         hub.tables.closings().put(new ChannelClosings.Closing(TestStates.ref(1).toHex(), 9, TestStates.funding(1),
                 TestStates.PEER, Optional.of(TestStates.id(1)), TestStates.CAPACITY_SAT, false,
-                CloseKind.COOPERATIVE.name(), TestStates.bytes32(5), 590, 1_000, true, Optional.empty()));
+                CloseKind.COOPERATIVE.name(), TestStates.bytes32(5), 590, 1_000, true, Optional.empty(), List.of()));
         try (Connection connection = hub.database.getConnection(); Statement insert = connection.createStatement()) {
             insert.executeUpdate("""
                     INSERT INTO channel_closing (entity_id, revision, funding_txid, funding_index, peer, capacity_sat,

@@ -21,6 +21,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.OnChainBalances;
+import lnhub.protocol.channel.Resolution;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.claims.ChainFacts;
@@ -310,6 +311,9 @@ class DirectoryLogTest {
             hub.channels.left(TestStates.ref(1));
             hub.show(1, claimed.apply(new Event.ChannelClosed(FakeChain.HEIGHT)));
             assertKind(closingListeners, CloseKind.LOCAL_FORCE, broughtSat);
+            assertThat(TestHub.get(hub.api.closedChannels()).getFirst().resolutions()).containsExactly(new Resolution(
+                    Resolution.Type.COMMIT, Resolution.Outcome.CLAIMED, ours, broughtSat,
+                    Optional.of(TestStates.bytes32(70))));
         }
     }
 

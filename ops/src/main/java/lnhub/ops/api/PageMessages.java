@@ -170,7 +170,8 @@ final class PageMessages {
                     .build();
         }
         String why = claims.isEmpty() ? "all of it is taken" : waiting.isEmpty()
-                ? "our transactions wait for a block" : "waits for a coin that pays the fee";
+                ? "our transactions wait for a block" : waiting.stream().allMatch(PendingClaim::overBudget)
+                ? "waits for lower fees" : "waits for a coin that pays the fee";
         return message.setWhat("Closed by force; " + why).setUntilHeight(claims.stream().map(PendingClaim::deadline)
                 .flatMap(Optional::stream).mapToInt(Integer::intValue).min().orElse(0)).build();
     }

@@ -17,11 +17,16 @@ import lnhub.ops.lnrpc.ClosedChannelsRequest;
 import lnhub.ops.lnrpc.ClosedChannelsResponse;
 import lnhub.ops.lnrpc.Initiator;
 import lnhub.ops.lnrpc.PendingChannelsResponse;
+import lnhub.ops.lnrpc.PendingChannelsResponse.Commitments;
 import lnhub.ops.lnrpc.PendingChannelsResponse.ForceClosedChannel;
 import lnhub.ops.lnrpc.PendingChannelsResponse.PendingOpenChannel;
 import lnhub.ops.lnrpc.PendingChannelsResponse.WaitingCloseChannel;
 import lnhub.ops.lnrpc.PendingHTLC;
+import lnhub.ops.lnrpc.ResolutionOutcome;
+import lnhub.ops.lnrpc.ResolutionType;
+import lnhub.protocol.channel.CurrentCommitments;
 import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.Resolution;
 import lnhub.protocol.units.Bytes;
 
 /** Channels that are not open yet or no more, and the sum over all, in lnd's messages. */
@@ -38,14 +43,23 @@ final class PendingMessages {
                 case OPENING -> response.addPendingOpenChannels(opening(channel));
                 case WAITING_CLOSE -> response.addWaitingCloseChannels(WaitingCloseChannel.newBuilder()
                         .setChannel(base(channel)).setLimboBalance(channel.limboSat())
-                        // Clients look into it; which commitments there are is not told.
-                        .setCommitments(PendingChannelsResponse.Commitments.getDefaultInstance())
+                        .setCommitments(channel.commitments().map(PendingMessages::commitments)
+                                .orElse(Commitments.getDefaultInstance()))
                         .setClosingTxid(closingTxid(channel))
                         .setClosingTxHex(raw ? channel.closingTransaction().map(Bytes::toHex).orElse("") : ""));
                 case FORCE_CLOSING -> response.addPendingForceClosingChannels(forceClosing(channel, blockHeight));
             }
         }
         return response.build();
+    }
+
+    private static Commitments commitments(CurrentCommitments current) {
+        Commitments.Builder message = Commitments.newBuilder()
+                .setLocalTxid(Messages.txid(current.local().txid())).setLocalCommitFeeSat(current.local().feeSat())
+                .setRemoteTxid(Messages.txid(current.remote().txid())).setRemoteCommitFeeSat(current.remote().feeSat());
+        current.remotePending().ifPresent(next ->
+                message.setRemotePendingTxid(Messages.txid(next.txid())).setRemotePendingCommitFeeSat(next.feeSat()));
+        return message.build();
     }
 
     private static PendingOpenChannel opening(PendingChannel channel) {
@@ -74,13 +88,11 @@ final class PendingMessages {
             PendingChannel channel, PendingClaim claim, int blockHeight, int leastPerKw) {
         var message = lnhub.ops.hubrpc.PendingClaim.newBuilder().setOutpoint(Messages.outPoint(claim.outPoint()))
                 .setChannelPoint(Messages.outPoint(channel.channelPoint())).setAmount(claim.amountSat());
-        if (claim.published().isEmpty() && claim.fromHeight() > blockHeight + 1) {
-            return message.setWaitsFor(WaitsFor.MATURITY).setUntilHeight(claim.fromHeight()).build();
-        }
+        WaitsFor waitsFor = WaitsFor.valueOf(claim.waitsFor(blockHeight, leastPerKw).name());
         claim.published().ifPresent(ours -> message.setTxid(Messages.txid(ours.txid())).setFee(ours.feeSat())
                 .setPublishedHeight(ours.height()));
-        return message.setWaitsFor(claim.awaitsBlock(leastPerKw) ? WaitsFor.CONFIRMATION : WaitsFor.FEE)
-                .setUntilHeight(claim.deadline().orElse(0)).build();
+        return message.setWaitsFor(waitsFor).setUntilHeight(waitsFor == WaitsFor.MATURITY ? claim.fromHeight()
+                : claim.deadline().orElse(0)).build();
     }
 
     private static PendingHTLC htlc(PendingHtlc htlc, int blockHeight) {
@@ -140,7 +152,16 @@ final class PendingMessages {
                 .setCapacity(channel.capacitySat()).setCloseHeight(channel.closeHeight())
                 .setSettledBalance(channel.settledSat()).setCloseType(kind(channel.kind()))
                 .setOpenInitiator(initiator(channel.initiator())).setCloseInitiator(closer(channel))
-                .setChainHash(Messages.txid(channel.chainHash())).build();
+                .setChainHash(Messages.txid(channel.chainHash()))
+                .addAllResolutions(channel.resolutions().stream().map(PendingMessages::resolution).toList()).build();
+    }
+
+    private static lnhub.ops.lnrpc.Resolution resolution(Resolution resolution) {
+        return lnhub.ops.lnrpc.Resolution.newBuilder()
+                .setResolutionType(ResolutionType.valueOf(resolution.type().name()))
+                .setOutcome(ResolutionOutcome.valueOf(resolution.outcome().name()))
+                .setOutpoint(WalletMessages.outPoint(resolution.outPoint())).setAmountSat(resolution.amountSat())
+                .setSweepTxid(resolution.spentBy().map(Messages::txid).orElse("")).build();
     }
 
     private static Initiator closer(ClosedChannel channel) {

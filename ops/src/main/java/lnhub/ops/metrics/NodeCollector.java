@@ -19,6 +19,7 @@ import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
 import lnhub.ops.page.DatabaseCheck;
 import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.PendingClaim.WaitsFor;
 
 /** Asks the node at each scrape. What takes longer than a look is as it was at the scrape before. */
 final class NodeCollector implements MultiCollector {
@@ -32,9 +33,6 @@ final class NodeCollector implements MultiCollector {
     private final Latest<WalletBalance> wallet;
     private final Latest<List<NodeMember>> members;
     private final Latest<List<PendingClaim>> claims;
-
-    /** What an output on chain waits for before it is ours, as {@code hub pendingchannels} tells it. */
-    private enum WaitsFor { MATURITY, FEE, CONFIRMATION }
 
     NodeCollector(NodeApi node, Supplier<List<DatabaseCheck>> databaseChecks) {
         this.node = node;
@@ -113,7 +111,7 @@ final class NodeCollector implements MultiCollector {
         Map<WaitsFor, Integer> counts = new EnumMap<>(WaitsFor.class);
         Map<WaitsFor, Long> amounts = new EnumMap<>(WaitsFor.class);
         for (PendingClaim claim : pending) {
-            WaitsFor waitsFor = waitsFor(claim, height, leastPerKw);
+            WaitsFor waitsFor = claim.waitsFor(height, leastPerKw);
             counts.merge(waitsFor, 1, Integer::sum);
             amounts.merge(waitsFor, claim.amountSat(), Long::sum);
         }
@@ -123,13 +121,6 @@ final class NodeCollector implements MultiCollector {
         }
         pending.stream().map(PendingClaim::deadline).flatMap(Optional::stream).min(Integer::compare)
                 .ifPresent(deadline -> samples.gauge(Metric.CLAIM_DEADLINE, deadline));
-    }
-
-    private static WaitsFor waitsFor(PendingClaim claim, int height, int leastPerKw) {
-        if (claim.published().isEmpty() && claim.fromHeight() > height + 1) {
-            return WaitsFor.MATURITY;
-        }
-        return claim.awaitsBlock(leastPerKw) ? WaitsFor.CONFIRMATION : WaitsFor.FEE;
     }
 
     private static void wallet(Samples samples, WalletBalance balance) {

@@ -79,7 +79,8 @@ class OpenStreamsTest extends ApiFixture {
                 new ChannelEvent.Opened(node.channels().toCompletableFuture().join().getFirst()),
                 new ChannelEvent.Active(funding, true), new ChannelEvent.Active(funding, false),
                 new ChannelEvent.Closed(new ClosedChannel(funding, Optional.of(FakeNode.SCID), FakeNode.PEER, 50_000,
-                        funding.txid(), 120, 0, CloseKind.REMOTE_FORCE, true, Optional.empty(), Bytes32.ZEROES)),
+                        funding.txid(), 120, 0, CloseKind.REMOTE_FORCE, true, Optional.empty(), Bytes32.ZEROES,
+                        List.of())),
                 new ChannelEvent.Resolved(funding, true), new ChannelEvent.Resolved(funding, false));
         told.forEach(node.news()::tell);
         List<ChannelEventUpdate> heard = new ArrayList<>();

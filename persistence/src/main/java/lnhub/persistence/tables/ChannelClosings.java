@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import lnhub.protocol.channel.Resolution;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -17,7 +18,7 @@ public final class ChannelClosings {
     private static final Table TABLE = Table.of("channel_closing", "entity_id VARCHAR(255), revision BIGINT, "
             + "funding_txid VARBINARY(32), funding_index INTEGER, peer VARBINARY(33), short_channel_id BIGINT, "
             + "capacity_sat BIGINT, initiator BOOLEAN, kind VARCHAR(64), txid VARBINARY(32), height INTEGER, "
-            + "settled_sat BIGINT, ended BOOLEAN, local_shutdown_first BOOLEAN", "entity_id");
+            + "settled_sat BIGINT, ended BOOLEAN, local_shutdown_first BOOLEAN, resolutions VARCHAR", "entity_id");
     private static final String COLUMNS = TABLE.list();
 
     /**
@@ -31,10 +32,12 @@ public final class ChannelClosings {
      * @param settledSat what that transaction pays to our wallet
      * @param ended      whether the channel is over for good
      * @param localShutdownFirst whether we asked for a cooperative close before the peer did, if that is known
+     * @param resolutions of the outputs of a force close, were it to end now
      */
     public record Closing(String entityId, long revision, OutPoint funding, PublicKey peer,
             Optional<ShortChannelId> shortChannelId, long capacitySat, boolean initiator, String kind, Bytes32 txid,
-            int height, long settledSat, boolean ended, Optional<Boolean> localShutdownFirst) {
+            int height, long settledSat, boolean ended, Optional<Boolean> localShutdownFirst,
+            List<Resolution> resolutions) {
     }
 
     private final DataSource dataSource;
@@ -50,7 +53,8 @@ public final class ChannelClosings {
                 closing.peer().unsafeArray(),
                 closing.shortChannelId().map(ShortChannelId::value).orElse(null), closing.capacitySat(),
                 closing.initiator(), closing.kind(), closing.txid().unsafeArray(), closing.height(),
-                closing.settledSat(), closing.ended(), closing.localShutdownFirst().orElse(null)));
+                closing.settledSat(), closing.ended(), closing.localShutdownFirst().orElse(null),
+                ResolutionLines.write(closing.resolutions())));
     }
 
     public Optional<Closing> get(String entityId) throws SQLException {
@@ -105,6 +109,6 @@ public final class ChannelClosings {
                 new OutPoint(Bytes32.wrap(row.getBytes(3)), row.getInt(4)), PublicKey.wrap(row.getBytes(5)),
                 shortChannelId, row.getLong(7), row.getBoolean(8), row.getString(9), Bytes32.wrap(row.getBytes(10)),
                 row.getInt(11), row.getLong(12), row.getBoolean(13),
-                Optional.ofNullable(row.getObject(14, Boolean.class)));
+                Optional.ofNullable(row.getObject(14, Boolean.class)), ResolutionLines.read(row.getString(15)));
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.ChannelClosings.Closing;
 import lnhub.persistence.tables.ChannelPolicies.Policy;
+import lnhub.protocol.channel.Resolution;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -69,7 +70,7 @@ class OperatorTablesTest {
             assertThat(closings.get("channel-3")).isEmpty();
             assertThat(closings.get(new OutPoint(TXID, FUNDING.index()))).isEmpty();
             closings.put(new Closing("channel-4", 1, new OutPoint(TXID, 4), PEER, Optional.empty(), 5, true, "BREACH",
-                    TXID, 0, 0, false, Optional.empty()));
+                    TXID, 0, 0, false, Optional.empty(), List.of()));
             assertThat(closings.get(new OutPoint(TXID, 4))).map(Closing::entityId).contains("channel-4");
         }
     }
@@ -77,6 +78,10 @@ class OperatorTablesTest {
     private static Closing closing(int n, long revision, String kind, int height, boolean ended) {
         return new Closing("channel-" + n, revision, FUNDING, PEER,
                 n == 1 ? Optional.of(ShortChannelId.of(100, 1, 0)) : Optional.empty(), 1_000_000, true, kind, TXID,
-                height, 999_000, ended, Optional.empty());
+                height, 999_000, ended, Optional.empty(), List.of(
+                        new Resolution(Resolution.Type.COMMIT, Resolution.Outcome.CLAIMED, FUNDING, 999_000,
+                                Optional.of(TXID)),
+                        new Resolution(Resolution.Type.OUTGOING_HTLC, Resolution.Outcome.UNCLAIMED,
+                                new OutPoint(TXID, 3), revision, Optional.empty())));
     }
 }

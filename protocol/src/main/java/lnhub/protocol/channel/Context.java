@@ -31,7 +31,7 @@ import lnhub.protocol.units.ChannelRef;
 public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince,
         long nowMs, long steadyMs, int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy,
         Signer signer, NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta, HtlcRoom room)
-        implements LimitContext {
+        implements LimitContext, ClaimContext {
     public static final int USUAL_CLTV_EXPIRY_DELTA = 80;
 
     /** For a node that forwards nothing, or by the usual terms. */
@@ -69,11 +69,6 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
         default long admittedWeight() {
             return 0;
         }
-    }
-
-    /** How many blocks passed over a transaction that was in the mempool since this height. */
-    int blocksWaited(int publishedAt) {
-        return Math.max(0, blockHeight - Math.max(publishedAt, followedSince));
     }
 
     @Override

@@ -23,7 +23,7 @@ record HtlcStakes(OnChain state, int nextHeight, int cltvExpiryDelta) {
      */
     private static final int UPSTREAM_LEAD = ChannelPolicy.DEFAULT.fulfillSafetyBlocks();
 
-    static HtlcStakes of(OnChain state, Context context) {
+    static HtlcStakes of(OnChain state, ClaimContext context) {
         return new HtlcStakes(state, context.blockHeight() + 1, context.cltvExpiryDelta());
     }
 

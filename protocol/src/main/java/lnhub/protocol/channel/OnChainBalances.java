@@ -16,10 +16,8 @@ import lnhub.protocol.transactions.OutPoint;
  * @param recoveredSat ours, in outputs that transactions of ours have spent
  * @param maturityHeight the first block that may contain the claim of our balance, while it is not claimed; else 0
  * @param htlcs those in {@code limboSat}
- * @param claims all of {@code limboSat}, and what each waits for
  */
-public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeight, List<PendingHtlc> htlcs,
-        List<PendingClaim> claims) {
+public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeight, List<PendingHtlc> htlcs) {
 
     /**
      * An HTLC of ours that is not taken yet.
@@ -33,7 +31,6 @@ public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeig
 
     public OnChainBalances {
         htlcs = List.copyOf(htlcs);
-        claims = List.copyOf(claims);
     }
 
     /** Empty while nothing has spent the funding output. */
@@ -46,7 +43,6 @@ public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeig
         long recoveredSat = 0;
         int maturityHeight = 0;
         List<PendingHtlc> htlcs = new ArrayList<>();
-        List<PendingClaim> pending = new ArrayList<>();
         for (Claim claim : claims.all()) {
             ChainFacts.Taken taken = state.facts().taken().get(claim.outPoint());
             if (claim.kind() == Claim.Kind.ANCHOR || taken != null && !isLast(claim, taken, state)) {
@@ -57,7 +53,6 @@ public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeig
                 continue;
             }
             limboSat += claim.amountSat();
-            pending.add(PendingClaim.of(claim, state));
             Optional<PendingHtlc> htlc = htlc(claim, state, claims);
             if (htlc.isPresent()) {
                 htlcs.add(htlc.get());
@@ -65,11 +60,11 @@ public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeig
                 maturityHeight = Math.max(maturityHeight, (int) claim.fromHeight());
             }
         }
-        return new OnChainBalances(limboSat, recoveredSat, maturityHeight, htlcs, pending);
+        return new OnChainBalances(limboSat, recoveredSat, maturityHeight, htlcs);
     }
 
     /** Whether we have taken it for good; an HTLC transaction only moves it to an output of its own. */
-    private static boolean isLast(Claim claim, ChainFacts.Taken taken, OnChain state) {
+    static boolean isLast(Claim claim, ChainFacts.Taken taken, OnChain state) {
         return claim.secondStage().isEmpty()
                 && (isOnlyOurWay(claim, taken) || state.claims().stream().anyMatch(c -> c.txid().equals(taken.txid())));
     }
@@ -100,7 +95,7 @@ public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeig
     }
 
     /** Which output of the commitment became this one. */
-    private static Optional<OutPoint> origin(OutPoint created, OnChain state) {
+    static Optional<OutPoint> origin(OutPoint created, OnChain state) {
         return state.facts().taken().entrySet().stream()
                 .filter(entry -> entry.getValue().txid().equals(created.txid())
                         && entry.getValue().created().map(output -> output.index() == created.index()).orElse(false))

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.claims.Claim;
@@ -31,8 +32,9 @@ final class SweepRequests {
     private static final int DAY = 144;
 
     private final OnChain state;
+    private final Optional<ChainClaims> claims;
     private final VolatileChainState chain;
-    private final Context context;
+    private final ClaimContext context;
     private final Map<OutPoint, Entry> entries = new LinkedHashMap<>();
     private final Map<Group, Integer> groups = new HashMap<>();
     private final List<Claim> presigned = new ArrayList<>();
@@ -51,8 +53,9 @@ final class SweepRequests {
     private record Group(Claim.Kind kind, long lockTime, boolean contested) {
     }
 
-    SweepRequests(OnChain state, Optional<ChainClaims> claims, VolatileChainState chain, Context context) {
+    SweepRequests(OnChain state, Optional<ChainClaims> claims, VolatileChainState chain, ClaimContext context) {
         this.state = state;
+        this.claims = claims;
         this.chain = chain;
         this.context = context;
         claims.ifPresent(all -> all.open().forEach(claim -> add(claim, all.htlc(claim))));
@@ -68,9 +71,7 @@ final class SweepRequests {
         }
         HtlcStakes stakes = HtlcStakes.of(state, context);
         boolean contested = claim.isContested(stakes.nextHeight());
-        // What a cheater takes of an HTLC goes to an output that the revocation key opens, too.
-        int deadline = claim.kind() == Claim.Kind.PENALTY_HTLC ? SweepRequest.NO_DEADLINE
-                : htlc.map(stakes::deadline).orElse((int) Math.min(claim.deadline(), SweepRequest.NO_DEADLINE));
+        int deadline = deadline(claim);
         long valueSat = htlc.filter(_ -> contested && deadline != SweepRequest.NO_DEADLINE).map(stakes::atStakeSat)
                 .orElse(claim.amountSat());
         boolean penalty = claim.kind() == Claim.Kind.PENALTY_DELAYED || claim.kind() == Claim.Kind.PENALTY_HTLC;
@@ -89,6 +90,20 @@ final class SweepRequests {
         Stream.of(true, false).map(needsUtxos -> list(needsUtxos, _ -> true)).map(SweepPlanner::everWorthTaking)
                 .forEach(worthless::removeAll);
         return worthless;
+    }
+
+    /** The first block that is too late for an output, or {@link SweepRequest#NO_DEADLINE}. */
+    int deadline(Claim claim) {
+        // What a cheater takes of an HTLC goes to an output that the revocation key opens, too.
+        return claim.kind() == Claim.Kind.PENALTY_HTLC ? SweepRequest.NO_DEADLINE
+                : claims.flatMap(all -> all.htlc(claim)).map(HtlcStakes.of(state, context)::deadline)
+                        .orElse((int) Math.min(claim.deadline(), SweepRequest.NO_DEADLINE));
+    }
+
+    /** Of these outputs, those that would be taken at today's feerates if the wallet had plenty. */
+    Set<OutPoint> affordable(Predicate<OutPoint> outputs) {
+        return Stream.of(true, false).map(needsUtxos -> list(needsUtxos, entry -> outputs.test(entry.claim.outPoint())))
+                .flatMap(list -> SweepPlanner.worthTaking(list).stream()).collect(Collectors.toSet());
     }
 
     /** The wallet's list goes out even when it is empty, to replace the one before. */
@@ -118,7 +133,7 @@ final class SweepRequests {
         // A block that has not been told yet may have confirmed the transaction.
         boolean upToDate = chain.height().orElse(-1) >= context.blockHeight();
         return new ChannelSweeps(state.funded().params().ref(), context.blockHeight(),
-                Estimates.of(context.feerateWithin(), context.feerates().mempoolMinimum()), script(), needsUtxos,
+                Estimates.of(context.feerates()::feerateWithin, context.feerates().mempoolMinimum()), script(), needsUtxos,
                 context.feerates().admittedWeight(),
                 entries.values().stream().filter(entry -> entry.needsUtxos() == needsUtxos).filter(which)
                         .map(Entry::request).toList(),

@@ -38,7 +38,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
      * once the peer's has waited, and the planner falls back on ours if it must. None before the funding is confirmed:
      * a stranger could have the wallet pay for channels that he never funds.
      */
-    static List<WaitingCommitment> of(OnChain state, VolatileChainState chain, Context context) {
+    static List<WaitingCommitment> of(OnChain state, VolatileChainState chain, ClaimContext context) {
         if (state.facts().spend().isPresent() || state.funded().shortChannelId().isEmpty()) {
             return List.of();
         }
@@ -55,7 +55,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                 .filter(own -> seen.isEmpty() || hasWaited && !own.anchor.equals(seen.get().anchor))).toList();
     }
 
-    private static Optional<WaitingCommitment> ours(Commitments commitments, Bytes transaction, Context context) {
+    private static Optional<WaitingCommitment> ours(Commitments commitments, Bytes transaction, ClaimContext context) {
         return ifItIs(CommitmentTransactions.local(commitments, context.signer(), commitments.local().number(),
                 View.LOCAL), transaction, commitments.params(), true);
     }
@@ -81,7 +81,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
     }
 
     /** One in which we had nothing lacks our anchor: the penalty for the peer's balance does as well. */
-    private static Optional<WaitingCommitment> revoked(OnChain state, Bytes transaction, Context context) {
+    private static Optional<WaitingCommitment> revoked(OnChain state, Bytes transaction, ClaimContext context) {
         if (!(UnilateralClose.kind(state, context.signer(), transaction) instanceof FundingSpend.Revoked kind)) {
             return Optional.empty();
         }
@@ -90,7 +90,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         ChainTransaction parsed = ChainTransaction.parse(transaction);
         long outputsSat = parsed.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
         int htlcs = parsed.outputs().size() - (params.format().hasAnchors() ? 2 * BALANCES : BALANCES);
-        long eachSat = (long) params.format().htlcTxWeight(false) * context.feerateWithin().applyAsInt(1) / 1000;
+        long eachSat = (long) params.format().htlcTxWeight(false) * context.feerates().feerateWithin(1) / 1000;
         long takenSat = parsed.outputs().stream().mapToLong(output -> Math.max(0, output.amountSat() - eachSat)).sum();
         return AnchorClaim.of(channel, parsed).or(() -> AnchorClaim.substitute(channel, parsed, Optional.of(kind)))
                 .map(anchor -> new WaitingCommitment(anchor, transaction, params.format().commitmentWeight(htlcs),
@@ -99,7 +99,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
     }
 
     /** Its budget is half of the HTLCs that are due. What can wait adds only what F or the estimate costs. */
-    SweepRequest request(OnChain state, VolatileChainState chain, Context context) {
+    SweepRequest request(OnChain state, VolatileChainState chain, ClaimContext context) {
         Commitments commitments = state.funded().commitments();
         HtlcStakes stakes = HtlcStakes.of(state, context);
         int dueHeight = stakes.nextHeight() + SweepPromise.LEAD_BLOCKS;
@@ -108,7 +108,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         long htlcsSat = stakes.claimable().mapToLong(Htlc::amountMsat).sum() / 1000;
         long balanceSat = commitments.localMsat() / 1000;
         long patientSat = (htlcsSat - dueSat + penaltySat) / 2 + balanceSat / BALANCE_SHARE;
-        long usualSat = 2L * Math.max(SweepPromise.FEERATE_PER_KW, context.feerateWithin().applyAsInt(1))
+        long usualSat = 2L * Math.max(SweepPromise.FEERATE_PER_KW, context.feerates().feerateWithin(1))
                 * (weight + ClaimWeight.CHILD_WEIGHT) / 1000;
         int deadline = stakes.commitmentDeadline();
         long valueSat = deadline == SweepRequest.NO_DEADLINE ? htlcsSat + penaltySat + balanceSat

@@ -65,12 +65,20 @@ public final class SweepPlanner {
 
     /** The outputs that would be taken if they were mature, fees were at their lowest and the wallet had plenty. */
     public static Set<OutPoint> everWorthTaking(ChannelSweeps channel) {
-        ChannelSweeps mature = new ChannelSweeps(channel.channel(), Integer.MAX_VALUE / 2, FLOOR, channel.script(),
-                channel.needsUtxos(), 0, channel.requests(), List.of());
+        return taken(new ChannelSweeps(channel.channel(), Integer.MAX_VALUE / 2, FLOOR, channel.script(),
+                channel.needsUtxos(), 0, channel.requests(), List.of()), FLOOR.minimum());
+    }
+
+    /** The outputs that would be taken now if the wallet had plenty. The others wait for maturity or lower fees. */
+    public static Set<OutPoint> worthTaking(ChannelSweeps channel) {
+        return taken(channel, SweepPromise.FEERATE_PER_KW);
+    }
+
+    private static Set<OutPoint> taken(ChannelSweeps channel, long promisedPerKw) {
         List<FeeInput> plenty = !channel.needsUtxos() ? List.of() : List.of(new FeeInput(
                 new OutPoint(Bytes32.ZEROES, 0), Integer.MAX_VALUE, FeeInput.P2WPKH_WITNESS_SIZE));
-        FeeSchedule schedule = new FeeSchedule(FLOOR, FLOOR.minimum(), false);
-        return Batch.of(mature, Map.of(), Set.of()).stream()
+        FeeSchedule schedule = new FeeSchedule(channel.estimates(), promisedPerKw, false);
+        return Batch.of(channel, Map.of(), Set.of()).stream()
                 .flatMap(batch -> new Sweep(batch, schedule).order(plenty, Long.MAX_VALUE, List.of()).stream())
                 .flatMap(order -> order.outputs().stream()).collect(Collectors.toSet());
     }

@@ -301,7 +301,7 @@ final class SimulatedNode implements NodeApi {
             return now(opening.filter(link -> link.opener.equals(alias)).map(link -> new PendingChannel(
                     PendingState.OPENING, link.funding, id(link.other), link.capacitySat, 0, 0, 0, 0, true, true,
                     CommitmentFormat.ANCHORS, 0, 0, 0, Optional.empty(), Optional.empty(), CONFIRMATIONS, 0, 0, 0,
-                    List.of(), List.of())).toList());
+                    List.of(), List.of(), Optional.empty())).toList());
         }
     }
 
