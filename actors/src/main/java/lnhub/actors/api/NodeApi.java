@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.Paced;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.channel.CurrentCommitments;
 import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.channel.Resolution;
@@ -188,7 +189,13 @@ public interface NodeApi extends NodeParts {
 
     /** @param pushMsat given to the peer at the start. @param closeAddress empty: the wallet's */
     record OpenChannel(PublicKey nodeId, long capacitySat, long pushMsat, boolean announce, OptionalInt feeratePerKw,
-            OptionalInt remoteCsvDelay, Optional<String> closeAddress) {
+            OptionalInt remoteCsvDelay, Optional<String> closeAddress, boolean scidAlias, boolean zeroConf) {
+
+        /** With the basic channel_type. */
+        public OpenChannel(PublicKey nodeId, long capacitySat, long pushMsat, boolean announce,
+                OptionalInt feeratePerKw, OptionalInt remoteCsvDelay, Optional<String> closeAddress) {
+            this(nodeId, capacitySat, pushMsat, announce, feeratePerKw, remoteCsvDelay, closeAddress, false, false);
+        }
     }
 
     sealed interface OpenUpdate {
@@ -237,7 +244,28 @@ public interface NodeApi extends NodeParts {
             boolean active, boolean announced, boolean initiator, long capacitySat, long localMsat, long remoteMsat,
             long commitFeeSat, CommitmentFormat format, int commitWeight, int feeratePerKw, long sentMsat,
             long receivedMsat, long commitmentNumber, List<Htlc> htlcs, Limits local, Limits remote, long pushedMsat,
-            Duration lifetime, Duration uptime) {
+            Duration lifetime, Duration uptime, Aliases aliases) {
+
+        /** One without aliases. */
+        public Channel(OutPoint channelPoint, Optional<ShortChannelId> shortChannelId, PublicKey remoteNodeId,
+                boolean active, boolean announced, boolean initiator, long capacitySat, long localMsat,
+                long remoteMsat, long commitFeeSat, CommitmentFormat format, int commitWeight, int feeratePerKw,
+                long sentMsat, long receivedMsat, long commitmentNumber, List<Htlc> htlcs, Limits local,
+                Limits remote, long pushedMsat, Duration lifetime, Duration uptime) {
+            this(channelPoint, shortChannelId, remoteNodeId, active, announced, initiator, capacitySat, localMsat,
+                    remoteMsat, commitFeeSat, format, commitWeight, feeratePerKw, sentMsat, receivedMsat,
+                    commitmentNumber, htlcs, local, remote, pushedMsat, lifetime, uptime, Aliases.NONE);
+        }
+    }
+
+    /**
+     * @param ours by which payers may name the channel
+     * @param peers by which our invoices name it
+     * @param confirmed the short channel id of a zero-conf channel whose funding has confirmed
+     */
+    record Aliases(Optional<ShortChannelId> ours, Optional<ShortChannelId> peers, boolean zeroConf,
+            Optional<ShortChannelId> confirmed) {
+        public static final Aliases NONE = new Aliases(Optional.empty(), Optional.empty(), false, Optional.empty());
     }
 
     /** @param lockedIn irrevocably committed on both sides */
@@ -382,7 +410,16 @@ public interface NodeApi extends NodeParts {
     record DecodedInvoice(PublicKey destination, Bytes32 paymentHash, long amountMsat, Instant created,
             Duration expiry, String description, Optional<Bytes32> descriptionHash, Optional<String> fallbackAddress,
             int finalCltvExpiryDelta, List<List<RouteHint>> routeHints, Optional<Bytes32> paymentSecret,
-            Features features) {
+            Features features, List<PaymentPath> blindedPaths) {
+
+        /** One without blinded paths. */
+        public DecodedInvoice(PublicKey destination, Bytes32 paymentHash, long amountMsat, Instant created,
+                Duration expiry, String description, Optional<Bytes32> descriptionHash,
+                Optional<String> fallbackAddress, int finalCltvExpiryDelta, List<List<RouteHint>> routeHints,
+                Optional<Bytes32> paymentSecret, Features features) {
+            this(destination, paymentHash, amountMsat, created, expiry, description, descriptionHash, fallbackAddress,
+                    finalCltvExpiryDelta, routeHints, paymentSecret, features, List.of());
+        }
     }
 
     /** One hop of a private path, as BOLT 11's field r has it. */
