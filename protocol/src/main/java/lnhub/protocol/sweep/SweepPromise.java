@@ -9,7 +9,7 @@ public final class SweepPromise {
     public static final int FEERATE_PER_KW = 25_000;
     /** C, how many channels may close by force within a day. */
     public static final int CLOSES = 4;
-    /** How many HTLCs have to be claimed for each of them, on average. */
+    /** The most HTLCs that have to be claimed in each of them. */
     public static final int HTLCS_PER_CLOSE = 20;
     /** F is offered so many blocks before a deadline: an outage of six and a reorganisation of two still fit. */
     public static final int LEAD_BLOCKS = 8;

@@ -18,7 +18,7 @@ final class RandomScenarios {
 
     private RandomScenarios(long seed) {
         dice = new Schedule(seed, false);
-        // The default slots are slow to sign, so few seeds have them: with what the default reserves are good for.
+        // The default slots are slow to sign, so few seeds have them: with the default reserve, or a smaller wallet.
         boolean defaults = seed % 40 == 39;
         rate = (int) (defaults ? dice.pick(100, 28, 6) : dice.pick(100, 100, 100, 40, 15));
         slots = defaults ? DEFAULT_SLOTS : (int) dice.pick(4, 4, 4, 12, 12, 50);
