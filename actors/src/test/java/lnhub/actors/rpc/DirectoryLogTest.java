@@ -62,7 +62,7 @@ class DirectoryLogTest {
     private static void close(TestHub hub, int n, ChannelState state, ChainTransaction spender) {
         hub.chain.with(FakeChain.HEIGHT, spender);
         ChannelState spent = hub.show(n, state.apply(TestStates.spent(spender, FakeChain.HEIGHT,
-                new FundingSpend.Peers(0))));
+                new FundingSpend.PeersFuture(1))));
         hub.show(n, spent.apply(new Event.ChannelClosed(FakeChain.HEIGHT)));
     }
 
@@ -225,7 +225,7 @@ class DirectoryLogTest {
     /** Its process has died between its last record and the row. @return what it wakes up as */
     private static ChannelState endsUnwritten(TestHub hub) {
         ChannelState spent = hub.show(1, TestStates.normal(1).apply(
-                TestStates.spent(TestStates.spender(1), FakeChain.HEIGHT - 20, new FundingSpend.Peers(0))));
+                TestStates.spent(TestStates.spender(1), FakeChain.HEIGHT - 20, new FundingSpend.PeersFuture(1))));
         hub.channels.left(TestStates.ref(1));
         return spent.apply(new Event.ChannelClosed(FakeChain.HEIGHT));
     }
