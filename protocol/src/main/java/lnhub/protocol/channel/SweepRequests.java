@@ -133,8 +133,8 @@ final class SweepRequests {
         // A block that has not been told yet may have confirmed the transaction.
         boolean upToDate = chain.height().orElse(-1) >= context.blockHeight();
         return new ChannelSweeps(state.funded().params().ref(), context.blockHeight(),
-                Estimates.of(context.feerates()::feerateWithin, context.feerates().mempoolMinimum()), script(), needsUtxos,
-                context.feerates().admittedWeight(),
+                Estimates.of(context.feerates()::feerateWithin, context.feerates().mempoolMinimum()), script(),
+                needsUtxos, context.feerates().admittedWeight(),
                 entries.values().stream().filter(entry -> entry.needsUtxos() == needsUtxos).filter(which)
                         .map(Entry::request).toList(),
                 state.claims().stream().filter(claim -> claim.outputs().stream().anyMatch(entries::containsKey))
