@@ -33,7 +33,7 @@ class UpgradeIT {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"2289e63", "88f44a83"})
+    @ValueSource(strings = {"2289e63", "88f44a83", "4c82e699"})
     void onH2(String release) throws Exception {
         ReleaseStore.unzip(release + "-h2.zip", folder);
         openListAndPay("");
@@ -41,7 +41,7 @@ class UpgradeIT {
 
     @Tag("proof")
     @ParameterizedTest
-    @ValueSource(strings = {"2289e63", "88f44a83"})
+    @ValueSource(strings = {"2289e63", "88f44a83", "4c82e699"})
     void onPostgres(String release) throws Exception {
         ReleaseStore.unzip(release + "-postgres.zip", folder);
         try (LocalPostgres postgres = new LocalPostgres(folder)) {
@@ -77,10 +77,11 @@ class UpgradeIT {
         }
     }
 
-    /** Its forward was stored without the upstream expiry, and its wallet with a UTXO reserved for the claim. */
-    @Test
-    void aChannelThatAReleaseLeftClosingByForceIsSwept() throws Exception {
-        ReleaseStore.unzip("88f44a83-closing.zip", folder);
+    /** 88f44a83 stored its forward without the upstream expiry, and its wallet with a UTXO reserved for the claim. */
+    @ParameterizedTest
+    @ValueSource(strings = {"88f44a83", "4c82e699"})
+    void aChannelThatAReleaseLeftClosingByForceIsSwept(String release) throws Exception {
+        ReleaseStore.unzip(release + "-closing.zip", folder);
         try (TestNetwork network = new TestNetwork(folder,
                 RegtestChain.open(folder.resolve(ReleaseStore.CHAIN), Clock.systemUTC()))) {
             Cli hub = new Cli(network.start("hub"));
