@@ -48,8 +48,7 @@ groups:
         annotations:
           summary: "{{ $value }} satoshis on chain wait for somebody to pay the fee of taking them."
           action: >-
-            Send coins to an address of "hub newaddress"; one confirmation later the hub goes on. If the wallet has
-            enough, taking them would cost more than they are worth now: then wait for lower fees.
+            Send coins to an address of "hub newaddress"; one confirmation later the hub goes on.
 
       - alert: HubWalletLow
         expr: max by (job) (hub_wallet_fee_reserve_satoshis) - max by (job) (hub_wallet_satoshis{state="confirmed"}) > 0

@@ -237,13 +237,13 @@ class OperatorInputsIT {
     @Order(8)
     void sendingAllLeavesTheWholeReserve() {
         String address = bob.ask("newaddress").path("address").asText();
-        hub.ask("sendcoins " + address + " 2400997");
+        hub.ask("sendcoins " + address + " 4400997");
         network.mine(1);
-        Await.until("bob's coin", () -> bob.ask("walletbalance").path("confirmed_balance").asLong() == 2_400_997);
+        Await.until("bob's coin", () -> bob.ask("walletbalance").path("confirmed_balance").asLong() == 4_400_997);
         bob.ask("sendcoins --sweepall --sat_per_vbyte 10 " + ELSEWHERE);
         network.mine(1);
         Await.until("bob's change", () -> bob.ask("listunspent").path("utxos").size() > 1);
-        assertThat(bob.ask("walletbalance").path("confirmed_balance").asLong()).isBetween(300_000L, 300_500L);
+        assertThat(bob.ask("walletbalance").path("confirmed_balance").asLong()).isBetween(2_160_000L, 2_160_500L);
     }
 
     @Test

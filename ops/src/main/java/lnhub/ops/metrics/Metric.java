@@ -35,7 +35,7 @@ public enum Metric {
     HEARD("hub_chain_heard_timestamp_seconds", "When this process was last in sync with bitcoind; 0: never."),
     CLAIMS("hub_claims", "Outputs of closed channels that are not swept yet.", "waits_for"),
     CLAIMED("hub_claims_satoshis", "The amount in those outputs.", "waits_for"),
-    CLAIM_DEADLINE("hub_claims_deadline_height", "The first block in which the peer can take one of them."),
+    CLAIM_DEADLINE("hub_claims_deadline_height", "The nearest deadline of one of them; absent if none has one."),
     WALLET("hub_wallet_satoshis", "The on-chain balance.", "state"),
     FEE_RESERVE("hub_wallet_fee_reserve_satoshis", "The reserve for the fees of force closes."),
     PROMISED_FEERATE("hub_wallet_promised_feerate_sat_per_vbyte",
