@@ -50,6 +50,9 @@ class PenaltySweepTest {
             row("a penalty after an outage is not given to miners", wallet(2, 1_000_000).away(1, 72)
                     .channel(c -> c.incoming(1, 1_000_000, 30).breach(0).peerPaysForIt()))
                     .paysAtMost(30_000),
+            row("the child of a revoked commitment that no block takes stops at its budget",
+                    wallet(2, 5_000_000).fees(0, 10_000, 20).fees(40, 20)
+                    .channel(c -> c.incoming(1, 100_000, 24).breach(0).peerIsGone())),
             row("a heavy revoked commitment waits in the mempool", wallet(1, 300_000).fees(0, 20)
                     .channel(c -> c.incoming(1, 280_000, 30).filled(120).breach(0))));
 
