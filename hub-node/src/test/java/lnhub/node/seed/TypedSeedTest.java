@@ -119,7 +119,7 @@ class TypedSeedTest {
 
     @Test
     void aTerminalIsAskedUntilAllWordsAreThere() throws IOException {
-        Iterator<String> lines = List.of("Seed phrase", line(0, 12), "", line(12, 22), line(22, 24)).iterator();
+        Iterator<String> lines = List.of("My seed", line(0, 12), "", line(12, 22), line(22, 24)).iterator();
 
         String text = TypedSeed.ask(_ -> Optional.of(lines.next()));
 

@@ -76,11 +76,14 @@ final class Answers {
                 yield Status.INTERNAL.withDescription("the node has no answer in time: its database, or one of its"
                         + " processes, may be away").asRuntimeException();
             }
+            case Throwable outage when DatabaseOutage.caused(outage) -> {
+                LOG.debug("A call of the API lacked the database: {}", outage.getMessage());
+                yield Status.INTERNAL.withDescription("the database does not answer").asRuntimeException();
+            }
             default -> {
                 LOG.error("A call of the API failed", cause);
-                yield Status.INTERNAL.withDescription(DatabaseOutage.caused(cause) ? "the database does not answer"
-                        : "the node failed to answer (" + cause.getClass().getSimpleName() + "); its log says more")
-                        .asRuntimeException();
+                yield Status.INTERNAL.withDescription("the node failed to answer (" + cause.getClass().getSimpleName()
+                        + "); its log says more").asRuntimeException();
             }
         };
     }
