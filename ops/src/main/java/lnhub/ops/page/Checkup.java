@@ -96,7 +96,7 @@ public final class Checkup {
     private static void claims(Facts facts, List<Finding> findings) {
         List<PendingClaim> waiting = facts.pending().stream().flatMap(channel -> channel.claims().stream())
                 .filter(claim -> claim.published().isEmpty() && claim.deadline().isPresent()
-                        && claim.fromHeight() < facts.height()).toList();
+                        && !claim.overBudget() && claim.fromHeight() < facts.height()).toList();
         if (!waiting.isEmpty()) {
             int deadline = waiting.stream().mapToInt(claim -> claim.deadline().orElseThrow()).min().orElseThrow();
             findings.add(new Finding(true, sat(waiting.stream().mapToLong(PendingClaim::amountSat).sum())

@@ -12,7 +12,10 @@ import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.NodeMember.State;
 import lnhub.ops.FakeFigures;
 import lnhub.ops.FakeNode;
+import lnhub.protocol.channel.PendingClaim;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whether everything is well, and what to do if not. */
 class CheckupTest {
@@ -51,6 +54,18 @@ class CheckupTest {
     @Test
     void nothingIsFoundWhereAllIsWell() {
         assertThat(findings(true, member(State.UP, 0, 3), List.of(), RICH)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void aClaimThatWaitsForLowerFeesAsksForNoDeposit(boolean overBudget, int found) {
+        PendingClaim claim = new PendingClaim(FakeNode.FUNDING, 6_000, 100, Optional.of(270), Optional.empty(),
+                overBudget);
+        PendingChannel closing = new PendingChannel(pending().getLast().state(), FakeNode.FUNDING, FakeNode.PEER,
+                50_000, 0, 0, 0, 0, true, true, pending().getLast().format(), 0, 0, 0, Optional.empty(),
+                Optional.empty(), 0, 6_000, 0, 0, List.of(), List.of(claim), Optional.empty());
+
+        assertThat(findings(true, member(State.UP, 0, 3), List.of(closing), RICH)).hasSize(found);
     }
 
     @Test
