@@ -23,7 +23,7 @@ final class WrittenWords {
     private static final List<String> LIST = MnemonicCode.INSTANCE.getWordList();
     /** Such as "Seed:" or "Words 1-12:". It must go by its place, since "seed" and "word" are in the list. */
     private static final Pattern LABEL = Pattern.compile("^[^\\p{L}:=]*\\p{L}[^:=]*[:=](?!\\p{L}+[:=])");
-    private static final Pattern WORD = Pattern.compile("(?:(?<!\\d)(\\d{1,2})[^\\p{L}\\d]*)?(\\p{L}+)");
+    private static final Pattern WORD = Pattern.compile("(?:(?<!\\d)(\\d{1,2})(?:\\.0)?[^\\p{L}\\d]*)?(\\p{L}+)");
 
     /** Only those that have a word. */
     private final List<List<Word>> lines;

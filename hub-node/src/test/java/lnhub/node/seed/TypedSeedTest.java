@@ -72,7 +72,8 @@ class TypedSeedTest {
                 "Seed phrase\n\n" + LINE + "\nKeep this paper safe", LINE + "\nwritten on 1 March 2026",
                 "Words 1-12: " + line(0, 12) + "\n\nWords 13-24: " + line(12, 24), columns("%d - %s  %d - %s\n"),
                 columns("| %d | %s | %d | %s |\n"), "No.;Word;No.;Word\n" + columns("%d;%s;%d;%s\r\n"),
-                columns("%02d: %s %02d: %s\n"), numbered(IntStream.range(0, 24), "Word %d: %s\n"),
+                columns("%d.0,%s,%d.0,%s\n"), columns("%02d: %s %02d: %s\n"),
+                numbered(IntStream.range(0, 24), "Word %d: %s\n"),
                 LINE.replaceAll("(\\w{4})\\w+", "$1"), columns("%d \u2013 %.4S\t%d \u2013 %.4S\n"));
     }
 
