@@ -3,8 +3,10 @@ package lnhub.actors.rpc;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import lnhub.actors.api.NodeApi.Aliases;
 import lnhub.actors.api.NodeApi.Channel;
 import lnhub.actors.api.NodeApi.Htlc;
 import lnhub.actors.api.NodeApi.Limits;
@@ -12,6 +14,7 @@ import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
 import lnhub.protocol.channel.Balances;
+import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.ChannelParams;
@@ -58,7 +61,13 @@ final class ChannelQueries {
                 balances.feeratePerKw(), balances.sentMsat(), balances.receivedMsat(), balances.commitmentNumber(),
                 balances.htlcs().stream().map(htlc -> htlc(htlc, places)).toList(),
                 limits(params.local(), params.remote()), limits(params.remote(), params.local()),
-                balances.pushedMsat(), seen.seenFor(), seen.connectedFor());
+                balances.pushedMsat(), seen.seenFor(), seen.connectedFor(), aliases(state.funded()));
+    }
+
+    private static Aliases aliases(Funded funded) {
+        ChannelParams params = funded.params();
+        return new Aliases(Optional.of(params.alias()).filter(_ -> !params.announced() || params.zeroConf()),
+                funded.remoteAlias(), params.zeroConf(), funded.shortChannelId().filter(_ -> params.zeroConf()));
     }
 
     private static Htlc htlc(Balances.InFlight htlc, Map<ChannelRef, ShortChannelId> places) {

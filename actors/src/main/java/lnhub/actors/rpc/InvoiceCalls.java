@@ -150,6 +150,7 @@ final class InvoiceCalls implements HoldInvoiceApi {
                 InvoiceFields.fallbackAddress(invoice),
                 (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
                 InvoiceFields.routeHints(invoice),
-                Optional.of(invoice.paymentSecret()).filter(_ -> invoice.blindedPaths().isEmpty()), invoice.features());
+                Optional.of(invoice.paymentSecret()).filter(_ -> invoice.blindedPaths().isEmpty()), invoice.features(),
+                invoice.blindedPaths());
     }
 }

@@ -73,6 +73,9 @@ final class ChannelMessages {
                 .setLifetime(channel.lifetime().toSeconds()).setUptime(channel.uptime().toSeconds())
                 .setPushAmountSat(channel.pushedMsat() / 1000)
                 .setLocalConstraints(constraints(channel.local())).setRemoteConstraints(constraints(channel.remote()))
+                .addAllAliasScids(channel.aliases().ours().stream().map(ShortChannelId::value).toList())
+                .setPeerScidAlias(chanId(channel.aliases().peers())).setZeroConf(channel.aliases().zeroConf())
+                .setZeroConfConfirmedScid(chanId(channel.aliases().confirmed()))
                 .build();
     }
 

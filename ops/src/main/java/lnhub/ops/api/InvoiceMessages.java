@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import lnhub.actors.api.LedgerApi;
 import lnhub.actors.api.NodeApi.AddInvoice;
 import lnhub.actors.api.NodeApi.DecodedInvoice;
@@ -11,6 +12,9 @@ import lnhub.actors.api.NodeApi.InvoiceState;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceRequest;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceResp;
 import lnhub.ops.lnrpc.AddInvoiceResponse;
+import lnhub.ops.lnrpc.BlindedHop;
+import lnhub.ops.lnrpc.BlindedPath;
+import lnhub.ops.lnrpc.BlindedPaymentPath;
 import lnhub.ops.lnrpc.HopHint;
 import lnhub.ops.lnrpc.Invoice;
 import lnhub.ops.lnrpc.InvoiceHTLC;
@@ -18,7 +22,9 @@ import lnhub.ops.lnrpc.InvoiceHTLCState;
 import lnhub.ops.lnrpc.PayReq;
 import lnhub.ops.lnrpc.PaymentHash;
 import lnhub.ops.lnrpc.RouteHint;
+import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes32;
 
 /** Invoices in lnd's messages. */
@@ -135,9 +141,26 @@ final class InvoiceMessages {
                 .setDescriptionHash(invoice.descriptionHash().map(Bytes32::toHex).orElse(""))
                 .setFallbackAddr(invoice.fallbackAddress().orElse("")).setCltvExpiry(invoice.finalCltvExpiryDelta())
                 .addAllRouteHints(invoice.routeHints().stream().map(InvoiceMessages::routeHint).toList())
+                .addAllBlindedPaths(invoice.blindedPaths().stream().map(InvoiceMessages::blindedPath).toList())
                 .putAllFeatures(Messages.features(invoice.features()));
         invoice.paymentSecret().ifPresent(secret -> message.setPaymentAddr(Messages.bytes(secret)));
         return message.build();
+    }
+
+    /** A BOLT 11 invoice names the first node of a path by its id, never by a channel. */
+    private static BlindedPaymentPath blindedPath(PaymentPath path) {
+        RouteBlinding.BlindedRoute route = path.path().resolve(_ -> Optional.empty()).orElseThrow();
+        PaymentPath.Terms terms = path.terms();
+        BlindedPath.Builder blinded = BlindedPath.newBuilder()
+                .setIntroductionNode(ByteString.copyFrom(route.firstNodeId().toArray()))
+                .setBlindingPoint(ByteString.copyFrom(route.firstPathKey().toArray()));
+        route.hops().forEach(hop -> blinded.addBlindedHops(BlindedHop.newBuilder()
+                .setBlindedNode(ByteString.copyFrom(hop.blindedNodeId().toArray()))
+                .setEncryptedData(Messages.bytes(hop.encryptedRecipientData()))));
+        return BlindedPaymentPath.newBuilder().setBlindedPath(blinded).setBaseFeeMsat(terms.feeBaseMsat())
+                .setProportionalFeeRate((int) terms.feeProportionalMillionths())
+                .setTotalCltvDelta(terms.cltvExpiryDelta()).setHtlcMinMsat(terms.htlcMinimumMsat())
+                .setHtlcMaxMsat(terms.htlcMaximumMsat()).build();
     }
 
     private static RouteHint routeHint(List<lnhub.actors.api.NodeApi.RouteHint> path) {
