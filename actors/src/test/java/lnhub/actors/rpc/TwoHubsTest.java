@@ -335,4 +335,13 @@ class TwoHubsTest {
         probe.awaitAssert(SOON, () -> assertThat(held.isWanted()).isFalse());
         assertThat(held.wasWantedWithin(HoldingRelay.BACK_WITHIN)).isTrue();
     }
+
+    @Test
+    void aChannelThatOneProcessDisablesIsDisabledInAll() throws Exception {
+        for (boolean disabled : List.of(true, false)) {
+            asked.tables.storeDisabled(asked.channels, TestStates.ref(1), disabled);
+            probe.awaitAssert(SOON, () ->
+                    assertThat(host.channels.disabled().contains(TestStates.ref(1))).isEqualTo(disabled));
+        }
+    }
 }

@@ -161,4 +161,19 @@ class TablesTest {
             assertThat(wake.watching(List.of())).isEmpty();
         }
     }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void aChannelStaysDisabledUntilItIsEnabled(Dialect dialect) throws Exception {
+        try (HikariDataSource tables = tables(dialect)) {
+            ChannelPolicies policies = new ChannelPolicies(tables);
+            for (String entityId : List.of("a", "a", "b")) {
+                policies.setDisabled(entityId, true);
+            }
+            policies.setDisabled("b", false);
+            policies.setDisabled("c", false);
+            assertThat(policies.disabled()).containsExactly("a");
+            assertThat(policies.page("", 10)).as("no policy is pinned").isEmpty();
+        }
+    }
 }
