@@ -13,6 +13,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
@@ -199,7 +200,8 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
         boolean anchors = found.status.features().map(features -> features.supports(Features.ANCHORS)).orElse(false);
         part.idle = false;
         peer(found.part).tell(new PeerCommand.OpenUnfunded(new PeerCommand.Open(part.request.capacitySat(),
-                part.request.pushMsat(), part.request.announce(), anchors, part.request.closeAddress(), outcomes)));
+                part.request.pushMsat(), part.request.announce(), anchors, part.request.closeAddress(), outcomes,
+                OptionalInt.empty(), part.request.scidAlias(), part.request.zeroConf())));
     }
 
     private void told(int index, Part part, Outcome outcome) {

@@ -23,6 +23,7 @@ import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.services.UpdateStream;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
@@ -156,6 +157,11 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
         Refusals.check(request.remoteCsvDelay().isEmpty(), "the delay asked of the peer cannot be chosen for one "
                 + "channel: the node asks for " + policy.toSelfDelay() + " blocks");
+        if ((request.scidAlias() || request.zeroConf())
+                && !AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(2)) {
+            throw Refusals.precondition("scid_alias and zero_conf wait for the end of the upgrade: see hub cluster"
+                    + " commit-version");
+        }
         request.closeAddress().ifPresent(address -> {
             Bytes script = Refusals.read("close address", address, services.chain().wallet()::scriptOf);
             Refusals.check(ShutdownScript.isAcceptable(script, true),
@@ -224,7 +230,8 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         OpeningPlan plan = planned.plan();
         PeerCommand.Open open = new PeerCommand.Open(plan.capacitySat(), request.pushMsat(), request.announce(),
                 planned.anchors(), request.closeAddress(),
-                getContext().messageAdapter(Effect.Outcome.class, Told::new), plan.feeratePerKw());
+                getContext().messageAdapter(Effect.Outcome.class, Told::new), plan.feeratePerKw(),
+                request.scidAlias(), request.zeroConf());
         services.channels().peers().apply(request.nodeId()).tell(
                 outside.isPresent() ? new PeerCommand.OpenUnfunded(open)
                         : plan.command(request.nodeId(), open, wishes.coins()));

@@ -33,8 +33,8 @@ final class ChannelRequests {
 
     /** @param feeWithin the chain's estimate for a number of blocks */
     static OpenChannel open(OpenChannelRequest request, IntUnaryOperator feeWithin) {
-        Requests.refuse(request, "remote_max_value_in_flight_msat", "remote_max_htlcs", "max_local_csv", "zero_conf",
-                "scid_alias", "remote_chan_reserve_sat");
+        Requests.refuse(request, "remote_max_value_in_flight_msat", "remote_max_htlcs", "max_local_csv",
+                "remote_chan_reserve_sat");
         if (request.getMinHtlcMsat() < 0 || request.getMinHtlcMsat() > 1) {
             throw Requests.invalid("min_htlc_msat must be 0 or 1, got " + request.getMinHtlcMsat() + ": the node has"
                     + " one minimum for all of its channels, hub.channel.htlc-minimum-msat");
@@ -60,7 +60,8 @@ final class ChannelRequests {
                 Integer.toUnsignedLong(request.getRemoteCsvDelay()), 2016);
         return new OpenChannel(nodeId, capacitySat, pushSat * 1000, !request.getPrivate(),
                 Requests.feeratePerKw(request.getSatPerVbyte(), request.getSatPerByte(), request.getTargetConf(),
-                        feeWithin), csv, Requests.optional(request.getCloseAddress()));
+                        feeWithin), csv, Requests.optional(request.getCloseAddress()), request.getScidAlias(),
+                request.getZeroConf());
     }
 
     /** The same for one that the wallet does not open by itself. */

@@ -67,6 +67,10 @@ final class ChannelVerbs {
         private int confTarget;
         @Option(names = "--private", description = "do not announce the channel")
         private boolean unannounced;
+        @Option(names = "--scid_alias", description = "with --private: HTLCs may name it only by an alias")
+        private boolean scidAlias;
+        @Option(names = "--zero_conf", description = "use it before its funding confirms, if the peer agrees")
+        private boolean zeroConf;
         @Option(names = "--channel_type", paramLabel = "TYPE", description = "anchors, as all that the node opens")
         private String type;
         @Option(names = "--min_htlc_msat", description = "the smallest HTLC that we take: the node has one minimum for"
@@ -161,6 +165,7 @@ final class ChannelVerbs {
                     .setUseBaseFee(baseFee != null).setBaseFee(baseFee == null ? 0 : baseFee)
                     .setUseFeeRate(feeRate != null).setFeeRate(feeRate == null ? 0 : feeRate)
                     .setSatPerVbyte(satPerVbyte).setTargetConf(confTarget).setPrivate(unannounced)
+                    .setScidAlias(scidAlias).setZeroConf(zeroConf)
                     .setRemoteCsvDelay(remoteCsvDelay).setMinHtlcMsat(minHtlcMsat)
                     .setCommitmentType(type == null ? CommitmentType.UNKNOWN_COMMITMENT_TYPE : TYPES.get(type))
                     .setCloseAddress(closeAddress == null ? "" : closeAddress).build();

@@ -178,6 +178,6 @@ class PsbtServiceTest extends ApiFixture {
         assertThatThrownBy(() -> lightning.batchOpenChannel(BatchOpenChannelRequest.getDefaultInstance()))
                 .hasMessage("INVALID_ARGUMENT: specify at least one channel");
         assertThatThrownBy(() -> lightning.batchOpenChannel(BatchOpenChannelRequest.newBuilder()
-                .addChannels(one.toBuilder().setZeroConf(true)).build())).hasMessageContaining("zero_conf");
+                .addChannels(one.toBuilder().setMaxLocalCsv(9)).build())).hasMessageContaining("max_local_csv");
     }
 }
