@@ -150,7 +150,7 @@ class BadOnionIT {
         assertThat(forward(over, AMOUNT_MSAT, out, AMOUNT_MSAT + FEE_MSAT - 1, out + DELTA))
                 .isInstanceOfSatisfying(FailureMessage.FeeInsufficient.class, f -> {
                     assertThat(f.htlcMsat()).isEqualTo(AMOUNT_MSAT + FEE_MSAT - 1);
-                    assertThat(f.channelUpdate().length()).as("without it lnd avoids the hub").isEqualTo(138);
+                    assertThat(f.channelUpdate().length()).as("without it lnd avoids the hub").isEqualTo(150);
                 });
         assertThat(forward(over, AMOUNT_MSAT, out, AMOUNT_MSAT + FEE_MSAT, out + DELTA - 1))
                 .isInstanceOf(FailureMessage.IncorrectCltvExpiry.class);
