@@ -16,6 +16,10 @@ import org.h2.mvstore.MVStore;
  * The databases that are supported, and all that is said differently to each. Another one is another constant here, a
  * folder with its migrations, and what Akka's journal has to know of it in
  * {@link lnhub.persistence.journal.JournalConfig}. Every other statement is one that all of them take.
+ *
+ * <p>It needs a JDBC driver, a Slick profile, enforced primary keys and triggers that run after an insert: the last two
+ * keep a channel to a single writer. Name it as a value of {@code hub.journal.kind} in NodeConfig, HubNode and
+ * reference.conf, and add it to TestDatabase, so that the tests of tables and journal run against it.
  */
 public enum Dialect {
     /** Embedded: one process at a time. */
