@@ -52,6 +52,12 @@ module.exports = async ({library, nodes, clients: {hub, alice, bob}, check, unti
   const {utxos} = await library.getUtxos({lnd: hub});
   const {forwards: [{fee}]} = await library.getForwards({lnd: hub});
   const {channels: [closed]} = await library.getClosedChannels({lnd: hub});
+  const {transactions} = await library.getChainTransactions({lnd: hub});
+  // It adds the fee of the close, which the hub has paid as the funder.
+  const {Transaction} = require(require.resolve('bitcoinjs-lib', {paths: [dirname(program)]}));
+  const close = Transaction.fromHex(transactions.find(({id}) => id === closed.close_transaction_id).transaction);
+  const chainFees = transactions.reduce((sum, transaction) => sum + (transaction.fee || 0), 0)
+    + close.outs.reduce((left, {value}) => left - Number(value), closed.capacity);
   const looking = async () => {
     await bos('balance', `${onChain + inChannels}\n`);
     await bos('forwards --no-color', 'alice', 'bob', bitcoin(fee));
@@ -62,7 +68,7 @@ module.exports = async ({library, nodes, clients: {hub, alice, bob}, check, unti
   const keeping = async () => {
     await bos('peers --no-color', nodes.alice.key, nodes.bob.key);
     await bos('chain-deposit 50000 --no-color', 'deposit_address: bcrt1');
-    await bos('chart-chain-fees --no-color', 'Chain fees paid', 'Total: 0.0000');
+    await bos('chart-chain-fees --no-color', 'Chain fees paid', `Total: ${bitcoin(chainFees)}`);
     await bos(`fees --to ${nodes.bob.key} --set-fee-rate 321`, '(321)');
   };
   await Promise.all([looking(), keeping()]);
