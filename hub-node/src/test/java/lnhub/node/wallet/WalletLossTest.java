@@ -67,7 +67,7 @@ class WalletLossTest extends WalletFixture {
             closes.addFirst(TestMoney.pay(CLOSED_SAT + channel, get(wallet.closingScript())));
             if (channel == CHANNELS / 2) {
                 restart();
-                for (int open = 0; open < 2 * WalletKeys.GAP; open++) {
+                for (int open = 0; open < 2 * SeedWallet.RECOVERY_WINDOW; open++) {
                     get(wallet.closingScript());
                 }
             }
