@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /** The BOLTs' own JSON files, from the folder that {@code -Dbolts} names. They are not part of this repository. */
 public final class BoltVectors {
+    /** For {@code @EnabledIf} where a test's cases come from a file: Maven does not report an aborted source. */
+    public static final String EXPECTED = "lnhub.protocol.BoltVectors#areExpected";
     /** Tests run in their module's folder, and a relative name is meant from the top of the checkout. */
     private static final Path FOLDER = Path.of("..").resolve(System.getProperty("bolts", "../shared/bolts"))
             .toAbsolutePath().normalize();
@@ -21,9 +23,13 @@ public final class BoltVectors {
     private BoltVectors() {
     }
 
+    public static boolean areExpected() {
+        return Files.isDirectory(FOLDER) || Boolean.getBoolean("bolts.required");
+    }
+
     /** Without the folder the test is skipped, or fails with {@code -Dbolts.required}. Call it inside the test. */
     public static JsonNode read(String path) {
-        Assumptions.assumeTrue(Files.isDirectory(FOLDER) || Boolean.getBoolean("bolts.required"),
+        Assumptions.assumeTrue(areExpected(),
                 "there is no folder " + FOLDER + ": name a clone of lightning/bolts with -Dbolts=DIR");
         try {
             return new ObjectMapper().readTree(FOLDER.resolve(path).toFile());

@@ -23,11 +23,13 @@ import lnhub.protocol.wire.TlvStream;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** BOLT 12's three JSON files, and whatever a fuzzer makes of them. */
+@EnabledIf(BoltVectors.EXPECTED)
 class Bolt12VectorsTest {
     private static Stream<JsonNode> rows(String file) {
         return BoltVectors.read("bolt12/" + file + "-test.json").valueStream();

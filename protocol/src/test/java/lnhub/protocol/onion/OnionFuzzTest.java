@@ -7,12 +7,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
+import lnhub.protocol.BoltVectors;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Onions, payloads and failures come from anybody: none of them makes the node throw. BOLT 4's are the seeds. */
@@ -43,6 +45,7 @@ class OnionFuzzTest {
                 Vectors.read("onion-test.json").get("generate").get("hops").get(hop).get("payload")));
     }
 
+    @EnabledIf(BoltVectors.EXPECTED)
     @MethodSource("onions")
     @FuzzTest
     void anyOnionIsPeeledOrBad(byte[] bytes) {
@@ -107,6 +110,7 @@ class OnionFuzzTest {
                         .map(hex -> Bytes.fromHex(hex).toArray()));
     }
 
+    @EnabledIf(BoltVectors.EXPECTED)
     @MethodSource("payloads")
     @FuzzTest
     void anyPayloadIsValidOrNamesWhatIsWrong(byte[] payload) {

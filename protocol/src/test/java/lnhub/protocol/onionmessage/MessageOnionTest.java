@@ -30,6 +30,7 @@ import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.WireReader;
 import lnhub.protocol.wire.WireWriter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -103,6 +104,7 @@ class MessageOnionTest {
                 bytes(vector().at("/onionmessage/onion_message_packet")).toArray());
     }
 
+    @EnabledIf(BoltVectors.EXPECTED)
     @MethodSource("seeds")
     @FuzzTest
     void anyPacketPayloadOrPathIsReadOrIgnored(byte[] bytes) {

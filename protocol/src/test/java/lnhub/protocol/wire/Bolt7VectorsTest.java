@@ -8,8 +8,10 @@ import lnhub.protocol.BoltVectors;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** BOLT 7's extended-queries.json: the form of the messages; what is inside the encoded ids is not looked at here. */
+@EnabledIf(BoltVectors.EXPECTED)
 class Bolt7VectorsTest {
 
     @TestFactory
