@@ -74,6 +74,8 @@ import lnhub.persistence.tables.SameLogin;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -148,7 +150,8 @@ public final class HubNode implements RunningNode {
         SecureRandom random = new SecureRandom();
         DataFolder folder = own(DataFolder.open(config.dataFolder()));
         NodeSeed seed = folder.seed(random, Passphrase.of(config.passphraseFile()));
-        nodeId = seed.nodeKey().publicKey();
+        NodeSigner signer = new LocalNodeSigner(seed.nodeKey());
+        nodeId = signer.nodeId();
         Networks network = Networks.of(config.network());
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
         folder.shutJournal();
@@ -174,8 +177,8 @@ public final class HubNode implements RunningNode {
             membership.inCluster(system);
         }
         NodeSettings settings = network.settings(config);
-        assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, random, chain, view, wallet, tables,
-                acceptor -> own(new LightningTransport(seed.nodeKey(), acceptor, TransportSettings.DEFAULT, random)
+        assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, signer, random, chain, view, wallet,
+                tables, acceptor -> own(new LightningTransport(signer, acceptor, TransportSettings.DEFAULT, random)
                         .through(config.peers().tor()).yielding(membership::mayBeReplaced)),
                 epoch::isLost, this::blind, membership::mayBeReplaced);
         keepReserve(config.chain(), network.isMainnet(), settings.channels().maxAcceptedHtlcs());

@@ -24,6 +24,7 @@ import lnhub.actors.peer.Transport;
 import lnhub.actors.services.NodeFacts;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
@@ -38,8 +39,8 @@ final class NodeAssembly {
     private final Transport transport;
     private final NodeActors actors;
 
-    NodeAssembly(ActorSystem<?> system, NodeSettings settings, NodeSeed seed, SecureRandom random, Chain chain,
-            ChainView view, Wallet wallet, HikariDataSource tables,
+    NodeAssembly(ActorSystem<?> system, NodeSettings settings, NodeSeed seed, NodeSigner nodeSigner,
+            SecureRandom random, Chain chain, ChainView view, Wallet wallet, HikariDataSource tables,
             Function<Transport.Acceptor, Transport> transports, Predicate<ChannelRef> lost,
             Consumer<Throwable> blind, BooleanSupplier mayBeReplaced) throws SQLException {
         this.system = system;
@@ -47,8 +48,8 @@ final class NodeAssembly {
         this.view = view;
         this.wallet = wallet;
         this.transport = transports.apply(connection -> accept(connection));
-        this.actors = new NodeActors(system, settings, seed, new NodeActors.Outside(chain, view, wallet, transport,
-                tables, random, lost, blind, mayBeReplaced));
+        this.actors = new NodeActors(system, settings, seed, nodeSigner,
+                new NodeActors.Outside(chain, view, wallet, transport, tables, random, lost, blind, mayBeReplaced));
     }
 
     /** No connection comes before the transport listens or dials, which it does only once this is built. */

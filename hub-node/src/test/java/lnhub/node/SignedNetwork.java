@@ -20,6 +20,7 @@ import lnhub.actors.gossip.FundingOutputs;
 import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -92,7 +93,8 @@ final class SignedNetwork {
         rpc.call("generatetoaddress", TestNetwork.DEPTH, miner);
         rpc.call("unloadwallet", "network");
         for (PrivateKey key : nodeKeys.values()) {
-            graph = graph.with(new Node.Announced(LocalGossip.nodeAnnouncement(key, Features.of(Features.BASIC_MPP),
+            graph = graph.with(new Node.Announced(LocalGossip.nodeAnnouncement(new LocalNodeSigner(key),
+                    Features.of(Features.BASIC_MPP),
                     Bytes.fromHex("3399ff"), Bytes32.ZEROES, Bytes.fromHex("017f0000010001"), timestamp),
                     UpdateBudget.full(1, timestamp)));
         }
@@ -113,15 +115,17 @@ final class SignedNetwork {
         ChannelAnnouncement unsigned = LocalGossip.unsigned(TestPeer.CHAIN, id, Features.EMPTY, one.publicKey(),
                 other.publicKey(), oneFunds.publicKey(), otherFunds.publicKey());
         Channel announced = Channel.announced(LocalGossip.assemble(unsigned, one.publicKey(),
-                LocalGossip.sign(unsigned, Bytes32.ZEROES, one, oneFunds),
-                LocalGossip.sign(unsigned, Bytes32.ZEROES, other, otherFunds)), entry.capacitySat());
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, new LocalNodeSigner(one), oneFunds),
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, new LocalNodeSigner(other), otherFunds)),
+                entry.capacitySat());
         graph = graph.with(updated(updated(announced, entry.first(), one, other), entry.second(), other, one));
     }
 
     private Channel updated(Channel channel, CompressedGossip.Half half, PrivateKey signer, PrivateKey other) {
         long maximumMsat = Math.min(half.policy().htlcMaximumMsat(), channel.capacityMsat());
         RelayPolicy policy = half.policy().between(Math.min(half.policy().htlcMinimumMsat(), maximumMsat), maximumMsat);
-        ChannelUpdate update = LocalGossip.channelUpdate(TestPeer.CHAIN, channel.shortChannelId(), signer,
+        ChannelUpdate update = LocalGossip.channelUpdate(TestPeer.CHAIN, channel.shortChannelId(),
+                new LocalNodeSigner(signer),
                 other.publicKey(), policy, half.enabled(), true, timestamp);
         return channel.with(Direction.of(update), new Direction(update, UpdateBudget.full(1, timestamp)));
     }

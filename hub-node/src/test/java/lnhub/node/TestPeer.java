@@ -35,6 +35,7 @@ import lnhub.protocol.invoice.InvoiceCodec;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.onion.FailureMessage;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -345,7 +346,7 @@ final class TestPeer implements AutoCloseable {
         return new Context(nodeId(), height.getAsInt(), height.getAsInt(), 0, System.currentTimeMillis(), PER_KW,
                 new Feerates(), CHAIN, ChannelPolicy.DEFAULT,
                 new LocalSigner(ChannelKeys.derive(seed, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE))),
-                new OnionKey(key), nowhere, Optional.of(CLOSE_SCRIPT));
+                new OnionKey(new LocalNodeSigner(key)), nowhere, Optional.of(CLOSE_SCRIPT));
     }
 
     /** The funding is as deep as the node says it is. */

@@ -3,17 +3,17 @@ package lnhub.actors.channel;
 import java.util.Optional;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.crypto.Hashes;
-import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.OnionPeeler;
 import lnhub.protocol.onion.PeelResult;
 import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelAnnouncement;
 
 /**
  * The node's secret at work, with the memory of the onions it has peeled. An onion seen on another HTLC is a replay
@@ -22,11 +22,11 @@ import lnhub.protocol.units.ChannelRef;
  * and costs only who replays it; a payee refuses a hash that was paid (see the decision on replays).
  */
 public final class OnionKey implements Context.NodeKey {
-    private final PrivateKey key;
+    private final NodeSigner signer;
     private final SeenOnions seen = new SeenOnions();
 
-    public OnionKey(PrivateKey key) {
-        this.key = key;
+    public OnionKey(NodeSigner signer) {
+        this.signer = signer;
     }
 
     @Override
@@ -42,16 +42,16 @@ public final class OnionKey implements Context.NodeKey {
 
     @Override
     public PeelResult peelAccepted(Bytes onion, Bytes32 paymentHash, Optional<PublicKey> pathKey) {
-        return OnionPeeler.peel(key, onion, paymentHash, pathKey);
+        return OnionPeeler.peel(signer, onion, paymentHash, pathKey);
     }
 
     @Override
     public Optional<RouteBlinding.Unblinded> unblind(PublicKey pathKey, Bytes encrypted) {
-        return RouteBlinding.unblind(key, pathKey, encrypted);
+        return RouteBlinding.unblind(signer, pathKey, encrypted);
     }
 
     @Override
-    public Signature sign(Bytes32 hash) {
-        return Secp256k1.sign(hash, key);
+    public Signature signChannelAnnouncement(ChannelAnnouncement announcement) {
+        return signer.signChannelAnnouncement(announcement);
     }
 }

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import lnhub.actors.api.NodePortrait;
 import lnhub.actors.chain.Chain;
-import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -22,7 +22,7 @@ import lnhub.routing.gossip.GossipRules;
 /**
  * What gossip needs of the node around it.
  *
- * @param nodeKey signs our updates and announcements
+ * @param signer signs our updates and announcements
  * @param rules the chain and what is accepted
  * @param features of our node_announcement
  * @param portrait the rest of it, as it is now
@@ -33,22 +33,22 @@ import lnhub.routing.gossip.GossipRules;
  * @param isOurs whether a channel of ours has this id, even one that has not woken up
  * @param store where the graph outlasts a stop
  */
-public record GossipServices(PrivateKey nodeKey, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
+public record GossipServices(NodeSigner signer, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
         Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,
         UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced, Predicate<ShortChannelId> isOurs,
         Optional<GraphStore> store) {
 
     public GossipServices {
-        if (!nodeKey.publicKey().equals(rules.nodeId())) {
+        if (!signer.nodeId().equals(rules.nodeId())) {
             throw new IllegalArgumentException("the node key is not that of " + rules.nodeId());
         }
     }
 
     /** Without a database. */
-    public GossipServices(PrivateKey nodeKey, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
+    public GossipServices(NodeSigner signer, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
             Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,
             UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced) {
-        this(nodeKey, rules, features, portrait, chain, clock, limits, judges, graph, channelIds, mayBeReplaced,
+        this(signer, rules, features, portrait, chain, clock, limits, judges, graph, channelIds, mayBeReplaced,
                 id -> false, Optional.empty());
     }
 

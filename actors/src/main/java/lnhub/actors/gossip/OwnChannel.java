@@ -155,7 +155,7 @@ final class OwnChannel {
     private ChannelUpdate sign(GossipServices services, boolean enabled) {
         lastTimestamp = LocalGossip.nextTimestamp(lastTimestamp, services.nowSeconds());
         ChannelUpdate signed = LocalGossip.channelUpdate(services.chainHash(), local.shortChannelId(),
-                services.nodeKey(), local.peer(), policy(), enabled, announced, lastTimestamp);
+                services.signer(), local.peer(), policy(), enabled, announced, lastTimestamp);
         update = Optional.of(signed);
         outdone = false;
         looksUntilRepeated = LOOKS;

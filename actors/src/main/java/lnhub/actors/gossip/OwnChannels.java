@@ -322,7 +322,7 @@ final class OwnChannels {
                 to.tell(new ConnectionCommand.Send(update));
             }
             channel.local().alias().filter(name -> !channel.isAnnounced() && !isKnownChannel(name)).ifPresent(name ->
-                    to.tell(new ConnectionCommand.Send(LocalGossip.signed(update, name, services.nodeKey()))));
+                    to.tell(new ConnectionCommand.Send(LocalGossip.signed(update, name, services.signer()))));
         });
     }
 

@@ -53,7 +53,7 @@ final class OwnNode {
     /** A newer one. */
     NodeAnnouncement again() {
         lastTimestamp = LocalGossip.nextTimestamp(lastTimestamp, services.nowSeconds());
-        return LocalGossip.nodeAnnouncement(services.nodeKey(), services.features(), services.rgbColor(),
+        return LocalGossip.nodeAnnouncement(services.signer(), services.features(), services.rgbColor(),
                 services.alias(), services.addresses(), lastTimestamp);
     }
 

@@ -3,15 +3,14 @@ package lnhub.actors.invoice;
 import java.util.Optional;
 import lnhub.actors.entity.SecretSource;
 import lnhub.protocol.crypto.Hashes;
-import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.invoice.Invoice;
-import lnhub.protocol.invoice.InvoiceCodec;
 import lnhub.protocol.invoice.InvoiceNetwork;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 
-/** Writes and signs invoices of this node (BOLT 11). @param nodeKey the node id's secret */
-public record InvoiceIssuer(InvoiceNetwork network, PrivateKey nodeKey, SecretSource secrets) {
+/** Writes and signs invoices of this node (BOLT 11). */
+public record InvoiceIssuer(InvoiceNetwork network, NodeSigner signer, SecretSource secrets) {
     static final Features FEATURES = Features.of(Features.VAR_ONION_OPTIN, Features.PAYMENT_SECRET,
             Features.BASIC_MPP + 1);
 
@@ -36,9 +35,9 @@ public record InvoiceIssuer(InvoiceNetwork network, PrivateKey nodeKey, SecretSo
                 : Optional.of(wanted.description());
         Invoice invoice = new Invoice(network, wanted.amountMsat(), nowSeconds, paymentHash, paymentSecret,
                 description, wanted.descriptionHash(), wanted.expirySeconds(), minFinalCltvExpiryDelta,
-                wanted.fallbacks(), wanted.hints(), FEATURES, Optional.empty(), nodeKey.publicKey());
+                wanted.fallbacks(), wanted.hints(), FEATURES, Optional.empty(), signer.nodeId());
         return new StoredInvoice(paymentHash, preimage, paymentSecret, wanted.amountMsat(), nowSeconds,
-                wanted.expirySeconds(), minFinalCltvExpiryDelta, InvoiceCodec.encode(invoice, nodeKey),
+                wanted.expirySeconds(), minFinalCltvExpiryDelta, signer.signInvoice(invoice),
                 description.isPresent() ? "" : wanted.description());
     }
 }

@@ -1,7 +1,5 @@
 package lnhub.actors.invoice;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
@@ -43,7 +41,7 @@ public final class Invoices {
         this.sharding = sharding;
         this.issuer = issuer;
         this.clock = clock;
-        this.namingKey = Hashes.hmacSha256(issuer.nodeKey().unsafeArray(), "names of invoices".getBytes(US_ASCII));
+        this.namingKey = issuer.signer().invoiceNamingKey();
     }
 
     /**

@@ -123,9 +123,9 @@ import lnhub.protocol.channel.commitment.LocalSigner;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -154,6 +154,7 @@ public final class NodeActors {
     private final ActorSystem<?> system;
     private final NodeSettings settings;
     private final NodeSeed seed;
+    private final NodeSigner nodeSigner;
     private final PublicKey nodeId;
     private final Awakening awakening;
     private final ClusterSharding sharding;
@@ -202,13 +203,14 @@ public final class NodeActors {
      * Entities that are remembered wake up once the system has joined its cluster: all kinds must be known by then.
      * Blocks.
      */
-    public NodeActors(ActorSystem<?> system, NodeSettings settings, NodeSeed seed, Outside outside)
-            throws SQLException {
+    public NodeActors(ActorSystem<?> system, NodeSettings settings, NodeSeed seed, NodeSigner nodeSigner,
+            Outside outside) throws SQLException {
         this.system = system;
         this.settings = settings;
         this.seed = seed;
         this.outside = outside;
-        this.nodeId = seed.nodeKey().publicKey();
+        this.nodeSigner = nodeSigner;
+        this.nodeId = nodeSigner.nodeId();
         this.sharding = ClusterSharding.get(system);
         this.entities = new Entities(sharding);
         this.secrets = SecretSource.of(outside.random());
@@ -226,7 +228,7 @@ public final class NodeActors {
         this.gossip = system.systemActorOf(GossipActor.create(gossipServices(codec)), "gossip", GossipMailbox.PROPS);
         new LedgerBackfill(outside.database(), codec).run();
         this.ledger = ledger(codec);
-        InvoiceIssuer issuer = new InvoiceIssuer(settings.network(), seed.nodeKey(), secrets);
+        InvoiceIssuer issuer = new InvoiceIssuer(settings.network(), nodeSigner, secrets);
         this.offerInvoices = new OfferInvoices(seed.secret("invoices of offers on " + settings.chainHash()), issuer,
                 () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(2));
         this.invoices = Invoices.start(system, issuer,
@@ -245,8 +247,8 @@ public final class NodeActors {
                 directory, missing);
         this.permanentPeers = new PermanentPeers(nodeId, tables.permanentPeers());
         this.onionMessages = onionMessages(codec);
-        this.entrances = new PathEntrances(nodeId, (pathKey, data) -> RouteBlinding.unblind(seed.nodeKey(), pathKey,
-                data), graph::graph, directory, onionMessages::reaches);
+        this.entrances = new PathEntrances(nodeId, (pathKey, data) -> RouteBlinding.unblind(nodeSigner, pathKey, data),
+                graph::graph, directory, onionMessages::reaches);
         this.offers = new Offers(settings.chainHash(), seed.secret("offers"), offerInvoices,
                 new OwnPaths(new Messenger(entrances, onionMessages, secrets), graph::peerUpdate,
                         () -> !portrait.now().addresses().isEmpty(), outside.view()::height),
@@ -269,7 +271,7 @@ public final class NodeActors {
 
     private OnionRelay onionMessages(KryoCodec codec) {
         Feed<AddressedMessage> feed = Feed.shared(system, "onion-messages", AddressedMessage.class, codec);
-        OnionRelay relay = new OnionRelay(seed.nodeKey(), directory, feed::tell);
+        OnionRelay relay = new OnionRelay(nodeSigner, directory, feed::tell);
         feed.listen(relay::deliver);
         return relay;
     }
@@ -296,7 +298,7 @@ public final class NodeActors {
     private GossipServices gossipServices(KryoCodec codec) throws SQLException {
         Set<ShortChannelId> atStart = tables.shortChannelIds();
         Duration interval = settings.gossipInterval();
-        return new GossipServices(seed.nodeKey(),
+        return new GossipServices(nodeSigner,
                 GossipRules.standard(settings.chainHash(), nodeId)
                         .withConfirmations(settings.channels().announceDepth()),
                 InitMessages.OURS, portrait::now, outside.chain(), settings.clock(),
@@ -356,13 +358,13 @@ public final class NodeActors {
 
     private ChannelServices channelServices() {
         return new ChannelServices(
-                new ChannelServices.Identity(nodeId, settings.chainHash(), new OnionKey(seed.nodeKey()), this::signer),
+                new ChannelServices.Identity(nodeId, settings.chainHash(), new OnionKey(nodeSigner), this::signer),
                 new ChannelServices.Settings(settings.channels(), settings.tick(), settings.signDelay(),
                         settings.clock(), () -> Instant.EPOCH.plusNanos(System.nanoTime()), OPEN_WITHIN),
                 new ChannelServices.ChainAccess(outside.view(), chainWatcher(),
                         new Publisher(outside.chain(), outside.wallet()), outside.wallet()),
                 new ChannelServices.Surroundings(new HoldingRelay(new NotingRelay(new HubRelay(directory,
-                        settings.forwardLimits(), new OwnUpdates(directory, graph, nodeId, seed.nodeKey())::find,
+                        settings.forwardLimits(), new OwnUpdates(directory, graph, nodeSigner)::find,
                         awakening::isOver).unless(outside.chain()::forbidsClaims), directory.forwards()),
                         () -> settings.interceptorRequired() || feeds.held().isWanted(),
                         () -> settings.interceptorRequired()
@@ -421,7 +423,7 @@ public final class NodeActors {
                 new NodePayments(payments, secrets, ledger.paid(), entrances::tail),
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
-                keptBackup, hash -> Secp256k1.sign(hash, seed.nodeKey()), stop, new FeeCalls(fees), offers));
+                keptBackup, nodeSigner, stop, new FeeCalls(fees), offers));
     }
 
     /**

@@ -35,8 +35,11 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.onion.OnionBuilder;
+import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
@@ -121,7 +124,7 @@ public final class Rehearsal {
         List<Bytes> payloads = List.of(new HopPayload.Forward(PLACE, AMOUNT_MSAT, EXPIRY).encode(),
                 new HopPayload.Final(AMOUNT_MSAT, EXPIRY, Optional.of(HASH), AMOUNT_MSAT, Optional.empty(),
                         Optional.empty()).encode());
-        Bytes onion = OnionBuilder.build(NodeSeed.of(payer.seed.secret("onion " + payment).toBytes()).nodeKey(),
+        Bytes onion = OnionBuilder.build(PrivateKey.wrap(payer.seed.secret("onion " + payment).toArray()),
                 List.of(forwarder.context.nodeId(), payer.context.nodeId()), payloads, HASH).onion();
         payer.tell(new Command.OfferHtlc(
                 new Offer(new Origin.Local(HASH, payment), 0, AMOUNT_MSAT, HASH, EXPIRY + 100, onion)));
@@ -177,10 +180,11 @@ public final class Rehearsal {
             int perKw = FeeRates.FLOOR_PER_KW;
             ChainView chain = new ChainView(new Tip(HEIGHT, HASH), new FeeRates(new TreeMap<>(Map.of(1, perKw)), perKw),
                     InstantSource.system(), Duration.ofHours(1));
-            context = new Context(seed.nodeKey().publicKey(), HEIGHT, HEIGHT, 0, 0, perKw, chain, HASH,
+            NodeSigner nodeSigner = new LocalNodeSigner(seed.nodeKey());
+            context = new Context(nodeSigner.nodeId(), HEIGHT, HEIGHT, 0, 0, perKw, chain, HASH,
                     ChannelPolicy.DEFAULT,
                     new LocalSigner(ChannelKeys.derive(seed, entropy.toBytes().slice(0, ChannelKeys.PATH_SIZE))),
-                    new OnionKey(seed.nodeKey()), (htlc, payload, refused, height) -> new Relay.Choice.Via(ref),
+                    new OnionKey(nodeSigner), (htlc, payload, refused, height) -> new Relay.Choice.Via(ref),
                     Optional.empty());
         }
 

@@ -43,9 +43,9 @@ public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer, BooleanSupplier i
         Bytes pathId = new WireWriter(FIXED_BYTES).bytes(issuer.secrets().next()).u64(amountMsat).u64(nowSeconds)
                 .bytes(Bolt12Invoice.description(request.offer(), MAX_MEMO_BYTES).getBytes(StandardCharsets.UTF_8))
                 .toBytes();
-        return Bolt12Invoice.write(request, paths.apply(pathId, FINAL_CLTV_DELTA),
+        return issuer.signer().signBolt12Invoice(Bolt12Invoice.unsigned(request, paths.apply(pathId, FINAL_CLTV_DELTA),
                 inParts.getAsBoolean() ? Features.of(Features.BASIC_MPP + 1) : Features.EMPTY,
-                nowSeconds, Hashes.sha256(preimage(pathId).unsafeArray()), amountMsat, issuer.nodeKey());
+                nowSeconds, Hashes.sha256(preimage(pathId).unsafeArray()), amountMsat, issuer.signer().nodeId()));
     }
 
     private Bytes32 preimage(Bytes pathId) {
@@ -64,7 +64,7 @@ public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer, BooleanSupplier i
         ByteBuffer terms = ByteBuffer.wrap(pathId.toArray()).position(Bytes32.SIZE);
         OptionalLong amountMsat = OptionalLong.of(terms.getLong());
         long createdAt = terms.getLong();
-        return new InvoiceIssuer(issuer.network(), issuer.nodeKey(), () -> Hashes.sha256(pathId.unsafeArray()))
+        return new InvoiceIssuer(issuer.network(), issuer.signer(), () -> Hashes.sha256(pathId.unsafeArray()))
                 .issue(new NewInvoice(amountMsat, StandardCharsets.UTF_8.decode(terms).toString(), Optional.empty(),
                         Optional.of(preimage(pathId)), Bolt12Invoice.DEFAULT_EXPIRY_SECONDS, FINAL_CLTV_DELTA,
                         List.of(), List.of()), createdAt);

@@ -98,7 +98,7 @@ public final class Offers implements OfferApi {
         if (offer.paths().isEmpty()) {
             return true;
         }
-        PublicKey blindedId = RouteBlinding.blindedKey(invoices.issuer().nodeKey(), pathKey).publicKey();
+        PublicKey blindedId = RouteBlinding.blindedNodeId(invoices.issuer().signer(), pathKey);
         return offer.paths().stream().anyMatch(path -> path.hops().getLast().blindedNodeId().equals(blindedId));
     }
 

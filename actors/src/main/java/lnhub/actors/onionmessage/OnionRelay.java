@@ -10,10 +10,10 @@ import lnhub.actors.peer.Allowance;
 import lnhub.actors.peer.OnionMessages;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.protocol.blinding.RecipientData;
-import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onionmessage.MessageOnion;
 import lnhub.protocol.onionmessage.PeeledMessage;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OnionMessage;
@@ -31,7 +31,7 @@ public final class OnionRelay implements OnionMessages {
     /** With more unread a peer gets none: its connection is its channels' first. */
     private static final long MAX_UNREAD_BYTES = 1 << 16;
 
-    private final PrivateKey nodeKey;
+    private final NodeSigner signer;
     private final NodeChannels channels;
     private final Consumer<AddressedMessage> elsewhere;
     private final Allowance ofPartners = new Allowance(ALL_AT_ONCE, ALL_PER_SECOND);
@@ -45,8 +45,8 @@ public final class OnionRelay implements OnionMessages {
     }
 
     /** @param elsewhere has the other processes {@link #deliver} it */
-    public OnionRelay(PrivateKey nodeKey, NodeChannels channels, Consumer<AddressedMessage> elsewhere) {
-        this.nodeKey = nodeKey;
+    public OnionRelay(NodeSigner signer, NodeChannels channels, Consumer<AddressedMessage> elsewhere) {
+        this.signer = signer;
         this.channels = channels;
         this.elsewhere = elsewhere;
     }
@@ -89,7 +89,7 @@ public final class OnionRelay implements OnionMessages {
     }
 
     private void peel(OnionMessage message) {
-        MessageOnion.peel(nodeKey, message).ifPresent(peeled -> {
+        MessageOnion.peel(signer, message).ifPresent(peeled -> {
             switch (peeled) {
                 case PeeledMessage.Relayed on -> next(on.next()).ifPresent(peer -> pass(peer, on.message()));
                 case PeeledMessage.Arrived here -> receiver.accept(here);
@@ -109,7 +109,7 @@ public final class OnionRelay implements OnionMessages {
 
     /** One of our own. Its path may begin with this node. */
     public void send(PublicKey firstNode, OnionMessage message) {
-        if (firstNode.equals(nodeKey.publicKey())) {
+        if (firstNode.equals(signer.nodeId())) {
             peel(message);
         } else {
             pass(firstNode, message);

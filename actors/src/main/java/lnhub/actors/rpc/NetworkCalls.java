@@ -28,7 +28,6 @@ import lnhub.actors.services.Refusals;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Live;
-import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.crypto.SignedText;
@@ -160,13 +159,12 @@ final class NetworkCalls implements NetworkApi {
 
     @Override
     public CompletionStage<String> sign(Bytes text, boolean once) {
-        return CompletableFuture.completedFuture(
-                SignedText.sign(text, once, services.facts().nodeId(), services.nodeKey()));
+        return CompletableFuture.completedFuture(services.nodeSigner().signMessage(text, once));
     }
 
     @Override
     public CompletionStage<Signature> signBytes(Bytes bytes) {
-        return CompletableFuture.completedFuture(services.nodeKey().apply(Hashes.sha256(bytes.unsafeArray())));
+        return CompletableFuture.completedFuture(services.nodeSigner().signBytes(bytes));
     }
 
     @Override

@@ -38,7 +38,7 @@ import lnhub.actors.peer.PeerPresence;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -52,12 +52,11 @@ import lnhub.routing.graph.Graph;
  * @param seal makes and opens backups of channels
  * @param keptBackup the last one that this process has outside the database; empty bytes: there is none.
  *     Throws {@link lnhub.actors.api.NodeApi.Refused} where it cannot be read
- * @param nodeKey signs a hash as this node
  * @param stop stops the node; completes when nothing of it runs any more
  */
 public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables, Channels channels, ChainAccess chain,
         Network network, PaymentApi payments, InvoiceApi invoices, LedgerApi ledger, ExperienceApi experience,
-        News news, ChannelSeal seal, Supplier<Bytes> keptBackup, Function<Bytes32, Signature> nodeKey,
+        News news, ChannelSeal seal, Supplier<Bytes> keptBackup, NodeSigner nodeSigner,
         Supplier<CompletionStage<Void>> stop, FeeApi fees, OfferApi offers) {
     private static final Duration HEARD_WITHIN = Duration.ofSeconds(30);
 

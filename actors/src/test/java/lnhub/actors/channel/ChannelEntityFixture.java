@@ -49,6 +49,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -88,7 +89,7 @@ public abstract class ChannelEntityFixture {
     volatile Runnable readingTheClock = () -> { };
     /** Run when an incarnation begins, before it reads the journal. */
     volatile Runnable starting = () -> { };
-    final OnionKey onionKey = new OnionKey(SEED.nodeKey());
+    final OnionKey onionKey = new OnionKey(new LocalNodeSigner(SEED.nodeKey()));
     /** Whose HTLCs the relay was last asked for. */
     volatile Optional<ChannelRef> relayedFrom = Optional.empty();
     private final Relay relay = new Relay() {

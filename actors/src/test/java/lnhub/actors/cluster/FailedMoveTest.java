@@ -245,6 +245,7 @@ class FailedMoveTest extends ProcessesFixture {
         ChainView view = new ChainView(new Tip(600, Bytes32.ZEROES), new FeeRates(new TreeMap<>(Map.of(6, 1_000)), 253),
                 InstantSource.system(), Duration.ofHours(1));
         NodeActors actors = new NodeActors(system, settings(), NodeSeed.of(TestStates.bytes32(2).toBytes()),
+                TestStates.NODE_SIGNER,
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, database, new SecureRandom(),
                         ref -> false, blind -> { }, () -> false));
         join(system, address(eldest)).join();

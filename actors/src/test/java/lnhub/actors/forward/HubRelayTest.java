@@ -21,6 +21,7 @@ import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
@@ -65,7 +66,8 @@ class HubRelayTest {
 
     private void ask(RelayPolicy policy) {
         channels.setStored(TestStates.ref(1), StoredPolicy.pinned(policy));
-        update = Optional.of(LocalGossip.channelUpdate(TestStates.bytes32(9), TestStates.id(1), KEY, TestStates.PEER,
+        update = Optional.of(LocalGossip.channelUpdate(TestStates.bytes32(9), TestStates.id(1),
+                new LocalNodeSigner(KEY), TestStates.PEER,
                 channels.get(TestStates.ref(1)).orElseThrow().policy(), true, false, 1_700_000_000));
     }
 

@@ -38,7 +38,7 @@ class AnswerAmidAFloodTest extends GossipFixture {
     private final GossipRules rules = GossipRules.standard(Party.CHAIN, US.id());
     private final NetworkView view =
             NetworkView.of(rules, Graph.EMPTY.with(Channel.announced(US.announces(ID, A), Party.CAPACITY_SAT)));
-    private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.nodeKey(), rules,
+    private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.signer(), rules,
             Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0, List.of()), chain, clock, TestNode.LIMITS,
             Runnable::run, new GraphView(), id -> id, () -> false), () -> view);
     private final GossipInbox inbox = new GossipInbox(TestNode.LIMITS.inboxBytes(), TestNode.LIMITS.allInboxesBytes());

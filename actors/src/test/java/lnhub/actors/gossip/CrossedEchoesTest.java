@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CrossedEchoesTest extends GossipFixture {
     private static final ChannelUpdate ENABLED = US.updates(ID, A, NOW - 7_200);
     private static final ChannelUpdate DISABLED =
-            LocalGossip.channelUpdate(Party.CHAIN, ID, US.nodeKey(), A.id(), Party.POLICY, false, true, NOW - 300);
+            LocalGossip.channelUpdate(Party.CHAIN, ID, US.signer(), A.id(), Party.POLICY, false, true, NOW - 300);
     private static final SharedGossip OLDER = RawMember.tells(TestChain.HEIGHT, new SharedGossip.Funded(
             US.announces(ID, A), Party.CAPACITY_SAT, Optional.of(US.funds(ID, A).outPoint()), List.of(ENABLED)));
 

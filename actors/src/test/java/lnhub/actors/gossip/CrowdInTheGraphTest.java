@@ -24,7 +24,7 @@ class CrowdInTheGraphTest extends GossipFixture {
     private final List<Party> crowd = IntStream.range(100, 160).mapToObj(Party::of).toList();
     private final GossipRules rules = GossipRules.standard(Party.CHAIN, US.id());
     private final NetworkView view = NetworkView.of(rules, graph());
-    private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.nodeKey(), rules,
+    private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.signer(), rules,
             Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0, List.of()), chain, clock, TestNode.LIMITS,
             Runnable::run, new GraphView(), id -> id, () -> false), () -> view);
     private final List<GossipPeer> peers = new ArrayList<>();

@@ -39,7 +39,7 @@ class EchoOfTheSameSecondTest extends GossipFixture {
     @ValueSource(ints = {2, 1})
     void aUsableChannelDoesNotStayDisabled(int apart) {
         ChannelUpdate disabled = LocalGossip.channelUpdate(
-                Party.CHAIN, ID, US.nodeKey(), A.id(), Party.POLICY, false, true, AHEAD + apart);
+                Party.CHAIN, ID, US.signer(), A.id(), Party.POLICY, false, true, AHEAD + apart);
 
         comeBack(US.updates(ID, A, AHEAD), disabled);
 
@@ -53,7 +53,7 @@ class EchoOfTheSameSecondTest extends GossipFixture {
     @ValueSource(ints = {2, 1})
     void aFormerAddressDoesNotStay(int apart) {
         NodeAnnouncement before = US.announcesItself(AHEAD);
-        NodeAnnouncement last = LocalGossip.nodeAnnouncement(US.nodeKey(), before.features(), before.rgbColor(),
+        NodeAnnouncement last = LocalGossip.nodeAnnouncement(US.signer(), before.features(), before.rgbColor(),
                 before.alias(), Bytes.fromHex("017f0000010001"), AHEAD + apart);
 
         comeBack(before, last);

@@ -22,7 +22,7 @@ class HourlyLookTest extends GossipFixture {
     private final GossipRules rules = GossipRules.standard(Party.CHAIN, US.id());
     private final NetworkView view = ((Outcome.Accepted) NetworkView.of(rules, Graph.EMPTY)
             .announcedLocally(A.announces(ID, B), Party.CAPACITY_SAT, NOW)).view();
-    private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.nodeKey(), rules,
+    private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.signer(), rules,
             Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0, List.of()), chain, clock, TestNode.LIMITS,
             Runnable::run, new GraphView(), id -> id, () -> false), () -> view);
 

@@ -28,7 +28,7 @@ class IntroductionTest {
     private static final Party OTHER = Party.of(2);
     private static final int CHANNELS = 10_000;
 
-    private final OwnNode own = new OwnNode(new GossipServices(US.nodeKey(), GossipRules.standard(Party.CHAIN, US.id()),
+    private final OwnNode own = new OwnNode(new GossipServices(US.signer(), GossipRules.standard(Party.CHAIN, US.id()),
             null, null, null, Clock.systemUTC(), null, null, null, null, () -> false));
 
     @Test

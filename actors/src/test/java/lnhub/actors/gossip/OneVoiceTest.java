@@ -114,14 +114,14 @@ class OneVoiceTest extends GossipFixture {
     void whatAnotherProcessSaysOtherwiseIsOutdoneAndWhatItSaysLikewiseIsNot() {
         hostedByTheFirst();
         ChannelUpdate last = update(old).orElseThrow();
-        ChannelUpdate echo = LocalGossip.channelUpdate(Party.CHAIN, ID, US.nodeKey(), A.id(), Party.POLICY, true,
+        ChannelUpdate echo = LocalGossip.channelUpdate(Party.CHAIN, ID, US.signer(), A.id(), Party.POLICY, true,
                 true, last.timestamp() + 10);
         third.sends(echo);
         eventually(() -> assertThat(update(old)).contains(echo));
         passes(TestNode.LIMITS.syncTimeout());
         peer(old, B).settled();
         assertThat(update(old)).as("the same, only later").contains(echo);
-        ChannelUpdate otherwise = LocalGossip.channelUpdate(Party.CHAIN, ID, US.nodeKey(), A.id(), DEARER, true,
+        ChannelUpdate otherwise = LocalGossip.channelUpdate(Party.CHAIN, ID, US.signer(), A.id(), DEARER, true,
                 true, clock.seconds() + 20);
         third.sends(otherwise);
         eventually(() -> assertThat(update(old)).contains(otherwise));
@@ -174,7 +174,7 @@ class OneVoiceTest extends GossipFixture {
     void onlyTheEldestSpeaksForTheNodeAndOutdoesWhatPeersEcho() {
         hostedByTheFirst();
         assertThat(announcement(old)).isEqualTo(announcement(host)).isPresent();
-        NodeAnnouncement former = LocalGossip.nodeAnnouncement(US.nodeKey(), announcement(old).get().features(),
+        NodeAnnouncement former = LocalGossip.nodeAnnouncement(US.signer(), announcement(old).get().features(),
                 announcement(old).get().rgbColor(), announcement(old).get().alias(),
                 Bytes.fromHex("017f0000010001"), clock.seconds() + 50);
         third.sends(former);

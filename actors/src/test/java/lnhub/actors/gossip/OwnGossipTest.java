@@ -220,7 +220,7 @@ class OwnGossipTest extends GossipFixture {
     /** Time goes on while the answer is judged. A node of its own: two members of one would speak for each other. */
     @Test
     void anAnnouncementOfAFormerLifeIsOutdoneOnce() {
-        NodeAnnouncement former = LocalGossip.nodeAnnouncement(C.nodeKey(), Features.of(Features.BASIC_MPP),
+        NodeAnnouncement former = LocalGossip.nodeAnnouncement(C.signer(), Features.of(Features.BASIC_MPP),
                 Bytes.fromHex("010203"), Bytes32.ZEROES, Bytes.fromHex("017f0000010001"), clock.seconds() + 1_000);
         Queue<Runnable> held = new ConcurrentLinkedQueue<>();
         AtomicReference<BooleanSupplier> holds = new AtomicReference<>(() -> false);
@@ -277,7 +277,7 @@ class OwnGossipTest extends GossipFixture {
         // Signed by another, for the direction of the peer.
         int sign = A.id().compareTo(US.id());
         Party forger = Party.of(sign * C.id().compareTo(US.id()) > 0 ? 4 : 3);
-        ChannelUpdate forged = LocalGossip.channelUpdate(Party.CHAIN, ID, forger.nodeKey(), US.id(), Party.POLICY,
+        ChannelUpdate forged = LocalGossip.channelUpdate(Party.CHAIN, ID, forger.signer(), US.id(), Party.POLICY,
                 true, false, NOW);
         ChannelUpdate turned = new ChannelUpdate(forged.signature(), forged.chainHash(), ID, forged.timestamp(),
                 forged.messageFlags(), sign < 0 ? 0 : 1, forged.cltvExpiryDelta(), forged.htlcMinimumMsat(),

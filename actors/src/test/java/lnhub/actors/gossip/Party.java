@@ -3,6 +3,8 @@ package lnhub.actors.gossip;
 import lnhub.actors.chain.Unspent;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -35,11 +37,15 @@ record Party(PrivateKey nodeKey, PrivateKey fundingKey) {
         return nodeKey.publicKey();
     }
 
+    NodeSigner signer() {
+        return new LocalNodeSigner(nodeKey);
+    }
+
     ChannelAnnouncement announces(ShortChannelId id, Party other) {
         ChannelAnnouncement unsigned = LocalGossip.unsigned(CHAIN, id, Features.EMPTY, id(), other.id(),
                 fundingKey.publicKey(), other.fundingKey.publicKey());
-        return LocalGossip.assemble(unsigned, id(), LocalGossip.sign(unsigned, Bytes32.ZEROES, nodeKey, fundingKey),
-                LocalGossip.sign(unsigned, Bytes32.ZEROES, other.nodeKey, other.fundingKey));
+        return LocalGossip.assemble(unsigned, id(), LocalGossip.sign(unsigned, Bytes32.ZEROES, signer(), fundingKey),
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, other.signer(), other.fundingKey));
     }
 
     ChannelUpdate updates(ShortChannelId id, Party other, long timestamp) {
@@ -47,11 +53,11 @@ record Party(PrivateKey nodeKey, PrivateKey fundingKey) {
     }
 
     ChannelUpdate updates(ShortChannelId id, Party other, long timestamp, boolean announced) {
-        return LocalGossip.channelUpdate(CHAIN, id, nodeKey, other.id(), POLICY, true, announced, timestamp);
+        return LocalGossip.channelUpdate(CHAIN, id, signer(), other.id(), POLICY, true, announced, timestamp);
     }
 
     NodeAnnouncement announcesItself(long timestamp) {
-        return LocalGossip.nodeAnnouncement(nodeKey, Features.of(Features.BASIC_MPP), Bytes.fromHex("010203"),
+        return LocalGossip.nodeAnnouncement(signer(), Features.of(Features.BASIC_MPP), Bytes.fromHex("010203"),
                 Bytes32.ZEROES, Bytes.EMPTY, timestamp);
     }
 

@@ -26,7 +26,7 @@ class StrangerWithManyChannelsTest {
     private static final int CHANNELS = 10_000;
     private static final int LITTLE = 20_000;
 
-    private final GossipServices services = new GossipServices(US.nodeKey(),
+    private final GossipServices services = new GossipServices(US.signer(),
             GossipRules.standard(Party.CHAIN, US.id()), null, null, null, Clock.systemUTC(), null, null, null, null,
             () -> false);
     private final Graph graph = his();

@@ -51,7 +51,7 @@ class TermsAfterASilentMoveTest extends GossipFixture {
     }
 
     private TestNode nextHost() {
-        GossipServices services = new GossipServices(US.nodeKey(), GossipRules.standard(Party.CHAIN, US.id()),
+        GossipServices services = new GossipServices(US.signer(), GossipRules.standard(Party.CHAIN, US.id()),
                 Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0x010203, List.of()), chain, clock,
                 TestNode.LIMITS, Runnable::run, ofNext, id -> id, mayBeReplaced::get);
         return new TestNode(kit, US, chain, clock, TestNode.LIMITS, Runnable::run, _ -> GossipActor.create(services));

@@ -56,7 +56,7 @@ final class TestNode {
     TestNode(ActorTestKit kit, Party party, TestChain chain, Clock clock, GossipLimits limits, Executor judges,
             UnaryOperator<Behavior<GossipCommand>> around, Optional<GraphStore> store) {
         this.party = party;
-        this.gossip = kit.spawn(around.apply(GossipActor.create(new GossipServices(party.nodeKey(),
+        this.gossip = kit.spawn(around.apply(GossipActor.create(new GossipServices(party.signer(),
                 GossipRules.standard(Party.CHAIN, party.id()), Features.of(Features.BASIC_MPP),
                 () -> portrait, chain, clock, limits, judges, graph, id -> aliases.getOrDefault(id, id),
                 () -> false, ours::contains, store))));

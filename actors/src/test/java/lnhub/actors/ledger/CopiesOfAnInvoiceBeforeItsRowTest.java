@@ -36,6 +36,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,8 +122,8 @@ class CopiesOfAnInvoiceBeforeItsRowTest {
 
     private Invoices invoices(OperatorList<InvoiceView> into, Consumer<InvoiceView> news) {
         return Invoices.start(system, new InvoiceIssuer(InvoiceNetwork.REGTEST,
-                PrivateKey.wrap(TestStates.bytes32(1).toArray()), SecretSource.of(new SecureRandom())),
-                (channel, answer) -> { }, Clock.systemUTC(), into, news);
+                new LocalNodeSigner(PrivateKey.wrap(TestStates.bytes32(1).toArray())),
+                SecretSource.of(new SecureRandom())), (channel, answer) -> { }, Clock.systemUTC(), into, news);
     }
 
     private void pay(int deliveries, OperatorList<InvoiceView> into, Consumer<InvoiceView> news) throws Exception {

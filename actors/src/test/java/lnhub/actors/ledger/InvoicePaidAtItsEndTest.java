@@ -43,6 +43,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.signer.LocalNodeSigner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,8 +85,8 @@ class InvoicePaidAtItsEndTest {
         Cluster cluster = Cluster.get(kit.system());
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
         invoices = Invoices.start(kit.system(), new InvoiceIssuer(InvoiceNetwork.REGTEST,
-                PrivateKey.wrap(TestStates.bytes32(1).toArray()), SecretSource.of(new SecureRandom())),
-                (channel, answer) -> { }, time, ledger.invoiced(), news -> { });
+                new LocalNodeSigner(PrivateKey.wrap(TestStates.bytes32(1).toArray())),
+                SecretSource.of(new SecureRandom())), (channel, answer) -> { }, time, ledger.invoiced(), news -> { });
     }
 
     @AfterEach

@@ -32,6 +32,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.signer.LocalNodeSigner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -98,7 +99,8 @@ class PaidInvoiceWithoutItsRowTest {
     private void start(OperatorList<InvoiceView> list) throws Exception {
         kit = ActorTestKit.create(TestClusters.ofOne(JournalConfig.h2(folder)));
         invoices = Invoices.start(kit.system(), new InvoiceIssuer(InvoiceNetwork.REGTEST,
-                PrivateKey.wrap(TestStates.bytes32(1).toArray()), SecretSource.of(new SecureRandom())),
+                new LocalNodeSigner(PrivateKey.wrap(TestStates.bytes32(1).toArray())),
+                SecretSource.of(new SecureRandom())),
                 (channel, answer) -> answered.complete(answer), Clock.systemUTC(), list, news -> { });
     }
 

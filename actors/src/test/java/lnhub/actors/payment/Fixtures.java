@@ -25,6 +25,7 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
@@ -70,7 +71,7 @@ public final class Fixtures {
     }
 
     public static InvoiceIssuer issuer() {
-        return new InvoiceIssuer(InvoiceNetwork.REGTEST, NODE_KEY, secrets());
+        return new InvoiceIssuer(InvoiceNetwork.REGTEST, new LocalNodeSigner(NODE_KEY), secrets());
     }
 
     public static NewInvoice wanted(long amountMsat, Bytes32 preimage) {

@@ -46,6 +46,7 @@ import lnhub.protocol.onion.OnionPeeler;
 import lnhub.protocol.onion.PayloadResult;
 import lnhub.protocol.onion.PeelResult;
 import lnhub.protocol.onion.PeeledOnion;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
@@ -94,7 +95,7 @@ class SettlementTest {
         Cluster cluster = Cluster.get(system);
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
         invoices = Invoices.start(system, new InvoiceIssuer(
-                InvoiceNetwork.REGTEST, TestRoute.destinationKey(), Fixtures.secrets()),
+                InvoiceNetwork.REGTEST, new LocalNodeSigner(TestRoute.destinationKey()), Fixtures.secrets()),
                 channel, clock, Fixtures.unlisted(), news -> { });
         PaymentPorts.Settings settings = new PaymentPorts.Settings(5, Duration.ofMillis(300),
                 Duration.ofMillis(500));

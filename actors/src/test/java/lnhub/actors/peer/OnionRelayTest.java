@@ -25,6 +25,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.onionmessage.MessageOnion;
 import lnhub.protocol.onionmessage.PeeledMessage;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
@@ -47,8 +48,8 @@ class OnionRelayTest {
     private static final TlvStream.Tlv CONTENT = new TlvStream.Tlv(MessageOnion.INVOICE, Bytes.fromHex("0100"));
 
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, 1_000_000));
-    private final OnionRelay other = new OnionRelay(HUB, channels, _ -> { });
-    private final OnionRelay relay = new OnionRelay(HUB, channels, other::deliver);
+    private final OnionRelay other = new OnionRelay(new LocalNodeSigner(HUB), channels, _ -> { });
+    private final OnionRelay relay = new OnionRelay(new LocalNodeSigner(HUB), channels, other::deliver);
     private final Queue<Object> passedOn = new ConcurrentLinkedQueue<>();
     private final FakeSocket next = new FakeSocket(NEXT.publicKey(), passedOn, () -> 0);
 

@@ -118,6 +118,7 @@ class ChannelsInAnOutageTest {
         ChainView view = new ChainView(FakeChain.tipAt(FakeChain.HEIGHT), FakeChain.RATES, InstantSource.system(),
                 Duration.ofHours(1));
         return new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()),
+                TestStates.NODE_SIGNER,
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, tables, new SecureRandom(), ref -> false,
                         blind -> { }, () -> false));
     }

@@ -96,7 +96,8 @@ class NodeLooksAfterOpeningsTest {
             Schema.migrate(database);
             Cluster cluster = Cluster.get(kit.system());
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
-            new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()), new NodeActors.Outside(
+            new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()), TestStates.NODE_SIGNER,
+                    new NodeActors.Outside(
                     silentChain(), view, planted.apply(wallet), null, database, new SecureRandom(), ref -> false,
                     blind -> { }, () -> false));
             kit.createTestProbe().awaitAssert(() -> {

@@ -60,6 +60,7 @@ class OfferInvoicePartsTest {
         PaymentPath path = new PaymentPath(BlindedPath.of(RouteBlinding.create(ISSUER, List.of(ISSUER.publicKey()),
                 List.of(Bytes.EMPTY))), new PaymentPath.Terms(0, 0, 80, 1, 9_000));
         return Bolt12Invoice.answering(request, Optional.empty(),
-                Bolt12Invoice.write(request, List.of(path), features, now, TestStates.HASH, 5_001, ISSUER)).text();
+                Bolt12Invoice.unsigned(request, List.of(path), features, now, TestStates.HASH, 5_001,
+                ISSUER.publicKey()).sign(ISSUER)).text();
     }
 }

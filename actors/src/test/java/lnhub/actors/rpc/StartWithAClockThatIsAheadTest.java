@@ -74,7 +74,8 @@ class StartWithAClockThatIsAheadTest {
             Schema.migrate(database);
             Cluster cluster = Cluster.get(kit.system());
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
-            new NodeActors(kit.system(), settings, NodeSeed.of(TestStates.bytes32(2).toBytes()), new NodeActors.Outside(
+            new NodeActors(kit.system(), settings, NodeSeed.of(TestStates.bytes32(2).toBytes()), TestStates.NODE_SIGNER,
+                    new NodeActors.Outside(
                     silent, view, new FakeWallet(), null, database, new SecureRandom(), ref -> false, blind -> { },
                     () -> false));
 

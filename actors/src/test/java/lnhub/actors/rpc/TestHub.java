@@ -65,9 +65,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -159,7 +157,7 @@ public final class TestHub implements AutoCloseable {
                 LearnedPairs.open(database, ForkJoinPool.commonPool(), Clock.systemUTC()),
                 feeds.forApi(false, _ -> CompletableFuture.completedFuture(7L)),
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
-                hash -> Secp256k1.sign(hash, PrivateKey.wrap(TestStates.bytes32(1).toArray())),
+                TestStates.NODE_SIGNER,
                 () -> CompletableFuture.completedFuture(null), null, null);
         api = new HubApi(services);
     }
@@ -226,7 +224,7 @@ public final class TestHub implements AutoCloseable {
     ChannelState record(int n, ChannelState before, Command cause, Event event, Effect... effects) {
         channels.records().tell(new ChannelRecords.Step(before, cause,
                 new Decision.Recorded(Link.DOWN, List.of(event), List.of(effects)),
-                new OnionKey(PrivateKey.wrap(TestStates.bytes32(1).toArray())), RECORDED_MS));
+                new OnionKey(TestStates.NODE_SIGNER), RECORDED_MS));
         return show(n, before.apply(event));
     }
 

@@ -23,6 +23,8 @@ import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.onion.FailureOnion;
+import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -36,6 +38,8 @@ import lnhub.protocol.units.ShortChannelId;
 /** States of a channel, made of the events that lead to them. Channels are numbered from 1. */
 public final class TestStates {
     public static final PublicKey NODE = key(1);
+    /** Of {@link #NODE}; no seed gives its key. */
+    public static final NodeSigner NODE_SIGNER = new LocalNodeSigner(PrivateKey.wrap(bytes32(1).toArray()));
     public static final PublicKey PEER = key(2);
     static final long CAPACITY_SAT = 1_000_000;
     static final long PUSHED_MSAT = 100_000_000;

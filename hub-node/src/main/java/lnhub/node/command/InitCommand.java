@@ -18,6 +18,7 @@ import lnhub.node.seed.SeedFile;
 import lnhub.node.seed.Terminal;
 import lnhub.node.seed.TypedSeed;
 import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.signer.LocalNodeSigner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -89,7 +90,7 @@ final class InitCommand implements Callable<Integer> {
 
         PrintWriter out = spec.commandLine().getOut();
         NodeSeed seed = plain.open(passphrase);
-        out.println("Node " + seed.nodeKey().publicKey());
+        out.println("Node " + new LocalNodeSigner(seed.nodeKey()).nodeId());
         out.println();
         if (restore) {
             explainRestore(out, plain);

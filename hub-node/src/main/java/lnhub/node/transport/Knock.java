@@ -5,9 +5,8 @@ import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.peer.Transport;
-import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.Message;
@@ -29,7 +28,7 @@ public final class Knock implements Transport.Inbound {
             byte[] entropy = new byte[Bytes32.SIZE];
             random.nextBytes(entropy);
             Knock knock = new Knock();
-            try (Transport transport = new LightningTransport(NodeSeed.of(Bytes.wrap(entropy)).nodeKey(), _ -> knock,
+            try (Transport transport = new LightningTransport(PrivateKey.wrap(entropy), _ -> knock,
                     TransportSettings.DEFAULT, random)) {
                 return transport.dial(nodeId, address.getHostString(), address.getPort())
                         .thenCompose(_ -> knock.heard).toCompletableFuture().join();

@@ -40,6 +40,7 @@ import java.util.function.Consumer;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.node.transport.NoiseConnection.Opener;
+import lnhub.protocol.crypto.Ecdh;
 import lnhub.protocol.crypto.NoiseHandshake;
 import lnhub.protocol.crypto.NoiseHandshake.Established;
 import lnhub.protocol.crypto.PrivateKey;
@@ -63,7 +64,7 @@ public final class LightningTransport implements Transport {
     /** Likewise of dials through the proxy, which keep a socket of Tor's for up to a minute. */
     private static final int MAX_PROXIED = 1_024;
 
-    private final PrivateKey nodeKey;
+    private final Ecdh nodeKey;
     private final Acceptor acceptor;
     private final TransportSettings settings;
     private final SecureRandom random;
@@ -86,12 +87,12 @@ public final class LightningTransport implements Transport {
 
     /** @param random for ephemeral keys: it must be unpredictable */
     public LightningTransport(
-            PrivateKey nodeKey, Acceptor acceptor, TransportSettings settings, SecureRandom random) {
+            Ecdh nodeKey, Acceptor acceptor, TransportSettings settings, SecureRandom random) {
         this(nodeKey, acceptor, settings, random, new MultiThreadIoEventLoopGroup(settings.ioThreads(),
                 Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory()), true);
     }
 
-    private LightningTransport(PrivateKey nodeKey, Acceptor acceptor, TransportSettings settings, SecureRandom random,
+    private LightningTransport(Ecdh nodeKey, Acceptor acceptor, TransportSettings settings, SecureRandom random,
             MultiThreadIoEventLoopGroup threads, boolean ownThreads) {
         this.nodeKey = nodeKey;
         this.acceptor = acceptor;
@@ -106,7 +107,7 @@ public final class LightningTransport implements Transport {
     }
 
     /** Another node's, on the threads of this one, which must outlive it: one process can play thousands of nodes. */
-    public LightningTransport sharing(PrivateKey otherNodeKey, Acceptor otherAcceptor) {
+    public LightningTransport sharing(Ecdh otherNodeKey, Acceptor otherAcceptor) {
         return new LightningTransport(otherNodeKey, otherAcceptor, settings, random, threads, false);
     }
 

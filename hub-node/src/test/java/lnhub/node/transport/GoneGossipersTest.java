@@ -48,6 +48,7 @@ import lnhub.actors.peer.Intake;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -88,7 +89,8 @@ class GoneGossipersTest {
             """));
     private final TestProbe<Void> probe = kit.createTestProbe();
     private final GraphView graph = new GraphView();
-    private final ActorRef<GossipCommand> gossip = kit.spawn(GossipActor.create(new GossipServices(secret(2),
+    private final ActorRef<GossipCommand> gossip =
+            kit.spawn(GossipActor.create(new GossipServices(new LocalNodeSigner(secret(2)),
             GossipRules.standard(CHAIN, secret(2).publicKey()), Features.EMPTY,
             () -> new NodePortrait("", 0, List.of()), chainOfDust(),
             Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC),
@@ -141,7 +143,7 @@ class GoneGossipersTest {
             peer.send(peer.actThree(secret(10 + number), secret(2).publicKey()));
             peer.send(peer.frame(new Init(InitMessages.OURS, List.of(), TlvStream.EMPTY)));
             peer.send(peer.frame(announcement(id)));
-            peer.send(peer.frame(LocalGossip.channelUpdate(CHAIN, id, ONE, OTHER.publicKey(),
+            peer.send(peer.frame(LocalGossip.channelUpdate(CHAIN, id, new LocalNodeSigner(ONE), OTHER.publicKey(),
                     new RelayPolicy(0, 0, 80, 1, 1_000), true, true, NOW)));
             probe.awaitAssert(SOON, Duration.ofMillis(5), () ->
                     assertThat(graph.graph().channel(id).filter(Channel::hasUpdate)).isPresent());
@@ -152,8 +154,9 @@ class GoneGossipersTest {
     private static ChannelAnnouncement announcement(ShortChannelId id) {
         ChannelAnnouncement unsigned = LocalGossip.unsigned(CHAIN, id, Features.EMPTY, ONE.publicKey(),
                 OTHER.publicKey(), ONE.publicKey(), OTHER.publicKey());
-        return LocalGossip.assemble(unsigned, ONE.publicKey(), LocalGossip.sign(unsigned, Bytes32.ZEROES, ONE, ONE),
-                LocalGossip.sign(unsigned, Bytes32.ZEROES, OTHER, OTHER));
+        return LocalGossip.assemble(unsigned, ONE.publicKey(),
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, new LocalNodeSigner(ONE), ONE),
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, new LocalNodeSigner(OTHER), OTHER));
     }
 
     private static Chain chainOfDust() {

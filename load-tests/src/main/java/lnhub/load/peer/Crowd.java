@@ -39,6 +39,7 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
@@ -88,7 +89,7 @@ public final class Crowd implements AutoCloseable {
         this.habits = new SyntheticChannel.Habits(threads, gatherMs, checkEvery,
                 new SyntheticChannel.Heard());
         this.seed = NodeSeed.of(Hashes.sha256(Long.toString(seed).getBytes()).toBytes());
-        this.onions = new OnionKey(key(0));
+        this.onions = new OnionKey(new LocalNodeSigner(key(0)));
         this.transport = new LightningTransport(key(0), connection -> null, TransportSettings.DEFAULT,
                 new SecureRandom());
         for (int number = 1; number <= size; number++) {

@@ -57,9 +57,10 @@ final class Announcing {
             return;
         }
         ChannelParams params = state.funded().params();
-        Bytes32 hash = GossipSigning.signedHash(unsigned(state, context));
+        ChannelAnnouncement unsigned = unsigned(state, context);
+        Bytes32 hash = GossipSigning.signedHash(unsigned);
         draft.effect(new Effect.Send(new AnnouncementSignatures(params.channelId(),
-                state.funded().shortChannelId().orElseThrow(), context.nodeKey().sign(hash),
+                state.funded().shortChannelId().orElseThrow(), context.nodeKey().signChannelAnnouncement(unsigned),
                 context.signer().signFunding(hash), TlvStream.EMPTY)));
         state.funded().remoteHalf().ifPresent(half -> draft.effect(
                 new Effect.AnnounceChannel(complete(state, half, context), params.capacitySat(),
@@ -129,8 +130,9 @@ final class Announcing {
     }
 
     private static ChannelAnnouncement complete(Normal state, Event.AnnouncementSigned half, Context context) {
-        Bytes32 hash = GossipSigning.signedHash(unsigned(state, context));
-        Signature node = context.nodeKey().sign(hash);
+        ChannelAnnouncement unsigned = unsigned(state, context);
+        Bytes32 hash = GossipSigning.signedHash(unsigned);
+        Signature node = context.nodeKey().signChannelAnnouncement(unsigned);
         Signature funding = context.signer().signFunding(hash);
         return weAreNode1(state.funded().params())
                 ? announcement(state, context, node, half.nodeSignature(), funding, half.bitcoinSignature())

@@ -12,6 +12,7 @@ import lnhub.protocol.onion.PeelResult;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelAnnouncement;
 
 /**
  * The world as a decision may see it; everything that is not the channel's own state.
@@ -101,7 +102,7 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
         /** The same for an HTLC whose onion was accepted: whatever others have brought since, it is no replay. */
         PeelResult peelAccepted(Bytes onion, Bytes32 paymentHash, Optional<PublicKey> pathKey);
 
-        /** Signs gossip with the node id's secret. */
-        Signature sign(Bytes32 hash);
+        /** Our node_signature (BOLT 7). */
+        Signature signChannelAnnouncement(ChannelAnnouncement announcement);
     }
 }

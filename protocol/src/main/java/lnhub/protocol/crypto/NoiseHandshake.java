@@ -21,13 +21,13 @@ public final class NoiseHandshake {
 
     /** The side that dials. */
     public static final class Initiator {
-        private final PrivateKey local;
+        private final Ecdh local;
         private final PublicKey remote;
         private final PrivateKey ephemeral;
         private final NoiseState state;
         private PublicKey remoteEphemeral;
 
-        public Initiator(PrivateKey local, PublicKey remote, PrivateKey ephemeral) {
+        public Initiator(Ecdh local, PublicKey remote, PrivateKey ephemeral) {
             this.local = local;
             this.remote = remote;
             this.ephemeral = ephemeral;
@@ -58,11 +58,11 @@ public final class NoiseHandshake {
 
     /** The side that answers. */
     public static final class Responder {
-        private final PrivateKey local;
+        private final Ecdh local;
         private final PrivateKey ephemeral;
         private final NoiseState state;
 
-        public Responder(PrivateKey local, PrivateKey ephemeral) {
+        public Responder(Ecdh local, PrivateKey ephemeral) {
             this.local = local;
             this.ephemeral = ephemeral;
             this.state = new NoiseState(local.publicKey());

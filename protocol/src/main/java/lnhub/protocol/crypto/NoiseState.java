@@ -24,8 +24,8 @@ final class NoiseState {
     }
 
     /** Derives the next chaining key and temporary key from an ECDH. */
-    void mixKey(PrivateKey secret, PublicKey point) {
-        byte[][] keys = hkdf(chainingKey.unsafeArray(), Secp256k1.ecdh(secret, point).unsafeArray());
+    void mixKey(Ecdh secret, PublicKey point) {
+        byte[][] keys = hkdf(chainingKey.unsafeArray(), secret.ecdh(point).unsafeArray());
         chainingKey = Bytes32.wrap(keys[0]);
         temporary = new Aead(keys[1]);
     }
@@ -57,7 +57,7 @@ final class NoiseState {
     }
 
     /** Reads such an act. @return the peer's ephemeral key */
-    PublicKey readActWithKey(int act, byte[] message, PrivateKey secret) throws HandshakeFailed {
+    PublicKey readActWithKey(int act, byte[] message, Ecdh secret) throws HandshakeFailed {
         requireForm(act, message, NoiseHandshake.ACT_ONE_SIZE);
         PublicKey ephemeral = key(act, Arrays.copyOfRange(message, 1, 34));
         mixHash(ephemeral.unsafeArray());

@@ -1,9 +1,10 @@
 package lnhub.protocol.crypto;
 
 import java.security.MessageDigest;
+import lnhub.protocol.units.Bytes32;
 
 /** A secp256k1 secret, 32 bytes. It never prints itself: not in logs, messages or exception texts. */
-public final class PrivateKey {
+public final class PrivateKey implements Ecdh {
     private final byte[] value;
     private volatile PublicKey publicKey;
 
@@ -25,6 +26,7 @@ public final class PrivateKey {
     }
 
     /** The point of this secret; computed once. */
+    @Override
     public PublicKey publicKey() {
         PublicKey key = publicKey;
         if (key == null) {
@@ -32,6 +34,16 @@ public final class PrivateKey {
             publicKey = key;
         }
         return key;
+    }
+
+    @Override
+    public Bytes32 ecdh(PublicKey point) {
+        return Secp256k1.ecdh(this, point);
+    }
+
+    @Override
+    public Bytes32 ecdh(PublicKey point, Bytes32 tweak) {
+        return Secp256k1.ecdh(Secp256k1.multiply(this, tweak), point);
     }
 
     @Override

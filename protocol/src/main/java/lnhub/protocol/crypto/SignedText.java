@@ -3,7 +3,6 @@ package lnhub.protocol.crypto;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.Function;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -24,15 +23,12 @@ public final class SignedText {
     private SignedText() {
     }
 
-    /**
-     * @param once whether it is hashed once, for readers other than {@link #signer}, and not twice
-     * @param key  signs a hash as {@code signer}
-     */
-    public static String sign(Bytes text, boolean once, PublicKey signer, Function<Bytes32, Signature> key) {
+    /** @param once whether it is hashed once, for readers other than {@link #signer}, and not twice */
+    public static String sign(Bytes text, boolean once, PrivateKey key) {
         Bytes32 hash = once ? Hashes.sha256(BEGINNING, text.unsafeArray()) : hash(text);
-        Signature signature = key.apply(hash);
+        Signature signature = Secp256k1.sign(hash, key);
         byte[] signed = new byte[SIZE];
-        signed[0] = (byte) (FIRST_HEADER + Secp256k1.recoveryId(hash, signature, signer));
+        signed[0] = (byte) (FIRST_HEADER + Secp256k1.recoveryId(hash, signature, key.publicKey()));
         System.arraycopy(signature.unsafeArray(), 0, signed, 1, Signature.SIZE);
         return encode(signed);
     }

@@ -48,16 +48,23 @@ public record Bolt12Invoice(TlvStream records, InvoiceRequest request, List<Paym
     /** As in BOLT 11. */
     private static final int TIMESTAMP_BITS = 35;
 
+    /** An invoice before its issuer has signed it. */
+    public record Unsigned(TlvStream records) {
+        /** The encoded records with their signature. @param key that of invoice_node_id */
+        public Bytes sign(PrivateKey key) {
+            return TlvCodec.encode(MerkleSignature.sign(NAME, Rules.copy(records), key));
+        }
+    }
+
     /** One that is paid within {@link #DEFAULT_EXPIRY_SECONDS}. */
-    public static Bytes write(InvoiceRequest request, List<PaymentPath> paths, Features features, long createdAt,
-            Bytes32 paymentHash, long amountMsat, PrivateKey nodeKey) {
-        return TlvCodec.encode(MerkleSignature.sign(NAME, Rules.copy(request.records())
+    public static Unsigned unsigned(InvoiceRequest request, List<PaymentPath> paths, Features features, long createdAt,
+            Bytes32 paymentHash, long amountMsat, PublicKey nodeId) {
+        return new Unsigned(Rules.copy(request.records())
                 .put(PATHS, out -> paths.forEach(path -> path.path().write(out)))
                 .put(BLINDEDPAY, out -> paths.forEach(path -> path.terms().write(out)))
                 .put(FEATURES, Optional.of(features.bits()).filter(bits -> !bits.isEmpty()), WireWriter::bytes)
                 .put(CREATED_AT, out -> out.truncated(createdAt)).put(PAYMENT_HASH, paymentHash.toBytes())
-                .put(AMOUNT, out -> out.truncated(amountMsat)).put(NODE_ID, out -> out.bytes(nodeKey.publicKey())),
-                nodeKey));
+                .put(AMOUNT, out -> out.truncated(amountMsat)).put(NODE_ID, out -> out.bytes(nodeId)).build());
     }
 
     /** Whether a text is meant to be one. */

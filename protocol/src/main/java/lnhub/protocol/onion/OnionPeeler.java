@@ -4,8 +4,8 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 import javax.crypto.Mac;
+import lnhub.protocol.crypto.Ecdh;
 import lnhub.protocol.crypto.Hashes;
-import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.Bytes;
@@ -21,42 +21,33 @@ public final class OnionPeeler {
     }
 
     /**
-     * @param nodeKey our node's secret, or the blinded one ({@link RouteBlinding}) inside a blinded route
      * @param onion 1366 bytes
      * @param associatedData the payment hash, which the onion's HMACs commit to
      * @throws IllegalArgumentException when the onion is not 1366 bytes, which the message codec rules out
      */
-    public static PeelResult peel(PrivateKey nodeKey, Bytes onion, Bytes32 associatedData) {
-        return peel(nodeKey, onion, associatedData.toBytes());
+    public static PeelResult peel(Ecdh nodeKey, Bytes onion, Bytes32 associatedData) {
+        return peel(nodeKey, onion, associatedData, Optional.empty());
     }
 
     /** The same for an HTLC that may have come with a path_key (BOLT 4, "Onion Decryption"). */
-    public static PeelResult peel(PrivateKey nodeKey, Bytes onion, Bytes32 associatedData,
-            Optional<PublicKey> pathKey) {
-        if (pathKey.isEmpty()) {
-            return peel(nodeKey, onion, associatedData);
+    public static PeelResult peel(Ecdh nodeKey, Bytes onion, Bytes32 associatedData, Optional<PublicKey> pathKey) {
+        if (pathKey.isPresent() && !Secp256k1.isValid(pathKey.get())) {
+            return bad(FailureMessage.INVALID_ONION_BLINDING, onion.unsafeArray());
         }
-        return Secp256k1.isValid(pathKey.get())
-                ? peel(RouteBlinding.blindedKey(nodeKey, pathKey.get()), onion, associatedData)
-                : bad(FailureMessage.INVALID_ONION_BLINDING, onion.unsafeArray());
-    }
-
-    /** For onion messages, whose associated data is empty (BOLT 4, "Onion Messages"). */
-    static PeelResult peel(PrivateKey nodeKey, Bytes onion, Bytes associatedData) {
         if (onion.length() != Sphinx.ONION_SIZE) {
             throw new IllegalArgumentException("an onion has 1366 bytes, got " + onion.length());
         }
-        return open(nodeKey, onion.unsafeArray(), associatedData);
+        return open(nodeKey, pathKey, onion.unsafeArray(), associatedData.toBytes());
     }
 
-    /** The packet of an onion_message, which may have any size. */
-    public static Optional<PeeledOnion> peelMessage(PrivateKey blindedKey, Bytes packet) {
-        return packet.length() > Sphinx.FRAME_SIZE + Sphinx.MAC_SIZE
-                && open(blindedKey, packet.unsafeArray(), Bytes.EMPTY) instanceof PeelResult.Peeled(PeeledOnion onion)
-                ? Optional.of(onion) : Optional.empty();
+    /** The packet of an onion_message, which may have any size and has no associated data. */
+    public static Optional<PeeledOnion> peelMessage(Ecdh nodeKey, PublicKey pathKey, Bytes packet) {
+        return packet.length() > Sphinx.FRAME_SIZE + Sphinx.MAC_SIZE && Secp256k1.isValid(pathKey)
+                && open(nodeKey, Optional.of(pathKey), packet.unsafeArray(), Bytes.EMPTY)
+                        instanceof PeelResult.Peeled(PeeledOnion onion) ? Optional.of(onion) : Optional.empty();
     }
 
-    private static PeelResult open(PrivateKey nodeKey, byte[] raw, Bytes associatedData) {
+    private static PeelResult open(Ecdh nodeKey, Optional<PublicKey> pathKey, byte[] raw, Bytes associatedData) {
         if (raw[0] != 0) {
             return bad(FailureMessage.INVALID_ONION_VERSION, raw);
         }
@@ -64,7 +55,8 @@ public final class OnionPeeler {
         Bytes32 secret;
         try {
             ephemeral = PublicKey.wrap(Arrays.copyOfRange(raw, Sphinx.KEY_OFFSET, Sphinx.PAYLOADS_OFFSET));
-            secret = Secp256k1.ecdh(nodeKey, ephemeral);
+            secret = pathKey.isEmpty() ? nodeKey.ecdh(ephemeral)
+                    : RouteBlinding.blindedEcdh(nodeKey, pathKey.get(), ephemeral);
         } catch (IllegalArgumentException notAPoint) {
             return bad(FailureMessage.INVALID_ONION_KEY, raw);
         }

@@ -9,6 +9,7 @@ import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import lnhub.protocol.crypto.Ecdh;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
@@ -45,11 +46,10 @@ public final class RouteBlinding {
     /**
      * What a node of the route gets.
      *
-     * @param blindedKey the secret with which {@link OnionPeeler} opens an onion built for the blinded node id
      * @param recipientData the decrypted encrypted_data_tlv stream
      * @param nextPathKey for the next node, unless the data overrides it
      */
-    public record Unblinded(PrivateKey blindedKey, Bytes recipientData, PublicKey nextPathKey) {
+    public record Unblinded(Bytes recipientData, PublicKey nextPathKey) {
     }
 
     /**
@@ -78,20 +78,23 @@ public final class RouteBlinding {
      * @param pathKey from the previous node's message, or the payload's current_path_key
      * @return empty when the path key is no point or the data does not decrypt: it was not made for this node
      */
-    public static Optional<Unblinded> unblind(PrivateKey nodeKey, PublicKey pathKey, Bytes encryptedRecipientData) {
+    public static Optional<Unblinded> unblind(Ecdh nodeKey, PublicKey pathKey, Bytes encryptedRecipientData) {
         if (!Secp256k1.isValid(pathKey)) {
             return Optional.empty();
         }
-        Bytes32 shared = Secp256k1.ecdh(nodeKey, pathKey);
-        return decrypt(shared, encryptedRecipientData).map(data -> new Unblinded(
-                Secp256k1.multiply(nodeKey, tweak(shared)),
-                data,
+        Bytes32 shared = nodeKey.ecdh(pathKey);
+        return decrypt(shared, encryptedRecipientData).map(data -> new Unblinded(data,
                 Secp256k1.multiply(pathKey, Sphinx.blindingFactor(pathKey, shared))));
     }
 
-    /** The secret of our blinded node id, to open an onion before its payload shows the encrypted data. */
-    public static PrivateKey blindedKey(PrivateKey nodeKey, PublicKey pathKey) {
-        return Secp256k1.multiply(nodeKey, tweak(Secp256k1.ecdh(nodeKey, pathKey)));
+    /** Our node id in the route that this path key belongs to. */
+    public static PublicKey blindedNodeId(Ecdh nodeKey, PublicKey pathKey) {
+        return Secp256k1.multiply(nodeKey.publicKey(), tweak(nodeKey.ecdh(pathKey)));
+    }
+
+    /** The ECDH of our blinded node id and a point, to open an onion before its payload shows the encrypted data. */
+    static Bytes32 blindedEcdh(Ecdh nodeKey, PublicKey pathKey, PublicKey point) {
+        return nodeKey.ecdh(point, tweak(nodeKey.ecdh(pathKey)));
     }
 
     private static Bytes32 tweak(Bytes32 shared) {

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.blinding.RecipientData;
+import lnhub.protocol.crypto.Ecdh;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.onion.OnionBuilder;
 import lnhub.protocol.onion.OnionPeeler;
 import lnhub.protocol.onion.PeeledOnion;
@@ -80,9 +80,8 @@ public final class MessageOnion {
     }
 
     /** Empty where the BOLT has the message ignored. */
-    public static Optional<PeeledMessage> peel(PrivateKey nodeKey, OnionMessage message) {
-        Optional<PeeledOnion> onion = Optional.of(message.pathKey()).filter(Secp256k1::isValid)
-                .flatMap(key -> OnionPeeler.peelMessage(RouteBlinding.blindedKey(nodeKey, key), message.packet()));
+    public static Optional<PeeledMessage> peel(Ecdh nodeKey, OnionMessage message) {
+        Optional<PeeledOnion> onion = OnionPeeler.peelMessage(nodeKey, message.pathKey(), message.packet());
         try {
             return onion.isEmpty() ? Optional.empty() : read(nodeKey, message.pathKey(), onion.get());
         } catch (MalformedMessage unreadable) {
@@ -90,7 +89,7 @@ public final class MessageOnion {
         }
     }
 
-    private static Optional<PeeledMessage> read(PrivateKey nodeKey, PublicKey pathKey, PeeledOnion onion)
+    private static Optional<PeeledMessage> read(Ecdh nodeKey, PublicKey pathKey, PeeledOnion onion)
             throws MalformedMessage {
         TlvFields fields = TlvFields.of(onion.payload());
         Optional<RouteBlinding.Unblinded> opened = RouteBlinding.unblind(nodeKey, pathKey,

@@ -36,8 +36,7 @@ class SignedTextTest {
             byte[] secret = new byte[32];
             Arrays.fill(secret, (byte) n);
             PrivateKey key = PrivateKey.wrap(secret);
-            String signature = SignedText.sign(text("text " + n), false, key.publicKey(),
-                    hash -> Secp256k1.sign(hash, key));
+            String signature = SignedText.sign(text("text " + n), false, key);
             assertThat(SignedText.signer(text("text " + n), signature)).contains(key.publicKey());
         }
     }

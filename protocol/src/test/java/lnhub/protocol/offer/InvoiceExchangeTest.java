@@ -14,6 +14,7 @@ import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.invoice.Invoice;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
@@ -49,8 +50,9 @@ class InvoiceExchangeTest {
     }
 
     static Bytes invoice() throws MalformedMessage {
-        return Bolt12Invoice.write(InvoiceRequest.decode(request().signed(PAYER)), List.of(PATH), Features.EMPTY, NOW,
-                SEAL, 5_000, ISSUER);
+        return new LocalNodeSigner(ISSUER).signBolt12Invoice(Bolt12Invoice.unsigned(
+                InvoiceRequest.decode(request().signed(PAYER)), List.of(PATH), Features.EMPTY, NOW, SEAL, 5_000,
+                ISSUER.publicKey()));
     }
 
     /** @param hex empty: without that record */

@@ -91,8 +91,11 @@ class OnionVectorsTest {
             PrivateKey nodeKey = Vectors.secret(hop.get("node_privkey"));
             PublicKey pathKey = Vectors.point(hop.get("path_key"));
             assertThat(RouteBlinding.unblind(nodeKey, pathKey, expected.get(i).encryptedRecipientData()))
-                    .contains(new RouteBlinding.Unblinded(Vectors.secret(hop.get("blinded_privkey")),
+                    .contains(new RouteBlinding.Unblinded(
                             Vectors.bytes(hop.get("decrypted_data")), Vectors.point(hop.get("next_path_key"))));
+            PrivateKey blinded = Vectors.secret(hop.get("blinded_privkey"));
+            assertThat(RouteBlinding.blindedNodeId(nodeKey, pathKey)).isEqualTo(blinded.publicKey());
+            assertThat(RouteBlinding.blindedEcdh(nodeKey, pathKey, pathKey)).isEqualTo(blinded.ecdh(pathKey));
         }
     }
 
@@ -120,9 +123,9 @@ class OnionVectorsTest {
             assertThat(onion).isEqualTo(Vectors.bytes(hops.get(i).get("onion")));
             PrivateKey nodeKey = Vectors.secret(hops.get(i).get("node_privkey"));
             // Alice is outside the route, and Bob gets the path key only inside his payload
-            PrivateKey key = i < 2 ? nodeKey
-                    : RouteBlinding.blindedKey(nodeKey, Vectors.point(hops.get(i - 1).get("next_path_key")));
-            PeeledOnion peeled = peeled(OnionPeeler.peel(key, onion, associatedData));
+            Optional<PublicKey> pathKey = i < 2 ? Optional.empty()
+                    : Optional.of(Vectors.point(hops.get(i - 1).get("next_path_key")));
+            PeeledOnion peeled = peeled(OnionPeeler.peel(nodeKey, onion, associatedData, pathKey));
             assertThat(peeled.payload()).isEqualTo(payloads.get(i));
             assertThat(peeled.last()).isEqualTo(i == hops.size() - 1);
             onion = peeled.nextOnion();
@@ -159,8 +162,7 @@ class OnionVectorsTest {
             assertThat(message.slice(37, message.length())).isEqualTo(onion);
             PublicKey pathKey = PublicKey.wrap(message.slice(2, 35).toArray());
             PrivateKey nodeKey = Vectors.secret(decrypt.get(i).get("privkey"));
-            PeeledOnion peeled =
-                    peeled(OnionPeeler.peel(RouteBlinding.blindedKey(nodeKey, pathKey), onion, Bytes.EMPTY));
+            PeeledOnion peeled = OnionPeeler.peelMessage(nodeKey, pathKey, onion).orElseThrow();
             assertThat(peeled.payload()).isEqualTo(payloads.get(i));
             Bytes encrypted = Vectors.bytes(route.get(i).get("encrypted_recipient_data"));
             assertThat(RouteBlinding.unblind(nodeKey, pathKey, encrypted).orElseThrow().recipientData())

@@ -4,6 +4,7 @@ import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -41,16 +42,16 @@ public final class LocalGossip {
      * @param policy its maximum no more than the capacity and what the peer lets be in flight
      * @param timestamp seconds since the epoch, from {@link #nextTimestamp}
      */
-    public static ChannelUpdate channelUpdate(Bytes32 chainHash, ShortChannelId shortChannelId, PrivateKey nodeKey,
+    public static ChannelUpdate channelUpdate(Bytes32 chainHash, ShortChannelId shortChannelId, NodeSigner signer,
             PublicKey remoteNodeId, RelayPolicy policy, boolean enabled, boolean announced, long timestamp) {
         if (policy.htlcMinimumMsat() > policy.htlcMaximumMsat()) {
             throw new IllegalArgumentException("htlc_minimum_msat above htlc_maximum_msat: " + policy);
         }
-        int direction = nodeKey.publicKey().compareTo(remoteNodeId) < 0 ? 0 : 1;
+        int direction = signer.nodeId().compareTo(remoteNodeId) < 0 ? 0 : 1;
         return signed(new ChannelUpdate(UNSIGNED, chainHash, shortChannelId, timestamp,
                 announced ? 1 : 1 | DONT_FORWARD, direction | (enabled ? 0 : 2), policy.cltvExpiryDelta(),
                 policy.htlcMinimumMsat(), policy.feeBaseMsat(), policy.feeProportionalMillionths(),
-                policy.htlcMaximumMsat(), policy.inbound().encode()), shortChannelId, nodeKey);
+                policy.htlcMaximumMsat(), policy.inbound().encode()), shortChannelId, signer);
     }
 
     /**
@@ -58,9 +59,9 @@ public final class LocalGossip {
      *
      * @param update of ours
      */
-    public static ChannelUpdate signed(ChannelUpdate update, ShortChannelId name, PrivateKey nodeKey) {
+    public static ChannelUpdate signed(ChannelUpdate update, ShortChannelId name, NodeSigner signer) {
         ChannelUpdate unsigned = named(update, name, update.messageFlags(), UNSIGNED);
-        return named(update, name, update.messageFlags(), Secp256k1.sign(GossipSigning.signedHash(unsigned), nodeKey));
+        return named(update, name, update.messageFlags(), signer.signChannelUpdate(unsigned));
     }
 
     /** What a peer has signed under our alias for the channel is for us alone: nobody else could check it. */
@@ -82,7 +83,7 @@ public final class LocalGossip {
      * @param alias UTF-8, filled up with zero bytes
      * @param addresses descriptors in ascending order, at most one DNS hostname
      */
-    public static NodeAnnouncement nodeAnnouncement(PrivateKey nodeKey, Features features, Bytes rgbColor,
+    public static NodeAnnouncement nodeAnnouncement(NodeSigner signer, Features features, Bytes rgbColor,
             Bytes32 alias, Bytes addresses, long timestamp) {
         if (rgbColor.length() != 3) {
             throw new IllegalArgumentException("rgb_color has 3 bytes, not " + rgbColor.length());
@@ -90,9 +91,9 @@ public final class LocalGossip {
         if (!AddressDescriptors.areComplete(addresses) || AddressDescriptors.hostnames(addresses) > 1) {
             throw new IllegalArgumentException("an address is cut off, or there are several DNS hostnames");
         }
-        NodeAnnouncement unsigned = new NodeAnnouncement(UNSIGNED, features, timestamp, nodeKey.publicKey(), rgbColor,
+        NodeAnnouncement unsigned = new NodeAnnouncement(UNSIGNED, features, timestamp, signer.nodeId(), rgbColor,
                 alias, addresses, Bytes.EMPTY);
-        return new NodeAnnouncement(Secp256k1.sign(GossipSigning.signedHash(unsigned), nodeKey), features, timestamp,
+        return new NodeAnnouncement(signer.signNodeAnnouncement(unsigned), features, timestamp,
                 unsigned.nodeId(), rgbColor, alias, addresses, unsigned.extra());
     }
 
@@ -108,10 +109,10 @@ public final class LocalGossip {
 
     /** Our half (BOLT 7, "The announcement_signatures Message"). Only once the funding cannot be reorganised out. */
     public static AnnouncementSignatures sign(
-            ChannelAnnouncement unsigned, Bytes32 channelId, PrivateKey nodeKey, PrivateKey fundingKey) {
-        Bytes32 hash = GossipSigning.signedHash(unsigned);
-        return new AnnouncementSignatures(channelId, unsigned.shortChannelId(), Secp256k1.sign(hash, nodeKey),
-                Secp256k1.sign(hash, fundingKey), TlvStream.EMPTY);
+            ChannelAnnouncement unsigned, Bytes32 channelId, NodeSigner signer, PrivateKey fundingKey) {
+        return new AnnouncementSignatures(channelId, unsigned.shortChannelId(),
+                signer.signChannelAnnouncement(unsigned),
+                Secp256k1.sign(GossipSigning.signedHash(unsigned), fundingKey), TlvStream.EMPTY);
     }
 
     /** Whether the peer's half is right. If not: a warning, and the connection or the channel may be closed. */

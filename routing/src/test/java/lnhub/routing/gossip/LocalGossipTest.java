@@ -25,8 +25,8 @@ class LocalGossipTest {
         ChannelAnnouncement byA = unsigned(A, B);
         ChannelAnnouncement byB = unsigned(B, A);
         assertThat(byA).isEqualTo(byB);
-        AnnouncementSignatures fromA = LocalGossip.sign(byA, CHANNEL_ID, A.nodeKey(), A.fundingKey());
-        AnnouncementSignatures fromB = LocalGossip.sign(byB, CHANNEL_ID, B.nodeKey(), B.fundingKey());
+        AnnouncementSignatures fromA = LocalGossip.sign(byA, CHANNEL_ID, A.signer(), A.fundingKey());
+        AnnouncementSignatures fromB = LocalGossip.sign(byB, CHANNEL_ID, B.signer(), B.fundingKey());
         ChannelAnnouncement atA = LocalGossip.assemble(byA, A.id(), fromA, fromB);
         assertThat(atA).isEqualTo(LocalGossip.assemble(byB, B.id(), fromB, fromA));
         assertThat(GossipSignatures.areValid(atA)).isTrue();
@@ -36,13 +36,13 @@ class LocalGossipTest {
     @Test
     void thePeersHalfIsChecked() {
         ChannelAnnouncement unsigned = unsigned(A, B);
-        AnnouncementSignatures fromB = LocalGossip.sign(unsigned, CHANNEL_ID, B.nodeKey(), B.fundingKey());
+        AnnouncementSignatures fromB = LocalGossip.sign(unsigned, CHANNEL_ID, B.signer(), B.fundingKey());
         assertThat(LocalGossip.isValid(unsigned, fromB, B.id())).isTrue();
         assertThat(LocalGossip.isValid(unsigned, fromB, A.id())).isFalse();
         assertThat(LocalGossip.isValid(unsigned,
-                LocalGossip.sign(unsigned, CHANNEL_ID, B.nodeKey(), A.fundingKey()), B.id())).isFalse();
+                LocalGossip.sign(unsigned, CHANNEL_ID, B.signer(), A.fundingKey()), B.id())).isFalse();
         assertThat(LocalGossip.isValid(unsigned,
-                LocalGossip.sign(unsigned, CHANNEL_ID, A.nodeKey(), B.fundingKey()), B.id())).isFalse();
+                LocalGossip.sign(unsigned, CHANNEL_ID, A.signer(), B.fundingKey()), B.id())).isFalse();
         ChannelAnnouncement other = LocalGossip.unsigned(Party.CHAIN, ShortChannelId.of(700_000, 3, 2),
                 Features.EMPTY, A.id(), B.id(), A.fundingKey().publicKey(), B.fundingKey().publicKey());
         assertThat(LocalGossip.isValid(other, fromB, B.id())).isFalse();
@@ -55,7 +55,7 @@ class LocalGossipTest {
         assertThat(update.channelFlags()).isEqualTo((aFirst ? 0 : 1) | 2);
         assertThat(update.messageFlags()).isEqualTo(1);
         assertThat(B.updates(ID, A, Party.NOW).channelFlags()).isEqualTo(aFirst ? 1 : 0);
-        assertThat(LocalGossip.channelUpdate(Party.CHAIN, ID, A.nodeKey(), B.id(), Party.POLICY, true, false,
+        assertThat(LocalGossip.channelUpdate(Party.CHAIN, ID, A.signer(), B.id(), Party.POLICY, true, false,
                 Party.NOW).messageFlags()).isEqualTo(3);
         assertThat(GossipSignatures.isValid(update, A.id())).isTrue();
         assertThat(GossipSignatures.isValid(update, B.id())).isFalse();
@@ -87,7 +87,7 @@ class LocalGossipTest {
         assertThatThrownBy(() -> A.updates(ID, B, Party.NOW, new RelayPolicy(0, 0, 1, 2, 1), true))
                 .hasMessageContaining("htlc_minimum_msat");
         assertThatThrownBy(() -> A.announcesItself(Party.NOW, "017f0000")).hasMessageContaining("cut off");
-        assertThatThrownBy(() -> LocalGossip.nodeAnnouncement(A.nodeKey(), Features.EMPTY, Bytes.fromHex("0102"),
+        assertThatThrownBy(() -> LocalGossip.nodeAnnouncement(A.signer(), Features.EMPTY, Bytes.fromHex("0102"),
                 Bytes32.ZEROES, Bytes.EMPTY, 1)).hasMessageContaining("rgb_color");
     }
 

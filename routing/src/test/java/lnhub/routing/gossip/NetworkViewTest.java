@@ -149,9 +149,9 @@ class NetworkViewTest {
         assertIgnored(view, A.updates(ShortChannelId.of(1, 1, 1), B, NOW), IgnoreReason.UNKNOWN_CHANNEL);
         assertIgnored(view, B.updates(ID, A, NOW, new RelayPolicy(0, 0, 80, 0, 1_000_000_001), true),
                 IgnoreReason.INVALID_LIMITS);
-        assertIgnored(view, LocalGossip.channelUpdate(Party.CHAIN, ID, B.nodeKey(), A.id(), Party.POLICY, true,
+        assertIgnored(view, LocalGossip.channelUpdate(Party.CHAIN, ID, B.signer(), A.id(), Party.POLICY, true,
                 false, NOW), IgnoreReason.NOT_FOR_US);
-        assertIgnored(view, LocalGossip.channelUpdate(Bytes32.ZEROES, ID, B.nodeKey(), A.id(), Party.POLICY, true,
+        assertIgnored(view, LocalGossip.channelUpdate(Bytes32.ZEROES, ID, B.signer(), A.id(), Party.POLICY, true,
                 true, NOW), IgnoreReason.OTHER_CHAIN);
     }
 
@@ -256,7 +256,7 @@ class NetworkViewTest {
     @Test
     void theOtherEndOfAnUnannouncedChannelIsBelievedIfItSigns() {
         ChannelUpdate theirs = LocalGossip.channelUpdate(
-                Party.CHAIN, ID, A.nodeKey(), US.id(), Party.POLICY, true, false, NOW);
+                Party.CHAIN, ID, A.signer(), US.id(), Party.POLICY, true, false, NOW);
         relays(EMPTY.receive(theirs, A.id(), NOW));
         relays(known().receive(theirs, A.id(), NOW));
         assertThat(EMPTY.receive(theirs, B.id(), NOW)).isEqualTo(ignored(IgnoreReason.NOT_FOR_US));

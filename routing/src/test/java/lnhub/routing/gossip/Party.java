@@ -2,6 +2,8 @@ package lnhub.routing.gossip;
 
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -33,11 +35,15 @@ record Party(PrivateKey nodeKey, PrivateKey fundingKey) {
         return nodeKey.publicKey();
     }
 
+    NodeSigner signer() {
+        return new LocalNodeSigner(nodeKey);
+    }
+
     ChannelAnnouncement announces(ShortChannelId id, Party other) {
         ChannelAnnouncement unsigned = LocalGossip.unsigned(CHAIN, id, Features.EMPTY, id(), other.id(),
                 fundingKey.publicKey(), other.fundingKey.publicKey());
-        return LocalGossip.assemble(unsigned, id(), LocalGossip.sign(unsigned, Bytes32.ZEROES, nodeKey, fundingKey),
-                LocalGossip.sign(unsigned, Bytes32.ZEROES, other.nodeKey, other.fundingKey));
+        return LocalGossip.assemble(unsigned, id(), LocalGossip.sign(unsigned, Bytes32.ZEROES, signer(), fundingKey),
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, other.signer(), other.fundingKey));
     }
 
     ChannelUpdate updates(ShortChannelId id, Party other, long timestamp) {
@@ -45,11 +51,11 @@ record Party(PrivateKey nodeKey, PrivateKey fundingKey) {
     }
 
     ChannelUpdate updates(ShortChannelId id, Party other, long timestamp, RelayPolicy policy, boolean enabled) {
-        return LocalGossip.channelUpdate(CHAIN, id, nodeKey, other.id(), policy, enabled, true, timestamp);
+        return LocalGossip.channelUpdate(CHAIN, id, signer(), other.id(), policy, enabled, true, timestamp);
     }
 
     NodeAnnouncement announcesItself(long timestamp, String addressesHex) {
-        return LocalGossip.nodeAnnouncement(nodeKey, Features.of(Features.BASIC_MPP), Bytes.fromHex("010203"),
+        return LocalGossip.nodeAnnouncement(signer(), Features.of(Features.BASIC_MPP), Bytes.fromHex("010203"),
                 Bytes32.ZEROES, Bytes.fromHex(addressesHex), timestamp);
     }
 

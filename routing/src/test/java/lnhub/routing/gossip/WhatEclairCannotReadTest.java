@@ -78,7 +78,7 @@ class WhatEclairCannotReadTest {
     /** CommonCodecs.zeropaddedstring, which decodes all 32 bytes. This one is cut off within a character. */
     @Test
     void anAliasThatIsNotUtf8() {
-        node = LocalGossip.nodeAnnouncement(A.nodeKey(), Features.EMPTY, node.rgbColor(),
+        node = LocalGossip.nodeAnnouncement(A.signer(), Features.EMPTY, node.rgbColor(),
                 Bytes32.fromHex("78".repeat(30) + "e29a"), Bytes.EMPTY, Party.NOW);
         assertThat(passedOn()).doesNotContain(node);
     }
@@ -111,7 +111,7 @@ class WhatEclairCannotReadTest {
                 m.bitcoinSignature1(), m.bitcoinSignature2(), m.features(), m.chainHash(), ID, m.nodeId1(),
                 m.nodeId2(), m.bitcoinKey1(), m.bitcoinKey2(), extra);
         return LocalGossip.assemble(unsigned, A.id(),
-                LocalGossip.sign(unsigned, Bytes32.ZEROES, A.nodeKey(), A.fundingKey()),
-                LocalGossip.sign(unsigned, Bytes32.ZEROES, B.nodeKey(), B.fundingKey()));
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, A.signer(), A.fundingKey()),
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, B.signer(), B.fundingKey()));
     }
 }

@@ -55,7 +55,7 @@ class WhatLndBansForTest {
         ChannelAnnouncement unsigned = LocalGossip.unsigned(Party.CHAIN, ID, features, A.id(), B.id(),
                 A.fundingKey().publicKey(), B.fundingKey().publicKey());
         return LocalGossip.assemble(unsigned, A.id(),
-                LocalGossip.sign(unsigned, Bytes32.ZEROES, A.nodeKey(), A.fundingKey()),
-                LocalGossip.sign(unsigned, Bytes32.ZEROES, B.nodeKey(), B.fundingKey()));
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, A.signer(), A.fundingKey()),
+                LocalGossip.sign(unsigned, Bytes32.ZEROES, B.signer(), B.fundingKey()));
     }
 }
