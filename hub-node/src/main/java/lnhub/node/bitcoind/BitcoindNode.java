@@ -70,7 +70,7 @@ final class BitcoindNode implements AutoCloseable {
         this.whitelist = new RpcWhitelist(rpc);
     }
 
-    private JsonNode ask(String method, Object... params) throws InterruptedException {
+    JsonNode ask(String method, Object... params) throws InterruptedException {
         return ask(Duration.ZERO, method, params);
     }
 
@@ -234,9 +234,9 @@ final class BitcoindNode implements AutoCloseable {
         }
     }
 
-    /** Ancestors may weigh a little more than a transaction may. */
+    /** Ancestors may weigh a little more than a transaction may. Knots' -subdustfeepenalty makes their fee negative. */
     private static Unconfirmed unconfirmed(long weight, JsonNode fee) {
-        return new Unconfirmed(Math.min(weight, ClaimTransaction.MAX_STANDARD_WEIGHT), sat(fee));
+        return new Unconfirmed(Math.min(weight, ClaimTransaction.MAX_STANDARD_WEIGHT), Math.max(0, sat(fee)));
     }
 
     /** What is gone when it is fetched may have been replaced: asked anew, though not as often as a peer likes. */
@@ -287,21 +287,24 @@ final class BitcoindNode implements AutoCloseable {
     /**
      * When bitcoind refuses the package, its parts go out one by one: what is acceptable alone is then in the mempool,
      * as after submitpackage, and the reasons are those of {@link #publish}. Where both are refused the parent's is
-     * told, unless bitcoind had looked at the child and found what no fee can mend. Only so does a child get in
-     * beside a peer's that has all the descendants allowed: submitpackage makes no room for one more.
+     * told, unless bitcoind had looked at the child and found what no fee can mend, or that both together pay too
+     * little: a zero-fee parent alone always does. Only so does a child get in beside a peer's that has all the
+     * descendants allowed: submitpackage makes no room for one more.
      */
     Published publishPackage(Bytes parent, Bytes child) throws InterruptedException {
         Published together = submitPackage(parent, child);
-        if (together instanceof Published.Accepted) {
+        if (!(together instanceof Published.Rejected both)) {
             return together;
         }
         Published first = publish(parent);
         Published second = publish(child);
-        if (!(first instanceof Published.Rejected) || !(second instanceof Published.Rejected)) {
+        if (!(first instanceof Published.Rejected parentAlone) || !(second instanceof Published.Rejected)) {
             return second;
         }
-        return together instanceof Published.Rejected rejected && rejected.cause() != Cause.FEE_TOO_LOW
-                && rejected.cause() != Cause.INPUTS_MISSING_OR_SPENT ? together : first;
+        boolean aboutThePackage = both.cause() == Cause.FEE_TOO_LOW
+                ? PublishError.isAboutTheFee(both.reason()) && parentAlone.cause() == Cause.FEE_TOO_LOW
+                : both.cause() != Cause.INPUTS_MISSING_OR_SPENT;
+        return aboutThePackage ? both : parentAlone;
     }
 
     /** What became of the child; as if it paid too little where bitcoind did not look at it or has no such method. */
@@ -312,7 +315,8 @@ final class BitcoindNode implements AutoCloseable {
                     : ask("submitpackage", both, ANY_FEERATE);
             String wtxid = Hashes.doubleSha256(child.unsafeArray()).reversed().toHex();
             JsonNode result = answer.path("tx-results").path(wtxid);
-            return result.isObject() ? PublishError.ofPackage(result.path("error").asText())
+            return result.isObject()
+                    ? PublishError.ofPackage(answer.path("package_msg").asText(), result.path("error").asText())
                     : notTaken(answer.toString());
         } catch (RpcError refusedOrUnknown) {
             return notTaken(refusedOrUnknown.getMessage());

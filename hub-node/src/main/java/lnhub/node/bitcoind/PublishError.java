@@ -14,7 +14,13 @@ public final class PublishError {
     private static final List<String> NOT_YET_FINAL = List.of(
             "non-final", "non-BIP68-final", "bad-txns-premature-spend-of-coinbase");
     private static final List<String> FEE_TOO_LOW = List.of(
-            "min relay fee not met", "mempool min fee not met", "insufficient fee", "replacement-failed");
+            "min relay fee not met", "mempool min fee not met", "insufficient fee", "replacement-failed",
+            "insufficient anti-DoS fees");
+    /**
+     * The limits of version 3, in the words of Core and of Knots, and of ephemeral dust. All but the one of 10,000 vB
+     * end when a block has the parent.
+     */
+    private static final List<String> PACKAGE_LIMIT = List.of("TRUC-violation", "truc-", "missing-ephemeral-spends");
     private static final List<String> MEMPOOL_LIMIT = List.of(
             "too-long-mempool-chain", "too many potential replacements", "replacement-adds-unconfirmed",
             "mempool full", "too-large-cluster");
@@ -38,6 +44,16 @@ public final class PublishError {
         };
     }
 
+    /**
+     * Where bitcoind refuses the package as a whole, the child keeps the error that it got alone: a missing parent.
+     *
+     * @param message submitpackage's package_msg
+     */
+    static Published ofPackage(String message, String childError) {
+        boolean asAWhole = PACKAGE_LIMIT.stream().anyMatch(message::startsWith) || isAboutTheFee(message);
+        return ofPackage(asAWhole && !childError.isEmpty() ? message : childError);
+    }
+
     /** @param error of a transaction of submitpackage, empty when it was taken */
     static Published ofPackage(String error) {
         return error.isEmpty() ? new Published.Accepted() : new Published.Rejected(
@@ -55,6 +71,9 @@ public final class PublishError {
     }
 
     private static Cause cause(String reason) {
+        if (PACKAGE_LIMIT.stream().anyMatch(reason::startsWith)) {
+            return Cause.MEMPOOL_LIMIT;
+        }
         if (MISSING.stream().anyMatch(reason::contains)) {
             return Cause.INPUTS_MISSING_OR_SPENT;
         }

@@ -61,6 +61,8 @@ final class BlockAssembler {
     /** The best paying first, each with the ancestors it needs, as long as there is room. */
     private static List<Mempool.Entry> choose(Mempool mempool) {
         List<Mempool.Entry> byFeerate = new ArrayList<>(mempool.entries());
+        // As with bitcoind's -blockmintxfee: a zero-fee parent that has lost its child is not mined.
+        byFeerate.removeIf(entry -> packageFeerate(mempool, entry) * 1_000 < StandardRules.RELAY_SAT_PER_KVB);
         byFeerate.sort(Comparator.comparingDouble(
                 (Mempool.Entry entry) -> -packageFeerate(mempool, entry)));
         Set<TxId> chosen = new LinkedHashSet<>();

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import lnhub.node.bitcoind.PublishError;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,8 +50,11 @@ public final class Mempool implements CoinView {
     private record Acceptance(Entry entry, Set<TxId> replaced) {
     }
 
-    /** What is checked of a newcomer: a transaction that was here before pays no fee again. */
-    private enum Fees { ALONE, CHECKED_TOGETHER, PAID_BEFORE }
+    /**
+     * What is checked of a newcomer: a transaction that was here before pays no fee again. After a reorganisation the
+     * limits of version 3 and of ephemeral dust do not apply either: they were kept while the parent was confirmed.
+     */
+    private enum Fees { ALONE, CHECKED_TOGETHER, PAID_BEFORE, REORGANISED }
 
     Mempool(CoinSet confirmed, SpendContext next) {
         this.confirmed = confirmed;
@@ -112,7 +116,7 @@ public final class Mempool implements CoinView {
 
     /**
      * A parent and the child that pays for it, where neither would be accepted alone. Each must pay what is relayed at
-     * all (no child could be relied on to stay); the mempool's minimum, and replacement, both together.
+     * all, unless it has version 3 (BIP 431, rule 6); the mempool's minimum, and replacement, both together.
      *
      * @throws RejectedTransaction when they would not be accepted; then nothing changes
      */
@@ -123,14 +127,18 @@ public final class Mempool implements CoinView {
         CoinView.Overlay withParent = new CoinView.Overlay(this::created);
         withParent.create(parent, next.height(), false);
         Entry second = checkAlone(child, withParent);
+        checkParents(parent, parents(parent), ancestors(parent).size());
+        Set<TxId> older = ancestors(parent);
+        older.addAll(ancestors(child));
+        checkParents(child, Stream.concat(Stream.of(parent), parents(child).stream()).toList(), older.size() + 1);
         long feeSat = first.feeSat + second.feeSat;
         int size = first.virtualSize + second.virtualSize;
         requireMinimum(feeSat, size);
         Set<TxId> replaced = new LinkedHashSet<>(conflicts(parent));
         replaced.addAll(conflicts(child));
         if (!replaced.isEmpty()) {
-            require(ancestors(parent).isEmpty() && ancestors(child).isEmpty(),
-                    "package RBF failed: new transaction cannot have mempool ancestors");
+            require(older.isEmpty(), "package RBF failed: new transaction cannot have mempool ancestors");
+            replaced.forEach(txid -> replacement(Set.of(txid)).checkFeerateDiagram(feeSat, size));
             replaced = replacement(replaced).check(feeSat, size);
         }
         require(virtualSize + size <= MAX_VIRTUAL_SIZE, "mempool full");
@@ -155,13 +163,15 @@ public final class Mempool implements CoinView {
         long feeSat = ConsensusRules.checkSpending(tx, coins, next, ScriptFlags.STANDARD_SCRIPT_VERIFY_FLAGS);
         Entry entry = new Entry(tx, feeSat, StandardRules.virtualSize(tx));
         long relaySat = StandardRules.feeSat(entry.virtualSize, StandardRules.RELAY_SAT_PER_KVB);
-        require(feeSat >= relaySat, "min relay fee not met, " + feeSat + " < " + relaySat);
+        StandardRules.checkDustPaysNoFee(tx, feeSat);
+        require(feeSat >= relaySat || TrucRules.applyTo(tx), "min relay fee not met, " + feeSat + " < " + relaySat);
         return entry;
     }
 
     private void requireMinimum(long feeSat, int size) {
         long minimumSat = StandardRules.feeSat(size, minimumSatPerKvb);
-        require(feeSat >= minimumSat, "mempool min fee not met, " + feeSat + " < " + minimumSat);
+        String rule = minimumSatPerKvb > StandardRules.RELAY_SAT_PER_KVB ? "mempool min fee" : "min relay fee";
+        require(feeSat >= minimumSat, rule + " not met, " + feeSat + " < " + minimumSat);
     }
 
     private Acceptance check(Transaction tx, Fees fees) {
@@ -169,17 +179,46 @@ public final class Mempool implements CoinView {
         if (fees == Fees.ALONE) {
             requireMinimum(entry.feeSat, entry.virtualSize);
         }
+        Set<TxId> ancestors = ancestors(tx);
         Set<TxId> replaced = conflicts(tx);
+        if (fees != Fees.REORGANISED) {
+            checkParents(tx, parents(tx), ancestors.size());
+            replaced.addAll(siblingToEvict(tx, replaced));
+        }
         if (!replaced.isEmpty()) {
             Replacement replacement = replacement(replaced);
             replacement.checkInputs(tx);
             replaced = fees == Fees.ALONE ? replacement.check(entry.feeSat, entry.virtualSize) : replacement.all();
         }
-        Set<TxId> ancestors = ancestors(tx);
         require(Collections.disjoint(ancestors, replaced), "bad-txns-spends-conflicting-tx");
         checkRelatives(ancestors);
         require(virtualSize + entry.virtualSize <= MAX_VIRTUAL_SIZE, "mempool full");
         return new Acceptance(entry, replaced);
+    }
+
+    private static void checkParents(Transaction tx, List<Transaction> unconfirmedParents, int ancestors) {
+        TrucRules.check(tx, unconfirmedParents, ancestors);
+        StandardRules.checkDustIsSpent(tx, unconfirmedParents);
+    }
+
+    private List<Transaction> parents(Transaction tx) {
+        return tx.txIn.stream().map(input -> input.outPoint.txid).distinct().map(entries::get)
+                .filter(Objects::nonNull).map(Entry::tx).toList();
+    }
+
+    /** A version 3 parent has one child, so another must replace it even if they spend different outputs. */
+    private Set<TxId> siblingToEvict(Transaction tx, Set<TxId> conflicts) {
+        List<Transaction> parents = parents(tx);
+        if (!TrucRules.applyTo(tx) || parents.isEmpty()) {
+            return Set.of();
+        }
+        Set<TxId> siblings = withDescendants(parents.getFirst().txid);
+        siblings.remove(parents.getFirst().txid);
+        if (!Collections.disjoint(siblings, conflicts)) {
+            return Set.of();
+        }
+        TrucRules.checkSiblings(siblings.size());
+        return siblings;
     }
 
     /** What spends the same outputs. */
@@ -297,7 +336,7 @@ public final class Mempool implements CoinView {
 
     private void acceptIfValid(Transaction tx) {
         try {
-            restore(tx);
+            put(check(tx, Fees.REORGANISED));
         } catch (RejectedTransaction noLongerValid) {
             LOG.debug("transaction {} left the mempool: {}", tx.txid, noLongerValid.getMessage());
         }

@@ -33,6 +33,14 @@ record Replacement(Set<TxId> direct, Map<TxId, Mempool.Entry> entries, Predicate
                 "replacement-adds-unconfirmed");
     }
 
+    /** A package must pay no lower rate than what goes pays together: a zero-fee parent counts with its child. */
+    void checkFeerateDiagram(long feeSat, int virtualSize) {
+        long oldSat = entries.values().stream().mapToLong(Mempool.Entry::feeSat).sum();
+        long oldSize = entries.values().stream().mapToLong(Mempool.Entry::virtualSize).sum();
+        require(feeSat * oldSize >= oldSat * virtualSize,
+                "package RBF failed: insufficient feerate: does not improve feerate diagram");
+    }
+
     /**
      * Rules 3 to 5: it must pay more than all that goes, by what it costs to relay it, and at a higher rate than each
      * transaction it conflicts with.

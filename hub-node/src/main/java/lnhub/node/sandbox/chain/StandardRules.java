@@ -3,15 +3,18 @@ package lnhub.node.sandbox.chain;
 import static lnhub.node.sandbox.chain.RejectedTransaction.because;
 import static lnhub.node.sandbox.chain.RejectedTransaction.require;
 
+import fr.acinq.bitcoin.OutPoint;
 import fr.acinq.bitcoin.Script;
 import fr.acinq.bitcoin.Transaction;
 import fr.acinq.bitcoin.TxIn;
 import fr.acinq.bitcoin.TxOut;
+import java.util.List;
+import java.util.stream.IntStream;
 import lnhub.node.bitcoind.BitcoinRules;
 
 /**
- * What a mempool with Bitcoin Core's default settings relays. Left out: version 3 (BIP 431) and ephemeral dust, which
- * are refused, bare multisig, which is refused too, and the limits on signature operations and witness stack items.
+ * What a mempool with Bitcoin Core 29's default settings relays; see also {@link TrucRules}. Left out: bare multisig,
+ * which is refused, and the limits on signature operations and witness stack items.
  */
 public final class StandardRules {
     static final int MAX_WEIGHT = 400_000;
@@ -25,7 +28,7 @@ public final class StandardRules {
     }
 
     static void check(Transaction tx) {
-        require(tx.version == 1 || tx.version == 2, "version");
+        require(tx.version >= 1 && tx.version <= TrucRules.VERSION, "version");
         require(tx.weight() <= MAX_WEIGHT, "tx-size");
         require(tx.baseSize() >= MIN_NON_WITNESS_SIZE, "tx-size-small");
         for (TxIn input : tx.txIn) {
@@ -39,10 +42,32 @@ public final class StandardRules {
                 dataOutputs++;
             } else {
                 require(isStandard(script), "scriptpubkey");
-                require(output.amount.toLong() >= BitcoinRules.dustLimitSat(script), "dust");
             }
         }
         require(dataOutputs <= 1, "multi-op-return");
+        require(dust(tx).size() <= 1, "dust");
+    }
+
+    /** Ephemeral dust: without a fee no miner has a reason to take the transaction without its child. */
+    static void checkDustPaysNoFee(Transaction tx, long feeSat) {
+        require(feeSat == 0 || dust(tx).isEmpty(), "dust, tx with dust output must be 0-fee");
+    }
+
+    /** Ephemeral dust: whatever pays for such a parent also keeps its dust out of the UTXO set. */
+    static void checkDustIsSpent(Transaction tx, List<Transaction> unconfirmedParents) {
+        List<OutPoint> spent = tx.txIn.stream().map(input -> input.outPoint).toList();
+        require(unconfirmedParents.stream().allMatch(parent -> spent.containsAll(dust(parent))),
+                "missing-ephemeral-spends, tx did not spend parent's ephemeral dust");
+    }
+
+    private static List<OutPoint> dust(Transaction tx) {
+        return IntStream.range(0, tx.txOut.size()).filter(index -> isDust(tx.txOut.get(index)))
+                .mapToObj(index -> new OutPoint(tx, index)).toList();
+    }
+
+    private static boolean isDust(TxOut output) {
+        byte[] script = output.publicKeyScript.toByteArray();
+        return !isData(script) && output.amount.toLong() < BitcoinRules.dustLimitSat(script);
     }
 
     private static boolean isPushOnly(TxIn input) {

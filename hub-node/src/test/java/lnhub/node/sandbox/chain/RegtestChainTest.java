@@ -151,7 +151,7 @@ class RegtestChainTest {
         Bytes bareMultisig = Bytes.fromHex("51" + "21" + "02".repeat(33) + "51ae");
         rejects(TestMoney.spend(reward, TestMoney.pay(1_000_000, bareMultisig)), "scriptpubkey");
         rejects(TestMoney.spend(reward, TestMoney.pay(1_000_000, Bytes.fromHex("51"))), "tx-size-small");
-        rejects(TestMoney.sign(TestMoney.unsigned(3, 0, 0, reward, TestMoney.pay(1_000_000)), reward), "version");
+        rejects(TestMoney.sign(TestMoney.unsigned(4, 0, 0, reward, TestMoney.pay(1_000_000)), reward), "version");
     }
 
     @Test
