@@ -165,8 +165,8 @@ public final class HubNode implements RunningNode {
         membership.watch(versions);
 
         LastFeeRates feeRates = new LastFeeRates(folder.path());
-        Chain chain = own(new BitcoindChain(network.chainConfig(config.chain()), feeRates::keep));
-        ChainView view = view(chain, feeRates, config.chain().longestOutage());
+        BitcoindChain chain = own(new BitcoindChain(network.chainConfig(config.chain()), feeRates::keep));
+        ChainView view = view(chain, feeRates, config);
 
         system = actorSystem(journal, process, epoch, config, seed);
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
@@ -265,10 +265,13 @@ public final class HubNode implements RunningNode {
         assembly.actors().walletChanged(txid);
     }
 
-    private static ChainView view(Chain chain, LastFeeRates last, Duration longestOutage) throws Exception {
+    private static ChainView view(BitcoindChain chain, LastFeeRates last, NodeConfig config) throws Exception {
         BitcoindStartup start = new BitcoindStartup(Duration.ofSeconds(CHAIN_SECONDS), CHAIN_PAUSE);
+        if (config.channel().zeroFeeCommitments()) {
+            start.await(chain::requireZeroFeeRelay);
+        }
         return new ChainView(start.await(chain::tip), start.await(chain::feeRates, last::read),
-                InstantSource.system(), longestOutage).unheard();
+                InstantSource.system(), config.chain().longestOutage()).unheard();
     }
 
     private Membership membership(NodeConfig config, DataFolder.ProcessId process, Config journal) throws Exception {

@@ -1,14 +1,17 @@
 package lnhub.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.chain.Wallet;
+import lnhub.node.config.Networks;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.demo.RpcChain;
 import lnhub.node.sandbox.processes.BitcoindBinary;
@@ -17,6 +20,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A whole node on a real bitcoind, with its news over ZMQ and its wallet. */
 @Tag("ci")
@@ -59,6 +64,32 @@ class BitcoindNodeIT {
             assertThat(again.nodeId()).isEqualTo(node.nodeId());
             assertThat(confirmedSat(again.assembly().wallet())).isEqualTo(REWARD_SAT);
             again.stop().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    /** The options that are refused are the defaults of Knots, which Bitcoin Core does not have. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        -mempooltruc=enforce                |
+        -mempooltruc=accept                 | has the TRUC policy "accept"
+        -permitephemeral=anchor,-send,-dust | refuses an anchor of 1 sat
+        """)
+    void zeroFeeCommitmentsNeedABitcoindThatRelaysThem(String option, String refusal) throws Exception {
+        Optional<Path> binary = BitcoindBinary.find();
+        Assumptions.assumeTrue(binary.isPresent(), BitcoindBinary.HOW_TO_GET_ONE);
+        Assumptions.assumeFalse(BitcoindBinary.zeroFeeOptions(binary.get(), folder).isEmpty(), "it is not Knots");
+        try (BitcoindProcess bitcoind =
+                BitcoindProcess.start(binary.get(), folder.resolve("bitcoind"), List.of(option))) {
+            Path config = configure(bitcoind);
+            Files.writeString(config, "hub.channel.zero-fee-commitments = true", StandardOpenOption.APPEND);
+            if (refusal != null) {
+                assertThatThrownBy(() -> Await.get(HubNode.start(NodeConfig.read(config)))).rootCause()
+                        .hasMessageContainingAll(refusal, "hub.channel.zero-fee-commitments", "-mempooltruc=enforce");
+                configure(bitcoind);
+            }
+            Await.get(HubNode.start(NodeConfig.read(config))).stop().toCompletableFuture().get(60, TimeUnit.SECONDS);
+            assertThat(Networks.REGTEST.settings(NodeConfig.of(NodeConfig.read(config))).zeroFeeCommitments())
+                    .isEqualTo(refusal == null);
         }
     }
 

@@ -25,18 +25,20 @@ import lnhub.routing.forward.RelayPolicy;
  * @param gossipInterval how often gossip is passed on (BOLT 7 suggests 60 s)
  * @param feeClock of the fee engine, which a test may move without moving expiries and gossip timestamps
  * @param zeroConfPeers whose channels may be used before their funding confirms
+ * @param zeroFeeCommitments whether new channels may have zero-fee commitments; if so, bitcoind relayed them at start
  */
 public record NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash,
         InvoiceNetwork network, ChannelPolicy channels, RelayPolicy relay, ForwardLimits forwardLimits,
         boolean interceptorRequired, Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval,
-        Clock clock, FeeSettings fees, InstantSource feeClock, Set<PublicKey> zeroConfPeers) {
+        Clock clock, FeeSettings fees, InstantSource feeClock, Set<PublicKey> zeroConfPeers,
+        boolean zeroFeeCommitments) {
 
     /** With the fee engine off. */
     public NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash, InvoiceNetwork network,
             ChannelPolicy channels, RelayPolicy relay, ForwardLimits forwardLimits, boolean interceptorRequired,
             Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval, Clock clock) {
         this(alias, rgbColor, addresses, chainHash, network, channels, relay, forwardLimits, interceptorRequired, tick,
-                signDelay, heartbeat, gossipInterval, clock, FeeSettings.DEFAULT, clock, Set.of());
+                signDelay, heartbeat, gossipInterval, clock, FeeSettings.DEFAULT, clock, Set.of(), false);
     }
 
     /** What it says of itself until it is told otherwise. */

@@ -137,6 +137,14 @@ public final class BitcoindChain implements Chain {
         return news.tellsBlocks();
     }
 
+    /** Fails with a {@link ChainException} that names the remedy unless bitcoind relays zero-fee commitments. */
+    public CompletionStage<Void> requireZeroFeeRelay() {
+        return answer(() -> {
+            ZeroFeeRelayCheck.verify(node);
+            return null;
+        });
+    }
+
     @Override
     public boolean forbidsClaims() {
         return node.whitelist().forbidsClaims();

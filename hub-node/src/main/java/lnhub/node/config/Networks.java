@@ -85,7 +85,8 @@ public enum Networks {
                         ForwardLimits.MAX_HTLC_CLTV), relay.requireInterceptor(),
                 TICK, SIGN_DELAY, HEARTBEAT,
                 isPrivate() ? Duration.ofMillis(100) : Duration.ofSeconds(60), Clock.systemUTC(),
-                config.fees().settings(), config.fees().clock(), config.peers().zeroConf());
+                config.fees().settings(), config.fees().clock(), config.peers().zeroConf(),
+                config.channel().zeroFeeCommitments());
     }
 
     /** Where nobody robs us floods may fill all places, though the wallet has only its reserve. */

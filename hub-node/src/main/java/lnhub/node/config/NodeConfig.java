@@ -144,7 +144,8 @@ public record NodeConfig(
 
     public record Channel(long dustLimitSat, int reserveMillionths, int toSelfDelay, int maxAcceptedHtlcs,
             int maxHtlcValueInFlightPercent, long htlcMinimumMsat, int minimumDepth, int buriedDepth,
-            long minCapacitySat, long maxCapacitySat, long maxDustExposureSat, boolean trustWithoutAnchors) {
+            long minCapacitySat, long maxCapacitySat, long maxDustExposureSat, boolean trustWithoutAnchors,
+            boolean zeroFeeCommitments) {
     }
 
     /**
@@ -357,7 +358,8 @@ public record NodeConfig(
                 channel.integer("htlc-minimum-msat", 0, MAX_SAT * 1000),
                 (int) channel.integer("minimum-depth", 1, 100), (int) channel.integer("buried-depth", 1, 100), min,
                 channel.integer("max-capacity-sat", min, MAX_SAT),
-                channel.integer("max-dust-exposure-sat", 0, MAX_SAT), channel.flag("trust-without-anchors"));
+                channel.integer("max-dust-exposure-sat", 0, MAX_SAT), channel.flag("trust-without-anchors"),
+                channel.flag("zero-fee-commitments"));
     }
 
     private static InetSocketAddress address(Settings section) {

@@ -12,13 +12,13 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainException.Kind;
 import lnhub.actors.chain.Tip;
@@ -28,6 +28,8 @@ import org.bitcoinj.base.BitcoinNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a bitcoind on signet must be like; this one says whatever the test wants. */
 class BitcoindCheckTest {
@@ -38,7 +40,7 @@ class BitcoindCheckTest {
     private volatile String busyFor = "";
     private final Semaphore headersAsked = new Semaphore(0);
     private HttpServer server;
-    private Chain chain;
+    private BitcoindChain chain;
 
     @BeforeEach
     void start() throws IOException {
@@ -107,6 +109,30 @@ class BitcoindCheckTest {
                 .toCompletableFuture().join();
 
         assertThat(after).as("what claims go by in the next block").isEqualTo(before);
+    }
+
+    /** Bitcoin Core shows no TRUC policy. */
+    @ParameterizedTest
+    @CsvSource({"260000, is version 26.0", "280100, is version 28.1", "290000,", "310000,"})
+    void zeroFeeCommitmentsNeedVersion29(int version, String refusal) {
+        answers.put("getnetworkinfo", "{\"version\":" + version + "}");
+        answers.put("getmempoolinfo", "{}");
+        answers.put("testmempoolaccept", "[{\"allowed\":false,\"reject-reason\":\"missing-inputs\"}]");
+        if (refusal == null) {
+            assertThat(chain.requireZeroFeeRelay()).succeedsWithin(Duration.ofMinutes(1));
+        } else {
+            List.of(refusal, "hub.channel.zero-fee-commitments", "upgrade it to version 29")
+                    .forEach(text -> failsWith(chain.requireZeroFeeRelay(), Kind.REFUSED, text));
+        }
+    }
+
+    /** As Knots shows a zero-fee commitment with an empty anchor, under its default -subdustfeepenalty. */
+    @Test
+    void aFeeThatIsCountedAsNegativeIsZero() {
+        answers.put("getmempoolentry", """
+                {"weight":492,"ancestorsize":123,"fees":{"base":0,"ancestor":-0.0000024,"descendant":0.0002976}}""");
+        assertThat(chain.unmined(Bytes32.ZEROES).toCompletableFuture().join().orElseThrow().withAncestors().feeSat())
+                .isZero();
     }
 
     @Test

@@ -6,12 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import lnhub.node.bitcoind.BitcoindCheck;
+import lnhub.node.bitcoind.ZeroFeeRelayCheck;
 
 /** Where a bitcoind that can be started is: for tests and the demonstration, never for a node with money. */
 public final class BitcoindBinary {
@@ -19,8 +21,8 @@ public final class BitcoindBinary {
     public static final String HOW_TO_GET_ONE = "no bitcoind found: run ops/bin/install-bitcoind, or name one with"
             + " -Dbitcoind=FILE or HUB_BITCOIND=FILE, or put one of version 26 or newer on PATH";
     private static final Pattern VERSION = Pattern.compile("v(\\d+)\\.");
-    private static final int VERSION_SECONDS = 30;
-    private static final int MAX_TEXT = 10_000;
+    private static final int ANSWER_SECONDS = 30;
+    private static final int MAX_TEXT = 1_000_000;
 
     private BitcoindBinary() {
     }
@@ -54,20 +56,35 @@ public final class BitcoindBinary {
         return found.isPresent() && major(found.get()) * 10_000 >= BitcoindCheck.MIN_VERSION ? found : Optional.empty();
     }
 
+    /**
+     * The options that make it relay zero-fee commitments as Bitcoin Core does: only Knots has them, and needs them.
+     *
+     * @param folder its data directory, which exists
+     */
+    public static List<String> zeroFeeOptions(Path binary, Path folder) throws IOException {
+        String help = printed(binary.toString(), "-datadir=" + folder, "-help");
+        return ZeroFeeRelayCheck.KNOTS_OPTIONS.stream()
+                .filter(option -> help.contains("  " + option.substring(0, option.indexOf('=')))).toList();
+    }
+
     /** @return 0 when it does not say */
     private static int major(Path binary) throws IOException {
-        Process process = new ProcessBuilder(binary.toString(), "-version").redirectErrorStream(true).start();
+        Matcher version = VERSION.matcher(printed(binary.toString(), "-version"));
+        return version.find() ? Integer.parseInt(version.group(1)) : 0;
+    }
+
+    private static String printed(String... command) throws IOException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
         try {
             String text = new String(process.getInputStream().readNBytes(MAX_TEXT), StandardCharsets.UTF_8);
-            Matcher version = VERSION.matcher(text);
-            if (!process.waitFor(VERSION_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
-            return version.find() ? Integer.parseInt(version.group(1)) : 0;
+            return text;
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while asking " + binary + " for its version", stopping);
+            throw new IOException("interrupted while running " + String.join(" ", command), stopping);
         }
     }
 }

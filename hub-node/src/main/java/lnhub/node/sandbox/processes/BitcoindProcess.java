@@ -18,7 +18,7 @@ import org.bitcoinj.base.BitcoinNetwork;
 
 /**
  * A real bitcoind on regtest that this process starts and ends: its own data directory, loopback only, ports that were
- * free a moment ago, a cookie, no peers. It publishes hashblock and rawtx over ZMQ.
+ * free a moment ago, a cookie, no peers. It publishes hashblock and rawtx over ZMQ, and relays zero-fee commitments.
  */
 public final class BitcoindProcess implements AutoCloseable {
     private static final Duration READY_WITHIN = Duration.ofSeconds(60);
@@ -90,6 +90,7 @@ public final class BitcoindProcess implements AutoCloseable {
                 "-rpcbind=127.0.0.1", "-rpcallowip=127.0.0.1", "-rpcport=" + rpcPort, "-rpcworkqueue=256",
                 "-zmqpubhashblock=" + zmqAddress, "-zmqpubrawtx=" + zmqAddress,
                 "-fallbackfee=0.0001", "-printtoconsole=1", "-nodebuglogfile"));
+        command.addAll(BitcoindBinary.zeroFeeOptions(binary, folder));
         command.addAll(options);
         Path log = folder.resolve("printed.log");
         Files.deleteIfExists(cookie(folder));
