@@ -15,6 +15,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Hands transactions of channels to the chain. What cannot be handed over now is handed over again by its channel, so
@@ -25,6 +26,7 @@ public final class Publisher {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
     /** A claim that has no answer by then is handed over again, as often as its channel looks. */
     private static final long ANSWER_SECONDS = 5;
+    private static final int TRUC_VERSION = 3;
 
     private final Chain chain;
     private final Wallet wallet;
@@ -71,11 +73,21 @@ public final class Publisher {
         CompletionStage<Published> answer = chain.publish(transaction);
         // Only here it is known that the peer has signed for a funding. Should this fail, it comes with each block.
         answer.thenAccept(published -> {
-            if (published instanceof Published.Rejected rejected && rejected.cause() == Published.Cause.FEE_TOO_LOW) {
+            if (published instanceof Published.Rejected rejected && rejected.cause() == Published.Cause.FEE_TOO_LOW
+                    && !needsChild(transaction, rejected)) {
                 adopt(ChainTransaction.parse(transaction).txid());
             }
         });
         return told(transaction, answer);
+    }
+
+    /** A zero-fee commitment is refused alone, with each block: it goes out with the claim that spends its anchor. */
+    private static boolean needsChild(Bytes transaction, Published.Rejected rejected) {
+        if (rejected.cause() != Published.Cause.FEE_TOO_LOW) {
+            return false;
+        }
+        ChainTransaction tx = ChainTransaction.parse(transaction);
+        return tx.version() == TRUC_VERSION && PayToAnchor.isIn(tx);
     }
 
     private void adopt(Bytes32 txid) {
@@ -115,8 +127,8 @@ public final class Publisher {
                 LOG.atLevel(trouble.level(why)).log("transaction {} could not be published, it will be tried again: {}",
                         txid(transaction), why.getMessage());
             } else if (result instanceof Published.Rejected rejected) {
-                LOG.info("transaction {} was rejected: {} ({})", txid(transaction), rejected.reason(),
-                        rejected.cause());
+                LOG.atLevel(needsChild(transaction, rejected) ? Level.DEBUG : Level.INFO).log(
+                        "transaction {} was rejected: {} ({})", txid(transaction), rejected.reason(), rejected.cause());
             }
             return null;
         });

@@ -114,7 +114,8 @@ public interface Wallet extends AutoCloseable {
      * transaction must be what it will be. Inputs with a witness, and the txid, stay as they are. Fails with
      * {@link IllegalArgumentException} when an input without a witness is not ours or the bytes are no transaction.
      *
-     * @param parent an unconfirmed transaction whose outputs to the wallet count as its coins, though nobody has it
+     * @param parent an unconfirmed transaction whose outputs to the wallet count as its coins, though nobody has it.
+     *     An input that spends its {@link PayToAnchor} keeps its empty witness
      */
     CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent);
 

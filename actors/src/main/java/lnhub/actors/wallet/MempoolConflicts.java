@@ -29,7 +29,9 @@ public final class MempoolConflicts {
      */
     public static CompletionStage<List<MempoolTx>> of(Chain chain, List<ChannelSweeps> channels,
             List<FeeInput> wallet) {
-        return read(chain, SweepPlanner.watched(channels, wallet)).exceptionally(failure -> {
+        CompletionStage<List<MempoolTx>> conflicts = read(chain, SweepPlanner.watched(channels, wallet))
+                .thenCompose(spends -> AnchorSiblings.addTo(spends, chain, channels, wallet));
+        return conflicts.exceptionally(failure -> {
             LOG.debug("claims are planned without the mempool: {}", failure.getMessage());
             return channels.stream().flatMap(channel -> channel.presumedMempool().stream()).toList();
         });

@@ -1,5 +1,6 @@
 package lnhub.actors.chain;
 
+import static ch.qos.logback.classic.Level.INFO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -41,6 +43,7 @@ class AbsentChainInTheLogTest extends ChainWatcherHarness {
     @AfterEach
     void stopListening() {
         log.detachAppender(lines);
+        log.setLevel(null);
     }
 
     @Test
@@ -53,6 +56,19 @@ class AbsentChainInTheLogTest extends ChainWatcherHarness {
                     .toCompletableFuture().join();
         }
         assertThat(lines.list.size()).isOne();
+    }
+
+    /** Only a zero-fee commitment is expected to be refused, and only for its fee. */
+    @ParameterizedTest
+    @CsvSource({"03, 51024e73, FEE_TOO_LOW, 0", "03, 51024e73, INVALID, 1", "02, 51024e73, FEE_TOO_LOW, 1",
+        "03, 51024e74, FEE_TOO_LOW, 1"})
+    void commitmentsThatAreRefusedAlone(String version, String script, Published.Cause cause, int logged) {
+        log.setLevel(INFO);
+        chain.refuse(new Published.Rejected(cause, "deliberate"));
+        new Publisher(chain, new FakeWallet()).publish(Bytes.fromHex(version + "00000001"
+                + ScriptedChain.hash("funding").toHex() + "0000000000ffffffff01000000000000000004" + script
+                + "00000000")).toCompletableFuture().join();
+        assertThat(lines.list).hasSize(logged);
     }
 
     @Test

@@ -355,8 +355,9 @@ public final class BitcoindWallet implements Wallet, FeeUtxos {
     public CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent) {
         return turn.run(() -> {
             Transaction tx = WitnessSigning.parse(transaction);
-            Bytes signed = rpc.sign(transaction, parent.map(ChainTransaction::parse));
-            return spends.signed(WitnessSigning.complete(tx, WitnessSigning.parse(signed)));
+            Optional<ChainTransaction> unconfirmed = parent.map(ChainTransaction::parse);
+            Bytes signed = rpc.sign(transaction, unconfirmed);
+            return spends.signed(WitnessSigning.complete(tx, unconfirmed, WitnessSigning.parse(signed)));
         });
     }
 

@@ -399,7 +399,7 @@ final class SeedCoins {
     }
 
     synchronized Bytes sign(Bytes transaction, Optional<ChainTransaction> parent) {
-        return WitnessSigning.signBare(transaction, keys,
+        return WitnessSigning.signBare(transaction, parent, keys,
                 spent -> ledger.own(spent).or(() -> parent.flatMap(from -> ledger.ownIn(from, spent))));
     }
 }

@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import lnhub.actors.chain.PayToAnchor;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
@@ -46,9 +48,10 @@ final class WitnessSigning {
                 (int) input.getOutpoint().index());
     }
 
-    /** Whether an input still has to be signed. */
-    static boolean isBare(TransactionInput input) {
-        return input.getWitness().getPushCount() == 0;
+    /** Whether an input still has to be signed. One that spends the parent's P2A anchor never has a witness. */
+    static boolean isBare(TransactionInput input, Optional<ChainTransaction> parent) {
+        return input.getWitness().getPushCount() == 0
+                && parent.filter(tx -> PayToAnchor.isAt(tx, outPoint(input))).isEmpty();
     }
 
     static IllegalArgumentException notOurs(TransactionInput input) {
@@ -61,11 +64,12 @@ final class WitnessSigning {
      *
      * @throws IllegalArgumentException when one of them is not the wallet's own
      */
-    static Bytes signBare(Bytes transaction, WalletKeys keys, Function<OutPoint, Optional<OwnOutput>> own) {
+    static Bytes signBare(Bytes transaction, Optional<ChainTransaction> parent, WalletKeys keys,
+            Function<OutPoint, Optional<OwnOutput>> own) {
         Transaction tx = parse(transaction);
         for (int i = 0; i < tx.getInputs().size(); i++) {
             TransactionInput input = tx.getInput(i);
-            if (isBare(input)) {
+            if (isBare(input, parent)) {
                 OwnOutput coin = own.apply(outPoint(input)).orElseThrow(() -> notOurs(input));
                 sign(tx, i, coin.amountSat(), keys.privateKey(coin.path()));
             }
@@ -95,10 +99,10 @@ final class WitnessSigning {
      *
      * @throws IllegalArgumentException when there is none for one of them either
      */
-    static Bytes complete(Transaction tx, Transaction signed) {
+    static Bytes complete(Transaction tx, Optional<ChainTransaction> parent, Transaction signed) {
         for (int i = 0; i < tx.getInputs().size(); i++) {
             TransactionInput input = tx.getInput(i);
-            if (isBare(input)) {
+            if (isBare(input, parent)) {
                 TransactionWitness witness = signed.getInput(i).getWitness();
                 if (witness.getPushCount() == 0) {
                     throw notOurs(input);

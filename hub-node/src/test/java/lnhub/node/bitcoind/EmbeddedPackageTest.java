@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract of packages, held by the embedded chain. */
-class EmbeddedPackageTest extends PackageContract {
+class EmbeddedPackageTest extends ZeroFeeContract {
     private RegtestServer server;
     private RegtestChain regtest;
     private int nextCoin = 1;
@@ -75,6 +75,32 @@ class EmbeddedPackageTest extends PackageContract {
         }
         try (RegtestChain again = RegtestChain.open(file, InstantSource.system())) {
             assertThat(again.unconfirmed()).extracting(entry -> entry.tx().txid).isEqualTo(both);
+        }
+    }
+
+    /** The commitment is unconfirmed again with two generations of descendants; the log replays the eviction. */
+    @Test
+    void aZeroFeePackageStaysOverAReorganisationAndARestart(@TempDir Path directory) {
+        Path file = directory.resolve("chain");
+        List<TxId> expected;
+        try (RegtestChain kept = RegtestChain.open(file, InstantSource.system())) {
+            kept.generate(102, TestMoney.SCRIPT);
+            Transaction parent = TestMoney.withAnchor(reward(kept, 1), 240, 0);
+            Transaction onAnchor = new Transaction(3, List.of(TestMoney.input(TestMoney.outPoint(parent, 1)),
+                    TestMoney.input(reward(kept, 2))), List.of(TestMoney.pay(4_999_999_000L)), 0);
+            kept.submitPackage(parent, TestMoney.sign(onAnchor, 1, reward(kept, 2)));
+            Transaction sibling =
+                    TestMoney.sign(TestMoney.unsigned(3, 0, 0, parent, TestMoney.pay(4_999_990_000L)), parent);
+            kept.submit(sibling);
+            kept.generate(1, TestMoney.SCRIPT);
+            Transaction later = TestMoney.spend(sibling, TestMoney.pay(4_999_980_000L));
+            kept.submit(later);
+            kept.invalidate(kept.tip().hash());
+            expected = List.of(parent.txid, sibling.txid, later.txid);
+            assertThat(kept.unconfirmed()).extracting(entry -> entry.tx().txid).isEqualTo(expected);
+        }
+        try (RegtestChain again = RegtestChain.open(file, InstantSource.system())) {
+            assertThat(again.unconfirmed()).extracting(entry -> entry.tx().txid).isEqualTo(expected);
         }
     }
 

@@ -96,7 +96,7 @@ abstract class PackageContract {
         return TestMoney.sign(TestMoney.sign(bare, 0, parent), 1, coin);
     }
 
-    private Published publish(Transaction... txs) throws Exception {
+    Published publish(Transaction... txs) throws Exception {
         List<Bytes> raw = new ArrayList<>();
         for (Transaction tx : txs) {
             raw.add(TestMoney.raw(tx));
@@ -104,12 +104,12 @@ abstract class PackageContract {
         return get(raw.size() == 1 ? chain.publish(raw.getFirst()) : chain.publishPackage(raw));
     }
 
-    private static void refused(Published published, Cause cause) {
+    static void refused(Published published, Cause cause) {
         assertThat(published).isInstanceOfSatisfying(Published.Rejected.class,
                 rejected -> assertThat(rejected.cause()).as(rejected.reason()).isEqualTo(cause));
     }
 
-    private boolean isSpendable(Transaction tx, int index) throws Exception {
+    boolean isSpendable(Transaction tx, int index) throws Exception {
         return get(chain.spendableOutput(TestMoney.outPoint(tx, index))).isPresent();
     }
 

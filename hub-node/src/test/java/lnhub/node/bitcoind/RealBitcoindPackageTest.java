@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract of packages, held by a real bitcoind whose mempool is as small as it may be, and full. */
 @Tag("proof")
-class RealBitcoindPackageTest extends PackageContract {
-    private static final int COINS = 150;
+class RealBitcoindPackageTest extends ZeroFeeContract {
+    private static final int COINS = 250;
     /** A transaction of nearly 100,000 virtual bytes. */
     private static final int FILLING_OUTPUTS = 2_300;
     private static final long FILLING_FEE_SAT = 300_000;

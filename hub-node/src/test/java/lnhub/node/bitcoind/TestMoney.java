@@ -16,6 +16,7 @@ import fr.acinq.bitcoin.TxHash;
 import fr.acinq.bitcoin.TxIn;
 import fr.acinq.bitcoin.TxOut;
 import java.util.List;
+import lnhub.actors.chain.PayToAnchor;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
 
@@ -66,6 +67,12 @@ public final class TestMoney {
         return tx.updateWitness(index, Script.witnessPay2wpkh(KEY.publicKey(), new ByteVector(signature)));
     }
 
+    /** Like a zero-fee commitment: the key's output 0, and a P2A anchor as output 1. */
+    public static Transaction withAnchor(Transaction coin, long anchorSat, long feeSat) {
+        long restSat = coin.txOut.getFirst().amount.toLong() - anchorSat - feeSat;
+        return sign(unsigned(3, 0, REPLACEABLE, coin, pay(restSat), pay(anchorSat, PayToAnchor.SCRIPT)), coin);
+    }
+
     /** An unsigned input that spends a parent's output 0. */
     public static TxIn input(Transaction parent) {
         return new TxIn(new OutPoint(parent, 0), REPLACEABLE);
@@ -84,7 +91,7 @@ public final class TestMoney {
         return Bytes.wrap(Transaction.write(tx));
     }
 
-    static lnhub.protocol.transactions.OutPoint outPoint(Transaction tx, int index) {
+    public static lnhub.protocol.transactions.OutPoint outPoint(Transaction tx, int index) {
         return new lnhub.protocol.transactions.OutPoint(txid(tx), index);
     }
 

@@ -189,6 +189,29 @@ abstract class ClaimFeesContract extends WalletFixture {
         assertThat(publish(signed)).isInstanceOf(Published.Accepted.class);
     }
 
+    /** The change of a version 3 transaction could not be spent by one of version 2 before a block has it. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 239, 240})
+    void signsTheChildOfAZeroFeeCommitmentAndLeavesItsChangeUntilItConfirms(long anchorSat) throws Exception {
+        deposit(100_000);
+        Transaction commitment = TestMoney.withAnchor(reward(), anchorSat, 0);
+        Bytes parent = TestMoney.raw(commitment);
+        Bytes child = TestMoney.raw(new Transaction(3, List.of(TestMoney.input(TestMoney.outPoint(commitment, 1)),
+                TestMoney.input(keep(100_000).outPoint())),
+                List.of(TestMoney.pay(90_000, get(wallet.closingScript()))), 0));
+        assertThatThrownBy(() -> get(wallet.signFeeInputs(child, Optional.empty()))).as("not known as an anchor")
+                .hasCauseInstanceOf(IllegalArgumentException.class);
+        Bytes signed = get(wallet.signFeeInputs(child, Optional.of(parent)));
+        assertThat(get(chain.publishPackage(List.of(parent, signed)))).isInstanceOf(Published.Accepted.class);
+        balance(0, 90_000, 0);
+        assertThat(get(wallet.signFeeInputs(child, Optional.of(parent)))).isEqualTo(signed);
+        assertThat(offered(fees())).containsExactly(100_000L);
+        assertThatThrownBy(() -> get(wallet.fund(FUNDING, 50_000, 253))).hasCauseInstanceOf(InsufficientFunds.class);
+        mine(1, TestMoney.ADDRESS);
+        balance(90_000, 0, 0);
+        check(get(wallet.fund(FUNDING, 50_000, 253)), 50_000, 253);
+    }
+
     /** The same with the child that a channel makes, see Closing. */
     @Test
     void signsTheChildThatPaysForAClose() throws Exception {
